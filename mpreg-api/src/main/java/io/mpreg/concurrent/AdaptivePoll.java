@@ -2,8 +2,8 @@ package io.mpreg.concurrent;
 
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.LongSupplier;
 import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
 
 /**
  * A short wait without sleeping. Waking a sleeping thread, and the idle processor under it, takes

@@ -45,7 +45,7 @@ public final class Gatherer<C> {
             action.run();
         } finally {
             // Removing the entry would cost the next action a new weak reference.
-current.set(null);
+            current.set(null);
             finished.accept(mine);
         }
     }

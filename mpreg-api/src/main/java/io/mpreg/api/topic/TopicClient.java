@@ -1,10 +1,9 @@
 package io.mpreg.api.topic;
 
-import io.mpreg.api.MpregRequestException;
-
 import io.mpreg.api.Guarantee;
 import io.mpreg.api.Headers;
 import io.mpreg.api.Message;
+import io.mpreg.api.MpregRequestException;
 import io.mpreg.api.Payload;
 import java.lang.reflect.Type;
 import java.util.List;
@@ -53,15 +52,21 @@ public interface TopicClient {
     CompletionStage<PublishReceipt> publishAsync(Publication publication);
 
     /**
-     * Publishes without a receipt, which is the fastest way over a connection. It keeps its place among the thread's other publications, so a later {@link #publish} returns only after the node has handled this one.
+     * Publishes without a receipt, which is the fastest way over a connection. It keeps its place
+     * among the thread's other publications, so a later {@link #publish} returns only after the
+     * node has handled this one.
      *
-     * <p>The call waits like {@link #publish}, and throws like it, while there is no connection or the node is thousands of messages behind. Otherwise a refusal by the node, or the loss of the connection, is only logged. In the node's JVM it is the same as {@link #publish}.
+     * <p>The call waits like {@link #publish}, and throws like it, while there is no connection or
+     * the node is thousands of messages behind. Otherwise a refusal by the node, or the loss of the
+     * connection, is only logged. In the node's JVM it is the same as {@link #publish}.
      *
      * @throws MpregRequestException if the guarantee is not {@link Guarantee#FIRE_AND_FORGET}
      */
     default void publishUnconfirmed(Publication publication) {
         if (publication.guarantee() != Guarantee.FIRE_AND_FORGET) {
-            throw MpregRequestException.field("guarantee", publication.guarantee() + " needs a confirmation; use publish or publishAsync");
+            throw MpregRequestException.field(
+                    "guarantee",
+                    publication.guarantee() + " needs a confirmation; use publish or publishAsync");
         }
         publish(publication);
     }

@@ -1,7 +1,5 @@
 package io.mpreg.client.connection;
 
-import io.mpreg.concurrent.AdaptivePoll;
-
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregAccessException;
 import io.mpreg.api.MpregException;
@@ -14,6 +12,7 @@ import io.mpreg.client.link.Link;
 import io.mpreg.client.request.ClientFailures;
 import io.mpreg.client.request.LinkTerms;
 import io.mpreg.client.request.Request;
+import io.mpreg.concurrent.AdaptivePoll;
 import io.mpreg.wire.Fields;
 import io.mpreg.wire.bin.Feature;
 import java.time.Duration;
@@ -39,13 +38,15 @@ public final class Connection implements AutoCloseable {
     private static final System.Logger LOG = System.getLogger(Connection.class.getName());
 
     private static final String LOST = "the connection is lost";
-    private static final Duration DRAIN_POLL = Duration.ofMillis(20); private static final Duration REPLY_POLL = Duration.ofNanos(120_000);
+    private static final Duration DRAIN_POLL = Duration.ofMillis(20);
+    private static final Duration REPLY_POLL = Duration.ofNanos(120_000);
 
     private final Connector connector;
     private final ClientSettings settings;
     private final ClientThreads threads;
     private final PendingRequests pending;
-    private final Backoff backoff; private final AdaptivePoll replyPoll;
+    private final Backoff backoff;
+    private final AdaptivePoll replyPoll;
     private final RestorableSet registrations = new RestorableSet();
     private final StateObservers observers;
     private final Object lock = new Object();
@@ -70,7 +71,8 @@ public final class Connection implements AutoCloseable {
         this.threads = threads;
         this.observers = new StateObservers(threads.callbacks());
         this.pending = new PendingRequests(settings.openRequests(), threads);
-        this.replyPoll = new AdaptivePoll(threads::nanos, REPLY_POLL); this.backoff = new Backoff(settings.firstRetry(), settings.longestRetry());
+        this.replyPoll = new AdaptivePoll(threads::nanos, REPLY_POLL);
+        this.backoff = new Backoff(settings.firstRetry(), settings.longestRetry());
     }
 
     /** Starts connecting. */
@@ -84,7 +86,8 @@ public final class Connection implements AutoCloseable {
     }
 
     public int openRequests() {
-        Attempt attempt = usable; return pending.all().size() + (attempt == null ? 0 : attempt.unconfirmed.open());
+        Attempt attempt = usable;
+        return pending.all().size() + (attempt == null ? 0 : attempt.unconfirmed.open());
     }
 
     public NodeInfo node() {
@@ -154,7 +157,10 @@ public final class Connection implements AutoCloseable {
                 new Reply.Mapped<>(this, reply -> made.apply(Reply.fields(reply))));
     }
 
-    /** Like {@link #ask(Request, Function)}, but maps the value of a binary reply, or the fields of a JSON reply. */
+    /**
+     * Like {@link #ask(Request, Function)}, but maps the value of a binary reply, or the fields of
+     * a JSON reply.
+     */
     public <T> CompletionStage<T> askDecoded(Request request, Function<Object, T> made) {
         return begun(request, settings.timeout(), new Reply.Mapped<>(this, made));
     }
@@ -167,7 +173,9 @@ public final class Connection implements AutoCloseable {
     public boolean sendUnconfirmed(Request request, int bytes) {
         Attempt attempt = usable;
         Link way = attempt == null ? null : attempt.link;
-        if (attempt == null || way == null || !attempt.takesAtOnce(request)) { return false; }
+        if (attempt == null || way == null || !attempt.takesAtOnce(request)) {
+            return false;
+        }
         request.limitTo(attempt.terms);
         return attempt.unconfirmed.send(request, bytes, way);
     }
@@ -229,10 +237,17 @@ public final class Connection implements AutoCloseable {
         }
     }
 
-    /** Signals that the calling thread is about to wait for a reply, and polls briefly if that is the only one due. */ void beforeBlocking(BooleanSupplier arrived) {
+    /**
+     * Signals that the calling thread is about to wait for a reply, and polls briefly if that is
+     * the only one due.
+     */
+    void beforeBlocking(BooleanSupplier arrived) {
         Attempt attempt = usable;
         if (attempt != null) {
-            attempt.leader.beforeBlocking(); if (pending.size() == 1) { replyPoll.until(arrived); }
+            attempt.leader.beforeBlocking();
+            if (pending.size() == 1) {
+                replyPoll.until(arrived);
+            }
         }
     }
 
@@ -368,8 +383,10 @@ public final class Connection implements AutoCloseable {
         private volatile boolean caughtUp;
 
         private final LeaderFollower leader = new LeaderFollower(threads);
-        private final UnconfirmedRequests unconfirmed = new UnconfirmedRequests(connector.target()); private final FrameDispatcher dispatcher =
-                new FrameDispatcher(pending, unconfirmed, pushes, leader, connector.target(), () -> !over);
+        private final UnconfirmedRequests unconfirmed = new UnconfirmedRequests(connector.target());
+        private final FrameDispatcher dispatcher =
+                new FrameDispatcher(
+                        pending, unconfirmed, pushes, leader, connector.target(), () -> !over);
         private final Heartbeat heartbeat =
                 new Heartbeat(
                         threads,
@@ -455,11 +472,12 @@ public final class Connection implements AutoCloseable {
             threads.after(
                     DRAIN_POLL,
                     () -> {
-                        if ((!over && unconfirmed.open() > 0) || pending.all().stream()
-                                .anyMatch(
-                                        entry ->
-                                                entry.isCarriedBy(this)
-                                                        && entry.isFor(number + 1))) {
+                        if ((!over && unconfirmed.open() > 0)
+                                || pending.all().stream()
+                                        .anyMatch(
+                                                entry ->
+                                                        entry.isCarriedBy(this)
+                                                                && entry.isFor(number + 1))) {
                             endWhenDrained();
                         } else {
                             end("the node is leaving");
@@ -579,7 +597,9 @@ public final class Connection implements AutoCloseable {
                                             + reason));
                 }
             }
-            if (wasOpen) { unconfirmed.linkLost(); LOG.log(
+            if (wasOpen) {
+                unconfirmed.linkLost();
+                LOG.log(
                         System.Logger.Level.INFO,
                         "connection {0} to {1} is lost: {2}",
                         number,

@@ -1,7 +1,6 @@
 package io.mpreg.client.connection;
 
 import io.mpreg.api.MpregException;
-import io.mpreg.api.topic.PublishReceipt;
 import io.mpreg.client.request.BinaryReplies;
 import io.mpreg.client.request.ClientFailures;
 import io.mpreg.wire.Fields;
@@ -38,7 +37,8 @@ final class FrameDispatcher {
     private static final long MAX_ASSEMBLED_BYTES = 96L << 20;
 
     private final PendingRequests pending;
-    private final UnconfirmedRequests unconfirmed; private final PushHandler pushes;
+    private final UnconfirmedRequests unconfirmed;
+    private final PushHandler pushes;
     private final LeaderFollower leader;
     private final InlineEligibility eligibility = new InlineEligibility();
     private final String target;
@@ -49,20 +49,20 @@ final class FrameDispatcher {
     /** Replies of the current frame that a callback thread has to complete. */
     private @Nullable ReplyBatch replies;
 
-    
-
     /**
      * Creates the dispatcher of a link.
      *
      * @param isOpen false once pushes are to be ignored
      */
     FrameDispatcher(
-            PendingRequests pending, UnconfirmedRequests unconfirmed,
+            PendingRequests pending,
+            UnconfirmedRequests unconfirmed,
             PushHandler pushes,
             LeaderFollower leader,
             String target,
             BooleanSupplier isOpen) {
-        this.pending = pending; this.unconfirmed = unconfirmed;
+        this.pending = pending;
+        this.unconfirmed = unconfirmed;
         this.pushes = pushes;
         this.leader = leader;
         this.target = target;
@@ -215,7 +215,9 @@ final class FrameDispatcher {
         var entries = pending.take(run.id(), run.count());
         for (int i = 0; i < entries.length; i++) {
             PendingRequests.Entry entry = entries[i];
-            if (entry != null) { collect(entry.arrived(run.receipt(i))); }
+            if (entry != null) {
+                collect(entry.arrived(run.receipt(i)));
+            }
         }
     }
 
@@ -230,7 +232,11 @@ final class FrameDispatcher {
 
     /* Returns 0, which no request has, for an id that is not the client's. */
     private static long number(String id) {
-        try { return Long.parseLong(id, Character.MAX_RADIX); } catch (NumberFormatException e) { return 0; }
+        try {
+            return Long.parseLong(id, Character.MAX_RADIX);
+        } catch (NumberFormatException e) {
+            return 0;
+        }
     }
 
     private void collect(@Nullable Reply waiting) {
@@ -286,7 +292,13 @@ final class FrameDispatcher {
         try {
             Fields frame = Fields.of(tree);
             if (frame.has("id")) {
-                long id = number(frame.text("id")); PendingRequests.Entry entry = take(id); if (entry != null) { collect(entry.answered(frame)); } else if (UnconfirmedRequests.owns(id) && frame.text("op").equals("error")) { unconfirmed.refused(ClientFailures.of(frame)); }
+                long id = number(frame.text("id"));
+                PendingRequests.Entry entry = take(id);
+                if (entry != null) {
+                    collect(entry.answered(frame));
+                } else if (UnconfirmedRequests.owns(id) && frame.text("op").equals("error")) {
+                    unconfirmed.refused(ClientFailures.of(frame));
+                }
             } else if (isOpen.getAsBoolean()) {
                 pushes.push(frame.text("op"), frame);
             }

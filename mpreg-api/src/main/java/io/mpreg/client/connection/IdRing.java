@@ -44,14 +44,19 @@ final class IdRing<T> {
     /** Removes and returns a value; null if it is absent. */
     @Nullable T take(long id) {
         T value = remove(id, inRing(id));
-        if (value != null) { counts.incrementAndGet(TAKEN); }
+        if (value != null) {
+            counts.incrementAndGet(TAKEN);
+        }
         return value;
     }
 
     /** Removes the values with consecutive ids into an array, which gets null for an absent one. */
     void take(long first, @Nullable T[] values) {
-        // Another thread wrote the values. Without an atomic instruction between them, their cache misses overlap.
-        for (int i = 0; i < values.length; i++) { values[i] = inRing(first + i); }
+        // Another thread wrote the values. Without an atomic instruction between them, their cache
+        // misses overlap.
+        for (int i = 0; i < values.length; i++) {
+            values[i] = inRing(first + i);
+        }
         int taken = 0;
         for (int i = 0; i < values.length; i++) {
             values[i] = remove(first + i, values[i]);
@@ -66,7 +71,9 @@ final class IdRing<T> {
     }
 
     private @Nullable T remove(long id, @Nullable T inRing) {
-        if (inRing == null) { return overflow.remove(id); }
+        if (inRing == null) {
+            return overflow.remove(id);
+        }
         return ring.compareAndSet(slot(id), inRing, null) ? inRing : null;
     }
 

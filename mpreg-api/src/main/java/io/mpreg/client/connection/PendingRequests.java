@@ -103,7 +103,6 @@ final class PendingRequests {
         return entry;
     }
 
-    
     @Nullable Entry take(long id) {
         return entries.take(id);
     }
@@ -115,7 +114,9 @@ final class PendingRequests {
         return taken;
     }
 
-    int size() { return entries.size(); }
+    int size() {
+        return entries.size();
+    }
 
     /** Returns all pending requests, oldest first. */
     List<Entry> all() {

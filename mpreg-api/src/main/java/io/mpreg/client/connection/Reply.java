@@ -1,8 +1,5 @@
 package io.mpreg.client.connection;
 
-import java.util.function.Consumer;
-import java.util.function.BooleanSupplier;
-
 import io.mpreg.api.Correlation;
 import io.mpreg.api.MpregException;
 import io.mpreg.client.request.BinaryReplies;
@@ -15,6 +12,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicReferenceFieldUpdater;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -242,7 +241,10 @@ interface Reply {
                 // A fork-join pool has to know that its thread blocks.
                 return true;
             }
-            boolean first = KNOWN.compareAndSet(this, null, here); connection.beforeBlocking(() -> known != here); if (first) { if (known == here && !isDone()) {
+            boolean first = KNOWN.compareAndSet(this, null, here);
+            connection.beforeBlocking(() -> known != here);
+            if (first) {
+                if (known == here && !isDone()) {
                     LockSupport.parkNanos(this, nanos);
                 }
                 if (KNOWN.compareAndSet(this, here, null)) {

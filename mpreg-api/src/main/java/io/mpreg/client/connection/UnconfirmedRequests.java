@@ -1,10 +1,9 @@
 package io.mpreg.client.connection;
 
+import io.mpreg.api.MpregException;
 import io.mpreg.client.link.Link;
 import io.mpreg.client.request.Request;
-
 import java.util.concurrent.atomic.AtomicLong;
-import io.mpreg.api.MpregException;
 
 /**
  * The requests of one link whose replies nobody waits for. They have ids of a range of their own,
@@ -16,8 +15,6 @@ import io.mpreg.api.MpregException;
  * <p><b>Threads.</b> Safe for use by any number of threads; replies arrive one at a time.
  */
 final class UnconfirmedRequests {
-
-    
 
     private static final System.Logger LOG = System.getLogger(UnconfirmedRequests.class.getName());
 
@@ -41,7 +38,9 @@ final class UnconfirmedRequests {
         return id > BASE;
     }
 
-    /** Sends a request of about this size; returns false if the window is full or the link refuses. */
+    /**
+     * Sends a request of about this size; returns false if the window is full or the link refuses.
+     */
     boolean send(Request request, int bytes, Link link) {
         long open = open();
         if (open >= MAX_REQUESTS || open * bytes >= MAX_BYTES) {
@@ -71,14 +70,23 @@ final class UnconfirmedRequests {
     /** Logs the first refusal, the second, the fourth, and so on. */
     void refused(MpregException why) {
         if (Long.bitCount(++refused) == 1) {
-            LOG.log(System.Logger.Level.WARNING, "{0} has refused an unconfirmed publication ({1} on this connection): {2}", target, refused, why.toString());
+            LOG.log(
+                    System.Logger.Level.WARNING,
+                    "{0} has refused an unconfirmed publication ({1} on this connection): {2}",
+                    target,
+                    refused,
+                    why.toString());
         }
     }
 
     /** Logs the requests that a broken link may have lost. */
     void linkLost() {
         if (open() > 0) {
-            LOG.log(System.Logger.Level.WARNING, "up to {0} unconfirmed publications are lost with the connection to {1}", open(), target);
+            LOG.log(
+                    System.Logger.Level.WARNING,
+                    "up to {0} unconfirmed publications are lost with the connection to {1}",
+                    open(),
+                    target);
         }
     }
 }

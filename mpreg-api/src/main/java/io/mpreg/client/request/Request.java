@@ -66,7 +66,9 @@ public final class Request {
             request.addJsonFields(message);
             return request;
         }
-        return request.compact( (out, id) -> PublishForm.publish(out, id, message), () -> request.addJsonFields(message));
+        return request.compact(
+                (out, id) -> PublishForm.publish(out, id, message),
+                () -> request.addJsonFields(message));
     }
 
     /** Adds the calling thread's correlation id to a publication that has none. */

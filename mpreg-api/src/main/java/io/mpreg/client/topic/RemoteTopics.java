@@ -1,7 +1,6 @@
 package io.mpreg.client.topic;
 
 import io.mpreg.api.Guarantee;
-
 import io.mpreg.api.Message;
 import io.mpreg.api.Payload;
 import io.mpreg.api.codec.ValueCodec;
@@ -53,13 +52,17 @@ public final class RemoteTopics implements TopicClient {
 
     @Override
     public CompletionStage<PublishReceipt> publishAsync(Publication publication) {
-        return connection.askDecoded(request(publication), reply -> reply instanceof PublishReceipt binary ? binary : receipt((Fields) reply)); }
+        return connection.askDecoded(
+                request(publication),
+                reply -> reply instanceof PublishReceipt binary ? binary : receipt((Fields) reply));
+    }
 
     @Override
     public void publishUnconfirmed(Publication publication) {
         Payload payload = codec.encode(publication.payload());
         Publication encoded = publication.payload(payload);
-        if (publication.guarantee() != Guarantee.FIRE_AND_FORGET || !connection.sendUnconfirmed(Request.publish(encoded), payload.weight())) {
+        if (publication.guarantee() != Guarantee.FIRE_AND_FORGET
+                || !connection.sendUnconfirmed(Request.publish(encoded), payload.weight())) {
             TopicClient.super.publishUnconfirmed(encoded);
         }
     }

@@ -1,13 +1,12 @@
 package io.mpreg.wire.bin;
 
-import java.lang.invoke.VarHandle;
-import java.lang.invoke.MethodHandles;
-import java.nio.ByteOrder;
-
 import io.mpreg.api.Headers;
 import io.mpreg.api.Ulid;
 import io.mpreg.api.topic.Publication;
 import io.mpreg.wire.json.Utf8;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
+import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.Arrays;
@@ -24,9 +23,10 @@ import org.jspecify.annotations.Nullable;
  */
 public final class BinaryReader {
 
-    private static final VarHandle LONGS = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
+    private static final VarHandle LONGS =
+            MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
 
-private final byte[] in;
+    private final byte[] in;
     private final int last;
     private final @Nullable StringCache texts;
     private final LastReadPush push = new LastReadPush();
@@ -156,7 +156,8 @@ private final byte[] in;
     }
 
     private long numberByBytes() {
-        long value = 0; for (int shift = 0; shift < 63; shift += 7) {
+        long value = 0;
+        for (int shift = 0; shift < 63; shift += 7) {
             int octet = octet();
             value |= (long) (octet & 0x7F) << shift;
             if (octet < 0x80) {

@@ -65,7 +65,10 @@ public final class BinaryWriter {
 
     /** Returns the message that the next one may refer to; null if it may refer to none. */
     @Nullable LastWrittenPush lastPush() {
-        if (refers && lastPush == null) { lastPush = new LastWrittenPush(); } return refers ? lastPush : null;
+        if (refers && lastPush == null) {
+            lastPush = new LastWrittenPush();
+        }
+        return refers ? lastPush : null;
     }
 
     /** Returns the publication that the next one may refer to; null if there is none. */
@@ -159,7 +162,15 @@ public final class BinaryWriter {
     /** Writes a non-negative number of variable length. */
     public BinaryWriter number(long value) {
         ensure(10);
-        byte[] to = out; int next = at; long rest = value; while ((rest & ~0x7FL) != 0) { to[next++] = (byte) (rest | 0x80); rest >>>= 7; } to[next] = (byte) rest; at = next + 1;
+        byte[] to = out;
+        int next = at;
+        long rest = value;
+        while ((rest & ~0x7FL) != 0) {
+            to[next++] = (byte) (rest | 0x80);
+            rest >>>= 7;
+        }
+        to[next] = (byte) rest;
+        at = next + 1;
         return this;
     }
 

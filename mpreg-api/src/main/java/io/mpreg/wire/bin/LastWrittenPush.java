@@ -14,8 +14,6 @@ final class LastWrittenPush {
     private List<String> subscriptions = List.of();
     private @Nullable PushedMessage message;
 
-    
-
     void set(List<String> to, PushedMessage last) {
         subscriptions = to;
         message = last;

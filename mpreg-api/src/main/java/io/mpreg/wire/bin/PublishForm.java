@@ -85,7 +85,9 @@ public final class PublishForm {
         }
         content(out, headed ? headers : Headers.NONE, payload == null ? Payload.NULL : payload);
         out.end();
-        if (!like) { out.published(publication); }
+        if (!like) {
+            out.published(publication);
+        }
     }
 
     /** Returns whether the sender of the current request accepts one reply for several requests. */
@@ -200,7 +202,8 @@ public final class PublishForm {
 
         /** Returns the receipt of the request {@code id + index}. */
         public PublishReceipt receipt(int index) {
-            return new PublishReceipt(new Ulid(first.high(), first.low() + index), Optional.empty(), matched);
+            return new PublishReceipt(
+                    new Ulid(first.high(), first.low() + index), Optional.empty(), matched);
         }
     }
 
@@ -211,7 +214,8 @@ public final class PublishForm {
         if (count > MAX_IN_RUN) {
             throw new BinaryException("a reply to " + count + " requests");
         }
-        return new ReceiptRun(id, (int) count, in.ulid(), (int) Math.min(Integer.MAX_VALUE, in.number()));
+        return new ReceiptRun(
+                id, (int) count, in.ulid(), (int) Math.min(Integer.MAX_VALUE, in.number()));
     }
 
     /** Reads one reply to several requests, and passes on each receipt. */

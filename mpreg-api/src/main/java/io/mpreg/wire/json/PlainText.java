@@ -54,7 +54,11 @@ final class PlainText {
         int words = ascii.length / Long.BYTES;
         for (int i = 0; i < words; i++) {
             long word = (long) LONGS.get(ascii, i * Long.BYTES);
-            found |= word - ' ' * ONES | (word ^ '"' * ONES) - ONES | (word ^ '\\' * ONES) - ONES | (word ^ '?' * ONES) - ONES;
+            found |=
+                    word - ' ' * ONES
+                            | (word ^ '"' * ONES) - ONES
+                            | (word ^ '\\' * ONES) - ONES
+                            | (word ^ '?' * ONES) - ONES;
         }
         for (int at = words * Long.BYTES; at < ascii.length; at++) {
             byte next = ascii[at];
@@ -66,10 +70,9 @@ final class PlainText {
     }
 
     /* Sets the top bit of the first special byte, and perhaps of later bytes. */
-private static long special(long word) {
+    private static long special(long word) {
         long quote = word ^ '"' * ONES;
         long slash = word ^ '\\' * ONES;
         return (word | word - ' ' * ONES | quote - ONES | slash - ONES) & HIGH_BITS;
     }
-
-    }
+}

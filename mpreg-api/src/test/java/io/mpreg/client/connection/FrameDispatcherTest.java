@@ -108,7 +108,8 @@ class FrameDispatcherTest {
 
     private static FrameDispatcher arrivals(ClientThreads threads, PushHandler pushes) {
         return new FrameDispatcher(
-                new PendingRequests(10, threads), new UnconfirmedRequests("a node"),
+                new PendingRequests(10, threads),
+                new UnconfirmedRequests("a node"),
                 pushes,
                 new LeaderFollower(threads),
                 "a node",

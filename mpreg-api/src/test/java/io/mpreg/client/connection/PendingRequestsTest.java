@@ -89,7 +89,7 @@ class PendingRequestsTest {
             assertThat(pending.take(entry.order(), 1)).containsExactly(entry);
             assertThat(pending.take(entry.order(), 1)).containsOnlyNulls();
         }
-        
+
         assertThat(fill()).isEqualTo(100);
     }
 

@@ -5,8 +5,9 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Groups publications, such as those of one frame, to lower their cost. They share one timestamp and, where only the payload differs, one check at the gate;
- * no other message comes between them, and delivery starts after the last one.
+ * Groups publications, such as those of one frame, to lower their cost. They share one timestamp
+ * and, where only the payload differs, one check at the gate; no other message comes between them,
+ * and delivery starts after the last one.
  *
  * <p>Other publishers wait during a burst. The thread that begins it must do nothing but publish,
  * and must end it soon.

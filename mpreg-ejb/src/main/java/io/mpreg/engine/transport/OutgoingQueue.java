@@ -39,9 +39,12 @@ final class OutgoingQueue {
 
     void addLast(Outgoing message) {
         if (size() == ring.length) {
-            grow(); } else if (((int) tail & (ring.length - 1)) == 0) {
-            // A store into a new array skips the memory fence of the garbage collector's write barrier.
-            ring = ring.clone(); }
+            grow();
+        } else if (((int) tail & (ring.length - 1)) == 0) {
+            // A store into a new array skips the memory fence of the garbage collector's write
+            // barrier.
+            ring = ring.clone();
+        }
         ring[(int) tail & (ring.length - 1)] = message;
         tail++;
     }

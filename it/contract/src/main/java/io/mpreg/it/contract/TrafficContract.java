@@ -1,13 +1,16 @@
 package io.mpreg.it.contract;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.mpreg.api.Guarantee;
 import io.mpreg.api.Payload;
 import io.mpreg.api.queue.ConsumerSpec;
 import io.mpreg.api.queue.QueueMessage;
 import io.mpreg.api.queue.QueueSpec;
 import io.mpreg.api.queue.SendReceipt;
 import io.mpreg.api.rpc.FunctionSpec;
+import io.mpreg.api.topic.Publication;
 import io.mpreg.client.MpregClients;
 import io.mpreg.client.RemoteMpregClient;
 import io.mpreg.client.RemoteOptions;
@@ -73,6 +76,34 @@ public abstract class TrafficContract {
                         .as("message %d", i)
                         .isEqualTo(payload(i));
             }
+        }
+    }
+
+    @Test
+    void carryUnconfirmedPublicationsInOrder() throws Exception {
+        BlockingQueue<Integer> got = new ArrayBlockingQueue<>(3 * MESSAGES);
+        Publication tick = Publication.on("traffic.tick");
+        try (RemoteMpregClient receiver = connect(Node.webSocket());
+                RemoteMpregClient sender = connect(Node.webSocket())) {
+            receiver.topics()
+                    .subscribe("traffic.*", Integer.class, message -> got.add(message.body()));
+            for (int i = 0; i < 2 * MESSAGES; i++) {
+                sender.topics().publishUnconfirmed(tick.payload(i));
+            }
+            sender.topics().publish(tick.payload(2 * MESSAGES));
+            // The node refuses this one, which does not disturb the next.
+            sender.topics().publishUnconfirmed(Publication.on("mpreg.tick"));
+            sender.topics().publish(tick.payload(2 * MESSAGES + 1));
+
+            for (int i = 0; i <= 2 * MESSAGES + 1; i++) {
+                assertThat(got.poll(LIMIT.toSeconds(), TimeUnit.SECONDS)).isEqualTo(i);
+            }
+            assertThatThrownBy(
+                            () ->
+                                    sender.topics()
+                                            .publishUnconfirmed(
+                                                    tick.guarantee(Guarantee.AT_LEAST_ONCE)))
+                    .hasMessageContaining("needs a confirmation");
         }
     }
 

@@ -45,10 +45,15 @@ public final class InjectedTopics implements TopicClient {
 
     @Override
     public void publishUnconfirmed(Publication publication) {
-        if (joining.joins(publication.transactions())) { TopicClient.super.publishUnconfirmed(publication); } else { topics().publishUnconfirmed(publication); }
+        if (joining.joins(publication.transactions())) {
+            TopicClient.super.publishUnconfirmed(publication);
+        } else {
+            topics().publishUnconfirmed(publication);
+        }
     }
 
-    @Override public <T> Subscription subscribe(
+    @Override
+    public <T> Subscription subscribe(
             SubscriptionSpec spec, Type type, MessageListener<T> listener) {
         return new SubscriptionHandle(node, node.register(tracked(spec, type, listener)));
     }

@@ -16,9 +16,8 @@ final class TopicLog {
 
     private static final int INITIAL_CAPACITY = 4;
 
-/** Rings up to this length are copied once in each lap. */
-private static final int MAX_RENEWED = 4096;
-
+    /** Rings up to this length are copied once in each lap. */
+    private static final int MAX_RENEWED = 4096;
 
     private static final VarHandle FIRST;
     private static final VarHandle NEXT;
@@ -49,9 +48,13 @@ private static final int MAX_RENEWED = 4096;
     void add(BacklogEntry entry) {
         @Nullable BacklogEntry[] all = ring;
         if (next - first == all.length) {
-            all = grow(all); } else if (((int) next & all.length - 1) == 0 && all.length <= MAX_RENEWED) {
-            // A store into a new array skips the memory fence of the garbage collector's write barrier.
-            all = all.clone(); ring = all; }
+            all = grow(all);
+        } else if (((int) next & all.length - 1) == 0 && all.length <= MAX_RENEWED) {
+            // A store into a new array skips the memory fence of the garbage collector's write
+            // barrier.
+            all = all.clone();
+            ring = all;
+        }
         all[(int) next & all.length - 1] = entry;
         NEXT.setRelease(this, next + 1);
     }

@@ -35,16 +35,15 @@ public final class DeliveryBatch implements MessageBatch {
     private boolean stored;
     private int delivered;
 
-/** The size of the last batch. */
-private int expected;
+    /** The size of the last batch. */
+    private int expected;
 
     /** Takes up to {@code wanted} pending messages, replayed ones first. */
     void fill(MessageRing replay, SubscriberBuffer buffer, long wanted) {
         int waiting = replay.size() + buffer.size();
         int room = (int) Math.min(wanted, Math.min(waiting, MAX_MESSAGES));
         if (room > messages.length) {
-            messages =
-                    new UnifiedMessage[room];
+            messages = new UnifiedMessage[room];
         }
         begin();
         // Limit the bytes, because a batch is not booked on the memory budget.
@@ -124,7 +123,8 @@ private int expected;
             messages =
                     Arrays.copyOf(
                             messages,
-                            count < INITIAL_CAPACITY ? Math.max(INITIAL_CAPACITY, expected)
+                            count < INITIAL_CAPACITY
+                                    ? Math.max(INITIAL_CAPACITY, expected)
                                     : Math.min(MAX_MESSAGES, 4 * count));
         }
         messages[count++] = message;
@@ -181,6 +181,8 @@ private int expected;
 
     public void clear() {
         // A new array is cheaper to store into than an old one, and an idle subscriber needs none.
-        messages = NONE; expected = count; begin();
+        messages = NONE;
+        expected = count;
+        begin();
     }
 }

@@ -45,7 +45,10 @@ final class DeliveryLoop implements CooperativeTask {
     /** Messages in a step after which it pays to spin for more. */
     private static final int BUSY_MESSAGES = 64;
 
-    /** A subscription whose steps follow each other within this time gets messages in quick succession. */
+    /**
+     * A subscription whose steps follow each other within this time gets messages in quick
+     * succession.
+     */
     private static final long FREQUENT_NANOS = 200_000;
 
     private static final Duration RETRY = Duration.ofMillis(250);
@@ -85,8 +88,8 @@ final class DeliveryLoop implements CooperativeTask {
     /** Whether the last step ended in the middle of a stream; confined to the steps. */
     private boolean yielded;
 
-/** The start of the last step; confined to the steps. */
-private long lastStep;
+    /** The start of the last step; confined to the steps. */
+    private long lastStep;
 
     // For delivery on the thread that starts the loop. Created lazily, because many subscriptions
     // are idle.
@@ -445,14 +448,19 @@ private long lastStep;
                     deliver(to, batch, deliveries);
                     int count = batch.count();
                     // Giving way has not paid if it brought a single message.
-frequent &= delivered == 0 || count > 1; delivered += count;
+                    frequent &= delivered == 0 || count > 1;
+                    delivered += count;
                     finish(batch, to);
-                    if (inStream && count > 1 && count < DeliveryBatch.MAX_MESSAGES) { Pacing.gather(pending); }
+                    if (inStream && count > 1 && count < DeliveryBatch.MAX_MESSAGES) {
+                        Pacing.gather(pending);
+                    }
                 } else if (!awaitMore(inStream, frequent)) {
                     return false;
                 }
             }
-            if (shared.platform.clock().nanos() - begun >= STEP_NANOS) { break; }
+            if (shared.platform.clock().nanos() - begun >= STEP_NANOS) {
+                break;
+            }
         }
         yielded = true;
         return hasMoreOrStops();
@@ -460,8 +468,12 @@ frequent &= delivered == 0 || count > 1; delivered += count;
 
     /* Returns whether more can be delivered after a short wait, and ends the run otherwise. */
     private boolean awaitMore(boolean inStream, boolean frequent) {
-        if (inStream && spinForMore()) { return true; }
-        if (inStream || frequent) { Pacing.giveWay(); }
+        if (inStream && spinForMore()) {
+            return true;
+        }
+        if (inStream || frequent) {
+            Pacing.giveWay();
+        }
         return hasMoreOrStops();
     }
 
@@ -471,7 +483,9 @@ frequent &= delivered == 0 || count > 1; delivered += count;
             spinning = !isDeliverable();
         }
         boolean more = Pacing.await(() -> !spinning);
-        if (more) { Pacing.gather(pending); }
+        if (more) {
+            Pacing.gather(pending);
+        }
         return more;
     }
 

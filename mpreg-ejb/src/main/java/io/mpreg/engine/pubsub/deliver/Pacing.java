@@ -1,8 +1,8 @@
 package io.mpreg.engine.pubsub.deliver;
 
 import io.mpreg.engine.pubsub.buffer.DeliveryBatch;
-import java.util.function.BooleanSupplier;
 import io.mpreg.engine.pubsub.buffer.PendingMessages;
+import java.util.function.BooleanSupplier;
 
 /**
  * The pauses of a delivering thread between two batches. Taking each message singly would make it

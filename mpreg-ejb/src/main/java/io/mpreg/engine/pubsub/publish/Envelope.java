@@ -1,9 +1,9 @@
 package io.mpreg.engine.pubsub.publish;
 
 import io.mpreg.api.Headers;
-import io.mpreg.engine.topic.TopicName;
-import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.api.topic.Publication;
+import io.mpreg.engine.gate.ClientContext;
+import io.mpreg.engine.topic.TopicName;
 
 /**
  * A publication that has passed the gate. Later publications of its burst that differ only in their

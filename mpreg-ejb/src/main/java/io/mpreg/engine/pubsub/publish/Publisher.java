@@ -66,7 +66,9 @@ public final class Publisher {
     /** The timestamp of the current burst; guarded by the sequencer lock. */
     private long burstMillis = NO_BURST;
 
-    /** The last publication of the current burst that was checked; guarded by the sequencer lock. */
+    /**
+     * The last publication of the current burst that was checked; guarded by the sequencer lock.
+     */
     private @Nullable Envelope envelope;
 
     /** Null outside a cluster; set before there are clients. */
@@ -133,7 +135,9 @@ public final class Publisher {
      * Ends the burst of the calling thread; returns the pause that other nodes ask for, or null.
      */
     public @Nullable CompletableFuture<Void> end() {
-        burstMillis = NO_BURST; envelope = null; CompletableFuture<Void> pause = takePause();
+        burstMillis = NO_BURST;
+        envelope = null;
+        CompletableFuture<Void> pause = takePause();
         shared.sequencer.unlock();
         return pause;
     }
@@ -161,12 +165,22 @@ public final class Publisher {
     /** Publishes a FIRE_AND_FORGET message. */
     public PublishReceipt publish(ClientContext context, Publication publication) {
         Envelope checked = envelope;
-        return checked != null && shared.sequencer.isHeld() && checked.covers(context, publication) ? publishLike(checked, publication) : publish(context, publication, true, null); }
+        return checked != null && shared.sequencer.isHeld() && checked.covers(context, publication)
+                ? publishLike(checked, publication)
+                : publish(context, publication, true, null);
+    }
 
     private PublishReceipt publishLike(Envelope checked, Publication publication) {
         ClientContext context = checked.context();
         Payload payload = context.encode(publication.payload());
-        UnifiedMessage message = message(ids.next(burstMillis), checked.topic(), publication, payload, checked.headers(), burstMillis);
+        UnifiedMessage message =
+                message(
+                        ids.next(burstMillis),
+                        checked.topic(),
+                        publication,
+                        payload,
+                        checked.headers(),
+                        burstMillis);
         int matched = sequence(context.caller(), message, burstMillis, false, true, 1);
         return new PublishReceipt(message.id(), checked.headers().correlationId(), matched);
     }
@@ -192,7 +206,9 @@ public final class Publisher {
             message = message(id, topic, publication, payload, headers, now);
             matched = sequence(context.caller(), message, now, blocking, given == null, 1);
             // A traced publication has a span of its own.
-            if (burstMillis != NO_BURST && !headers.values().containsKey(Headers.TRACE_PARENT)) { envelope = new Envelope(context, publication, topic, headers); }
+            if (burstMillis != NO_BURST && !headers.values().containsKey(Headers.TRACE_PARENT)) {
+                envelope = new Envelope(context, publication, topic, headers);
+            }
             pause = takePause();
             blocked = shared.sequencer.isOutermost() ? shared.blockedOffers.take() : blocked;
         } finally {
