@@ -64,7 +64,7 @@ final class RunHeader {
                 .orElse(System.getProperty("os.arch"));
     }
 
-    private static String system(Path root) throws IOException {
+    private static String system(Path root) {
         long memory =
                 ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class)
                         .getTotalMemorySize();
@@ -74,7 +74,16 @@ final class RunHeader {
                 + " "
                 + System.getProperty("os.version").replaceFirst("[-+].*", "")
                 + ", "
-                + Files.getFileStore(root).type();
+                + fileSystem(root);
+    }
+
+    private static String fileSystem(Path root) {
+        try {
+            return Files.getFileStore(root).type();
+        } catch (IOException e) {
+            // Some containers hide their mount points.
+            return UNKNOWN;
+        }
     }
 
     private static String server(BuildTree tree, String on) throws IOException {

@@ -13,7 +13,6 @@ import io.mpreg.bench.server.Servers;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -38,9 +37,7 @@ public final class FuzzWorkload implements Workload {
     @Override
     public void measure(Options options, Lines lines) throws Exception {
         boolean quick = options.quick();
-        Product product =
-                Product.valueOf(
-                        options.settings().getOrDefault("on", "liberty").toUpperCase(Locale.ROOT));
+        Product product = Product.of(options.settings().getOrDefault("on", "liberty"));
         int frames = options.number("frames", quick ? Integer.MAX_VALUE : 10_000_000);
         int warmUp = options.number("warm-up", quick ? 100_000 : 3_000_000);
         int connections = options.number("connections", 16);

@@ -18,7 +18,6 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.net.URI;
 import java.nio.file.Path;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 
@@ -38,9 +37,7 @@ public final class ScrapeWorkload implements Workload {
     public void measure(Options options, Lines lines) throws Exception {
         int queues = options.number("queues", 1_000);
         int rounds = options.number("rounds", options.quick() ? 10 : 50);
-        Product product =
-                Product.valueOf(
-                        options.settings().getOrDefault("on", "liberty").toUpperCase(Locale.ROOT));
+        Product product = Product.of(options.settings().getOrDefault("on", "liberty"));
         Path folder = servers.fresh("scrape");
         RunningNode node =
                 servers.start(

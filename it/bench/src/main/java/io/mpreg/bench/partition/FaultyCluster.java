@@ -116,6 +116,7 @@ final class FaultyCluster {
         } else if (fault == Fault.PAUSE) {
             pause(node, false);
         } else {
+            node.server.stop();
             servers.stop(node.server);
             node.probe.close();
             nodes.set(victim, new Node(servers.run(node.server.spec(), QUICK_START)));

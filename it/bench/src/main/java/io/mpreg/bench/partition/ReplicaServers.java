@@ -86,6 +86,8 @@ final class ReplicaServers implements Closeable {
         RunningNode node = nodes.get(index);
         if (kill) {
             servers.kill(node);
+        } else {
+            node.stop();
         }
         servers.stop(node);
         nodes.set(

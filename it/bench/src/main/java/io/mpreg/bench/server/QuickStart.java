@@ -49,6 +49,10 @@ public final class QuickStart {
         mode = wanted;
     }
 
+    static boolean isEnabled() {
+        return mode != StartMode.STANDARD;
+    }
+
     /** Returns the options of the mode, followed by those of the caller. */
     static List<String> complete(BuildTree tree, Product product, List<String> own)
             throws IOException {

@@ -159,8 +159,14 @@ public final class Servers {
         new Readiness().await(node.spec(), ProcessHandle.of(node.pid()).orElseThrow(), START_LIMIT);
     }
 
-    /** Stops a server that this started. */
+    /**
+     * Stops a server that this started. A quick run kills it; {@link RunningNode#stop} is always
+     * orderly.
+     */
     public void stop(RunningNode node) throws IOException, InterruptedException {
+        if (QuickStart.isEnabled()) {
+            kill(node);
+        }
         node.stop();
         forget(node.pid());
     }

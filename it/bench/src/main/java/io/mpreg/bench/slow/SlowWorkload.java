@@ -12,7 +12,6 @@ import io.mpreg.bench.server.Servers;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 
@@ -37,9 +36,7 @@ public final class SlowWorkload implements Workload {
         int messages = options.number("messages", quick ? 40_000 : 600_000);
         int rate = options.number("rate", 20_000);
         int deaf = options.number("deaf", 4);
-        Product product =
-                Product.valueOf(
-                        options.settings().getOrDefault("on", "liberty").toUpperCase(Locale.ROOT));
+        Product product = Product.of(options.settings().getOrDefault("on", "liberty"));
         Path folder = servers.folder("slow-" + product.label());
         RunningNode node =
                 servers.start(
