@@ -35,8 +35,8 @@ public final class CacheWorkload implements Workload {
     public void measure(Options options, Lines lines) throws Exception {
         boolean quick = options.quick();
         int keys = options.number("keys", 100_000);
-        int operations = options.number("operations", quick ? 400_000 : 4_000_000);
-        int rounds = options.number("rounds", quick ? 5 : 9);
+        int operations = options.number("operations", 4_000_000);
+        int rounds = options.number("rounds", quick ? 3 : 9);
         boolean monitored = options.choice("monitor", "off", "on").equals("on");
         Access access = Access.zipf(keys, operations);
         Map<String, CacheSubject> subjects = new LinkedHashMap<>();
@@ -84,7 +84,7 @@ public final class CacheWorkload implements Workload {
             Lines lines)
             throws Exception {
         Map<String, Series> results = new LinkedHashMap<>();
-        int warmUps = quick ? 3 : 5;
+        int warmUps = quick ? 2 : 5;
         for (int round = 1 - warmUps; round <= rounds; round++) {
             Map<String, Tally> tallies = new LinkedHashMap<>();
             for (int turn = 0; turn < TURNS; turn++) {
