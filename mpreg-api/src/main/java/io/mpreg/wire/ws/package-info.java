@@ -1,7 +1,7 @@
 /**
  * The WebSocket codec (RFC 6455): frame heads, masks, close frames and the handshake key. The
- * client and the web module share it; it is not for applications. Start at {@link
- * io.mpreg.wire.ws.FrameHeadDecoder}.
+ * client, the web module and the TCP transport share it; it is not for applications. Start at
+ * {@link io.mpreg.wire.ws.FrameHeadDecoder}.
  */
 @NullMarked
 package io.mpreg.wire.ws;
