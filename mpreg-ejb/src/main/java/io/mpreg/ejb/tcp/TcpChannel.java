@@ -57,8 +57,8 @@ final class TcpChannel implements Channel, SelectorLoop.Handler, FrameDecoder.Si
     /**
      * Connects a socket to its service, and answers the preface.
      *
-     * @throws MpregException if the service or the limit of clients refuses; nothing is written
-     *     then
+     * @throws io.mpreg.api.MpregException if the service or the limit of clients refuses; nothing
+     *     is written then
      */
     static void open(
             LoopSocket socket, TcpContext context, Purpose purpose, TcpAdmission.Service service) {
@@ -88,6 +88,7 @@ final class TcpChannel implements Channel, SelectorLoop.Handler, FrameDecoder.Si
     }
 
     @Override
+    @SuppressWarnings("ByteBufferBackingArray") // the loop has allocated the buffer
     public void ready(int operations, ByteBuffer buffer) throws IOException {
         if ((operations & SelectionKey.OP_WRITE) != 0) {
             output.resume();

@@ -19,6 +19,7 @@ import io.mpreg.wire.tcp.Purpose;
 import io.mpreg.wire.tcp.TcpOffer;
 import java.io.DataInputStream;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -130,7 +131,7 @@ final class EchoNode implements SessionPort, PeerPort, AutoCloseable {
 
     /** Connects and sends a text. */
     Socket dial(boolean tls, String text) throws IOException {
-        Socket socket = new Socket("127.0.0.1", port());
+        Socket socket = new Socket(InetAddress.getLoopbackAddress(), port());
         clients.add(socket);
         socket.setSoTimeout(30_000);
         socket.setTcpNoDelay(true);

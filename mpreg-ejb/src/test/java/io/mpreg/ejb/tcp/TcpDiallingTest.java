@@ -157,7 +157,7 @@ class TcpDiallingTest implements Link.Inbound {
         try (ReadingSocket socket = new ReadingSocket(Optional.empty(), Optional.of(purpose))) {
             socket.connect(
                     URI.create(endpoint.url()),
-                    InetAddress.getByName("127.0.0.1"),
+                    InetAddress.getLoopbackAddress(),
                     () -> LoopbackKeys.CONTEXT,
                     "echo",
                     Duration.ofSeconds(30),

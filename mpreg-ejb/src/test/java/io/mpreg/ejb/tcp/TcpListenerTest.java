@@ -266,6 +266,7 @@ class TcpListenerTest {
     }
 
     @Test
+    @SuppressWarnings("UnnecessaryAssignment") // used without a container
     void thePortIsRefusedByNameUntilItsListenerHasEndedWithAllThreads() throws Exception {
         EchoNode node = new EchoNode(false);
         node.admitted();
