@@ -26,9 +26,6 @@ import org.jspecify.annotations.Nullable;
  */
 public class ClientEndpoint extends Endpoint {
 
-    /** Package prefix of WildFly's web server. */
-    private static final String UNDERTOW = "io.undertow.";
-
     private volatile @Nullable ContainerChannel link;
 
     @Override
@@ -40,7 +37,7 @@ public class ClientEndpoint extends Endpoint {
         if (opened == null) {
             return;
         }
-        if (socket.getContainer().getClass().getName().startsWith(UNDERTOW)) {
+        if (ContainerChannel.isUndertow(socket)) {
             MessageHandler.Partial<String> texts = opened::text;
             socket.addMessageHandler(String.class, texts);
         } else {

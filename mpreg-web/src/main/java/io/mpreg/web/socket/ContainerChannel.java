@@ -48,6 +48,7 @@ public final class ContainerChannel implements Channel {
     private final RemoteEndpoint.Basic blocking;
     private final Headroom headroom = new Headroom(new SecureRandom());
     private final ChannelOptions options;
+    private final boolean writesInline;
     private final AtomicBoolean closing = new AtomicBoolean();
     private @Nullable TextParts texts;
     private volatile @Nullable FrameReceiver receiver;
@@ -59,6 +60,17 @@ public final class ContainerChannel implements Channel {
     private int queued;
 
     public ContainerChannel(Session socket, ChannelOptions options) {
+        this(socket, options, !isUndertow(socket));
+    }
+
+    /**
+     * Creates a channel.
+     *
+     * @param writesInline whether the container's blocking send writes on the calling thread. That
+     *     of Undertow waits for an I/O thread, which only adds a thread hop.
+     */
+    ContainerChannel(Session socket, ChannelOptions options, boolean writesInline) {
+        this.writesInline = writesInline;
         this.socket = socket;
         this.options = options;
         this.async = socket.getAsyncRemote();
@@ -91,6 +103,11 @@ public final class ContainerChannel implements Channel {
     private static int bufferLimit(ChannelOptions options) {
         return (int)
                 Math.min(Integer.MAX_VALUE, Math.max(MIN_BUFFER_LIMIT, 2L * options.maxFrame()));
+    }
+
+    /** Returns whether a connection is one of WildFly's web server. */
+    public static boolean isUndertow(Session socket) {
+        return socket.getClass().getName().startsWith("io.undertow.");
     }
 
     public FrameReceiver receiver() {
@@ -153,7 +170,10 @@ public final class ContainerChannel implements Channel {
         } else {
             async.sendText(new String(frame, StandardCharsets.UTF_8), handed);
         }
-        if (!queues && frame.length <= Headroom.MAX_INLINE_FRAME && !handed.isComplete()) {
+        if (writesInline
+                && !queues
+                && frame.length <= Headroom.MAX_INLINE_FRAME
+                && !handed.isComplete()) {
             queues = ++queued >= PROOFS;
         }
     }

@@ -65,6 +65,19 @@ class ContainerChannelTest {
     }
 
     @Test
+    void neverBlocksWhereThatOnlyWaitsForAnotherThread() {
+        ContainerChannel link =
+                new ContainerChannel(
+                        socket(),
+                        new ChannelOptions("p", true, 1 << 20, Duration.ofSeconds(1)),
+                        false);
+        for (int i = 0; i < 10; i++) {
+            send(link, SMALL);
+        }
+        assertThat(sent).containsOnly("later");
+    }
+
+    @Test
     void queuesForOneThatDoesNotReadAndWritesAgainWhenItHas() {
         ContainerChannel link = link();
         int frames = Headroom.LIMIT / SMALL.length + 10;
