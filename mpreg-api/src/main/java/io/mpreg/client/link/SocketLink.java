@@ -38,6 +38,13 @@ final class SocketLink implements Link, FrameReader.Sink {
     /** Bytes in one turn that indicate a stream rather than single replies. */
     private static final int STREAM_BYTES = 8 * 1024;
 
+    /** Turns with few bytes, such as receipts, that may lie within a stream. */
+    private static final int STREAM_TURNS = 8;
+
+    // The limits of one wait without sleeping.
+    private static final long POLL_NANOS = 60_000;
+    private static final int MAX_LOOKS = 100;
+
     private final ByteChannel channel;
     private final Selector selector;
     private final SelectionKey key;
@@ -57,8 +64,8 @@ final class SocketLink implements Link, FrameReader.Sink {
     /** True if the link's thread sleeps, or is about to, and has to be woken. */
     private volatile boolean sleeping;
 
-    /** True if the last turn moved many bytes; confined to the link's thread. */
-    private boolean busy;
+    /** The turns left until a stream counts as over; confined to the link's thread. */
+    private int streaming;
 
     /** True while a thread is responsible for writing; guarded by the lock. */
     private boolean writing;
@@ -274,13 +281,13 @@ final class SocketLink implements Link, FrameReader.Sink {
             if (rest(CLOSE_TIMEOUT_MS) == 0 && !writeDue) {
                 return Turn.LAST;
             }
-        } else if (!busy || !yieldAndPoll()) {
+        } else if (streaming == 0 || !yieldAndPoll()) {
             rest(0);
         }
         // A key that was not selected still shows the readiness of an earlier turn.
         boolean selected = selector.selectedKeys().remove(key);
         boolean readable = selected && key.isReadable();
-        busy = false;
+
         boolean writable = selected && key.isWritable();
         if (readable && !reader.read(channel)) {
             answerClosing();
@@ -289,10 +296,11 @@ final class SocketLink implements Link, FrameReader.Sink {
         if (readable && !inbound.hasRead()) {
             return Turn.RELIEVED;
         }
-        busy = readable && (reader.lastBytes() >= STREAM_BYTES || reader.isWithinMessage());
+        boolean busy = readable && (reader.lastBytes() >= STREAM_BYTES || reader.isWithinMessage());
         if (writeDue || writable) {
             busy |= write() >= STREAM_BYTES;
         }
+        streaming = busy ? STREAM_TURNS : Math.max(0, streaming - 1);
         return Turn.MORE;
     }
 
@@ -304,12 +312,19 @@ final class SocketLink implements Link, FrameReader.Sink {
     }
 
     /*
-     * In a stream more input follows soon. Yielding once is cheaper than sleeping and being woken, for the sender too. Returns true if there is work.
+     * In a stream more input follows soon. Yielding for a moment is cheaper than sleeping and being woken, for the sender too. Returns true if there is work.
      */
     @SuppressWarnings("ThreadPriorityCheck") // only speed depends on the yield
     private boolean yieldAndPoll() throws IOException {
-        Thread.yield();
-        return selector.selectNow() > 0 || writeDue || closeRequested;
+        long begun = threads.nanos();
+        for (int look = 0; look < MAX_LOOKS && threads.nanos() - begun < POLL_NANOS; look++) {
+            Thread.yield();
+            if (selector.selectNow() > 0 || writeDue || closeRequested) {
+                return true;
+            }
+        }
+        streaming /= 2;
+        return false;
     }
 
     /*

@@ -53,6 +53,10 @@ final class RemoteSubscription<T> implements Subscription, Restorable {
     private final Connection connection;
     private final RemoteTopics topics;
     private final int window;
+
+    /** Whether a new link continues after the last message. */
+    private final boolean resumes;
+
     private volatile SerialExecutor<Callback> callbacks;
     private final AtomicBoolean open = new AtomicBoolean(true);
 
@@ -94,6 +98,7 @@ final class RemoteSubscription<T> implements Subscription, Restorable {
         this.listener = listener;
         this.connection = connection;
         this.window = window;
+        this.resumes = spec.since().isPresent() || !spec.backlog().isZero();
         this.topics = topics;
         this.granted = new AtomicInteger(spec.credit().orElse(window));
         this.credit = new CreditWindow(window);
@@ -157,8 +162,7 @@ final class RemoteSubscription<T> implements Subscription, Restorable {
             request.with("choice", spec.choice().name());
         }
         Ulid seen = last.get();
-        boolean wantsPast = spec.since().isPresent() || !spec.backlog().isZero();
-        if (seen != null && wantsPast) {
+        if (seen != null) {
             return request.with("sinceMessageId", seen.toString());
         }
         if (!spec.backlog().isZero()) {
@@ -242,7 +246,9 @@ final class RemoteSubscription<T> implements Subscription, Restorable {
     }
 
     private void deliver(Message<Payload> message) {
-        last.setRelease(message.id());
+        if (resumes) {
+            last.setRelease(message.id());
+        }
         String given = message.headers().values().get(Headers.CORRELATION_ID);
         Object before =
                 Correlation.enter(

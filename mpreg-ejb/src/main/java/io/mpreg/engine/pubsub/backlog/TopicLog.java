@@ -39,6 +39,13 @@ final class TopicLog {
      * them, so the reader's range covers no index twice.
      */
     private volatile @Nullable BacklogEntry[] ring = new BacklogEntry[INITIAL_CAPACITY];
+
+    /**
+     * The size of each entry, so that removing one need not fetch it; guarded by the sequencer
+     * lock.
+     */
+    private int[] sizes = new int[INITIAL_CAPACITY];
+
     private long first;
     private long next;
 
@@ -56,6 +63,7 @@ final class TopicLog {
             ring = all;
         }
         all[(int) next & all.length - 1] = entry;
+        sizes[(int) next & all.length - 1] = entry.bytes;
         NEXT.setRelease(this, next + 1);
     }
 
@@ -87,10 +95,10 @@ final class TopicLog {
     /** Removes the oldest message and returns its size in bytes. */
     long removeOldest() {
         @Nullable BacklogEntry[] all = ring;
-        BacklogEntry gone = at(all, first);
-        all[(int) first & all.length - 1] = null;
+        int index = (int) first & all.length - 1;
+        all[index] = null;
         FIRST.setRelease(this, first + 1);
-        return gone == null ? 0 : gone.bytes;
+        return sizes[index];
     }
 
     /*
@@ -125,9 +133,12 @@ final class TopicLog {
 
     private @Nullable BacklogEntry[] grow(@Nullable BacklogEntry[] all) {
         @Nullable BacklogEntry[] larger = new BacklogEntry[2 * all.length];
+        int[] largerSizes = new int[larger.length];
         for (long number = first; number < next; number++) {
             larger[(int) number & larger.length - 1] = at(all, number);
+            largerSizes[(int) number & larger.length - 1] = sizes[(int) number & all.length - 1];
         }
+        sizes = largerSizes;
         ring = larger;
         return larger;
     }

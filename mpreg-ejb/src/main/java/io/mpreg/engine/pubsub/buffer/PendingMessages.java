@@ -4,6 +4,7 @@ import io.mpreg.api.Guarantee;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.MpregLimitException;
 import io.mpreg.api.Ulid;
+import io.mpreg.engine.pubsub.backlog.Sequencer;
 import io.mpreg.engine.pubsub.event.PendingDrops;
 import io.mpreg.engine.pubsub.spi.DropReason;
 import io.mpreg.engine.pubsub.spi.DurableStore;
@@ -169,13 +170,10 @@ public final class PendingMessages {
         return run != null;
     }
 
-    /**
-     * Adds a message to the open run; returns false if that is impossible. Needs only the sequencer
-     * lock.
-     */
-    public boolean addToRun(UnifiedMessage message) {
+    /** Adds a message to the open run, if it fits and the caller holds the sequencer lock. */
+    public boolean addToRun(UnifiedMessage message, Sequencer sequencer) {
         IncomingRun open = run;
-        return open != null && open.add(message);
+        return open != null && sequencer.isHeld() && open.add(message);
     }
 
     /** Moves the open run to the buffer, so that the next publisher takes the subscriber's lock. */

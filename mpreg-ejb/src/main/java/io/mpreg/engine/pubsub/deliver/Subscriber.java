@@ -183,7 +183,7 @@ public final class Subscriber implements RouteReceiver, PendingDrops.Source {
      * @param insist whether the slow-consumer policy applies if the buffer is full
      */
     OfferResult offer(UnifiedMessage message, boolean insist) {
-        if ((shared.sequencer.isHeld() && pending.addToRun(message)) || loop.addToBypass(message)) {
+        if (pending.addToRun(message, shared.sequencer) || loop.addToBypass(message)) {
             return OfferResult.TAKEN;
         }
         boolean start = false;
