@@ -17,7 +17,7 @@ public record ListenAddress(String scheme, String host, int port) {
     private static final int MAX_PORT = 65_535;
     private static final Pattern FORM =
             Pattern.compile(
-                    "(?:(tcp|tls)://)?(?:(\\*|[\\w.-]*|\\[[\\w:.%]+])\\s*:\\s*)?(\\d{1,5})/?");
+                    "(?:(tcp|tls)://)?(?:((\\*)|[\\w.-]*|\\[[\\w:.%]+])\\s*:\\s*)?(\\d{1,5})/?");
 
     /**
      * Parses an address. A port without a host is on the loopback address.
@@ -29,15 +29,16 @@ public record ListenAddress(String scheme, String host, int port) {
         if (!parts.matches()) {
             throw new IllegalArgumentException(text);
         }
-        String host = Objects.requireNonNullElse(parts.group(2), "");
-        int port = Integer.parseInt(parts.group(3));
+        boolean everywhere = parts.group(3) != null;
+        String host = everywhere ? "0.0.0.0" : Objects.requireNonNullElse(parts.group(2), "");
+        int port = Integer.parseInt(parts.group(4));
         // A lone 0 could mean "off" as well as "any port".
         if (port > MAX_PORT || (port == 0 && host.isEmpty())) {
             throw new IllegalArgumentException(text);
         }
         return new ListenAddress(
                 Objects.requireNonNullElse(parts.group(1), ""),
-                host.isEmpty() ? "127.0.0.1" : host.replace("*", "0.0.0.0"),
+                host.isEmpty() ? "127.0.0.1" : host,
                 port);
     }
 
