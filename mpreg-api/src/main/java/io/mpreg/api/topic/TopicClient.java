@@ -58,7 +58,8 @@ public interface TopicClient {
      *
      * <p>The call waits like {@link #publish}, and throws like it, while there is no connection or
      * the node is thousands of messages behind. Otherwise a refusal by the node, or the loss of the
-     * connection, is only logged. In the node's JVM it is the same as {@link #publish}.
+     * connection, is only logged. Closing the client waits up to five seconds for the node to
+     * handle these publications. In the node's JVM it is the same as {@link #publish}.
      *
      * @throws MpregRequestException if the guarantee is not {@link Guarantee#FIRE_AND_FORGET}
      */

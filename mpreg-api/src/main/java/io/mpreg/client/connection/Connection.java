@@ -19,6 +19,9 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -39,6 +42,7 @@ public final class Connection implements AutoCloseable {
 
     private static final String LOST = "the connection is lost";
     private static final Duration DRAIN_POLL = Duration.ofMillis(20);
+    private static final Duration FLUSH_TIME = Duration.ofSeconds(5);
     private static final Duration REPLY_POLL = Duration.ofNanos(120_000);
 
     private final Connector connector;
@@ -271,7 +275,7 @@ public final class Connection implements AutoCloseable {
         }
         if (attempt != null) {
             attempt.draining = true;
-            attempt.endWhenDrained();
+            attempt.endWhenDrained(settings.timeout());
         }
     }
 
@@ -352,6 +356,10 @@ public final class Connection implements AutoCloseable {
 
     @Override
     public void close() {
+        Attempt open = usable;
+        if (open != null) {
+            open.flushUnconfirmed();
+        }
         Attempt last;
         synchronized (lock) {
             if (state == ConnectionState.CLOSED) {
@@ -467,18 +475,47 @@ public final class Connection implements AutoCloseable {
             }
         }
 
-        /* Acknowledgements never cease, and their deliveries return to the queue. */
-        void endWhenDrained() {
+        /** Waits briefly until the node has handled the unconfirmed requests, or else logs them. */
+        void flushUnconfirmed() {
+            if (unconfirmed.open() > 0 && !answersPing() && !over) {
+                unconfirmed.linkLost();
+            }
+        }
+
+        /* The node handles the requests of a link in order. */
+        private boolean answersPing() {
+            leader.beforeBlocking();
+            try {
+                direct(Request.op("ping"))
+                        .toCompletableFuture()
+                        .get(FLUSH_TIME.toMillis(), TimeUnit.MILLISECONDS);
+                return true;
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+                return false;
+            } catch (ExecutionException | TimeoutException e) {
+                return false;
+            }
+        }
+
+        /**
+         * Ends the link once its requests are answered. Acknowledgements do not count: they never
+         * cease, and their deliveries return to the queue.
+         *
+         * @param patience the time left for unconfirmed requests, which have no timeout of their
+         *     own
+         */
+        void endWhenDrained(Duration patience) {
             threads.after(
                     DRAIN_POLL,
                     () -> {
-                        if ((!over && unconfirmed.open() > 0)
+                        if ((!over && unconfirmed.open() > 0 && !patience.isNegative())
                                 || pending.all().stream()
                                         .anyMatch(
                                                 entry ->
                                                         entry.isCarriedBy(this)
                                                                 && entry.isFor(number + 1))) {
-                            endWhenDrained();
+                            endWhenDrained(patience.minus(DRAIN_POLL));
                         } else {
                             end("the node is leaving");
                         }

@@ -130,7 +130,7 @@ interface Reply {
         @Override
         public void finish() {
             Object reply = known;
-            if (reply == null || isDone()) {
+            if (reply == null || reply instanceof Thread || isDone()) {
                 return;
             }
             Object before = Correlation.enter(correlation);
@@ -206,7 +206,7 @@ interface Reply {
         @Override
         public T get(long timeout, TimeUnit unit)
                 throws InterruptedException, ExecutionException, TimeoutException {
-            help();
+            finish();
             long end = connection.threads().nanos() + unit.toNanos(timeout);
             long left;
             do {
@@ -254,17 +254,8 @@ interface Reply {
                     return isDone();
                 }
             }
-            help();
+            finish();
             return true;
-        }
-
-        /*
-         * Completes an arrived reply instead of waiting for another thread to do it.
-         */
-        private void help() {
-            if (!(known instanceof Thread)) {
-                finish();
-            }
         }
     }
 }

@@ -53,6 +53,9 @@ final class UnconfirmedRequests {
             // The caller sends it with a confirmation, which waits for a new link or throws.
             ended(1);
             return false;
+        } catch (RuntimeException | Error e) {
+            ended(1);
+            throw e;
         }
     }
 

@@ -184,14 +184,6 @@ public final class PublishForm {
                 .end();
     }
 
-    /** Takes the receipts of one reply to several requests. */
-    @FunctionalInterface
-    public interface Receipts {
-
-        /** Takes the receipt of the request with that id. */
-        void take(long id, PublishReceipt receipt);
-    }
-
     /**
      * One reply to several requests.
      *
@@ -216,14 +208,6 @@ public final class PublishForm {
         }
         return new ReceiptRun(
                 id, (int) count, in.ulid(), (int) Math.min(Integer.MAX_VALUE, in.number()));
-    }
-
-    /** Reads one reply to several requests, and passes on each receipt. */
-    public static void receipts(BinaryReader in, Receipts each) {
-        ReceiptRun run = receipts(in);
-        for (int i = 0; i < run.count(); i++) {
-            each.take(run.id() + i, run.receipt(i));
-        }
     }
 
     /** Reads the reply to a request to publish, after its id. */

@@ -289,6 +289,13 @@ class PublishFormTest {
                 .isEqualTo(new PublishForm.Shared(List.of("one"), message));
     }
 
+    private static void readReceipts(BinaryReader in, Map<Long, PublishReceipt> into) {
+        PublishForm.ReceiptRun run = PublishForm.receipts(in);
+        for (int i = 0; i < run.count(); i++) {
+            into.put(run.id() + i, run.receipt(i));
+        }
+    }
+
     @Test
     void oneReplyMayBeToSeveralRequests() {
         Ulid id = new Ulid(3, -1);
@@ -297,7 +304,7 @@ class PublishFormTest {
         BinaryReader in = new BinaryReader(out.toBytes(), new StringCache());
         assertThat(in.next()).isEqualTo(MessageType.PUBLISHED_RUN);
         Map<Long, PublishReceipt> read = new TreeMap<>();
-        PublishForm.receipts(in, read::put);
+        readReceipts(in, read);
         assertThat(read).isEqualTo(Map.of(70L, new PublishReceipt(id, Optional.empty(), 4)));
         out.clear();
         Ulid first = new Ulid(3, 5);
@@ -305,7 +312,7 @@ class PublishFormTest {
         in = new BinaryReader(out.toBytes(), new StringCache());
         in.next();
         read.clear();
-        PublishForm.receipts(in, read::put);
+        readReceipts(in, read);
         assertThat(read.keySet()).containsExactly(70L, 71L, 72L);
         assertThat(read.get(72L).messageId()).isEqualTo(new Ulid(3, 7));
         assertThat(read.get(72L).matched()).isEqualTo(4);

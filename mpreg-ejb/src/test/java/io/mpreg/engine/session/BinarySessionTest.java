@@ -65,7 +65,10 @@ class BinarySessionTest {
                             receipts.add(Map.entry(in.number(), PublishForm.receipt(in)));
                     case MessageType.PUBLISHED_RUN -> {
                         runs++;
-                        PublishForm.receipts(in, (id, r) -> receipts.add(Map.entry(id, r)));
+                        PublishForm.ReceiptRun run = PublishForm.receipts(in);
+                        for (int i = 0; i < run.count(); i++) {
+                            receipts.add(Map.entry(run.id() + i, run.receipt(i)));
+                        }
                     }
                     case MessageType.SENT ->
                             sent.add(Map.entry(in.number(), QueueForm.receipt(in)));

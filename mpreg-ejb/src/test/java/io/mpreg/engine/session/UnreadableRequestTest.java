@@ -159,7 +159,12 @@ class UnreadableRequestTest {
                                 case MessageType.JSON ->
                                         refused.add((Map<?, ?>) Json.parse(in.rest()));
                                 case MessageType.PUBLISHED -> published.add(in.number());
-                                default -> PublishForm.receipts(in, (id, r) -> published.add(id));
+                                default -> {
+                                    PublishForm.ReceiptRun run = PublishForm.receipts(in);
+                                    for (int i = 0; i < run.count(); i++) {
+                                        published.add(run.id() + i);
+                                    }
+                                }
                             }
                         }
                         sent.sent();

@@ -69,7 +69,7 @@ public final class Publisher {
     /**
      * The last publication of the current burst that was checked; guarded by the sequencer lock.
      */
-    private @Nullable Envelope envelope;
+    private @Nullable AdmittedPublication lastAdmitted;
 
     /** Null outside a cluster; set before there are clients. */
     private @Nullable Forwarder forwarder;
@@ -136,7 +136,7 @@ public final class Publisher {
      */
     public @Nullable CompletableFuture<Void> end() {
         burstMillis = NO_BURST;
-        envelope = null;
+        lastAdmitted = null;
         CompletableFuture<Void> pause = takePause();
         shared.sequencer.unlock();
         return pause;
@@ -164,13 +164,13 @@ public final class Publisher {
 
     /** Publishes a FIRE_AND_FORGET message. */
     public PublishReceipt publish(ClientContext context, Publication publication) {
-        Envelope checked = envelope;
+        AdmittedPublication checked = lastAdmitted;
         return checked != null && shared.sequencer.isHeld() && checked.covers(context, publication)
                 ? publishLike(checked, publication)
                 : publish(context, publication, true, null);
     }
 
-    private PublishReceipt publishLike(Envelope checked, Publication publication) {
+    private PublishReceipt publishLike(AdmittedPublication checked, Publication publication) {
         ClientContext context = checked.context();
         Payload payload = context.encode(publication.payload());
         UnifiedMessage message =
@@ -207,7 +207,7 @@ public final class Publisher {
             matched = sequence(context.caller(), message, now, blocking, given == null, 1);
             // A traced publication has a span of its own.
             if (burstMillis != NO_BURST && !headers.values().containsKey(Headers.TRACE_PARENT)) {
-                envelope = new Envelope(context, publication, topic, headers);
+                lastAdmitted = new AdmittedPublication(context, publication, topic, headers);
             }
             pause = takePause();
             blocked = shared.sequencer.isOutermost() ? shared.blockedOffers.take() : blocked;

@@ -12,7 +12,8 @@ import io.mpreg.engine.topic.TopicName;
  * @param topic the validated topic
  * @param headers the headers with those of the publisher's thread
  */
-record Envelope(ClientContext context, Publication publication, TopicName topic, Headers headers) {
+record AdmittedPublication(
+        ClientContext context, Publication publication, TopicName topic, Headers headers) {
 
     /** Returns whether the checks of this publication hold for another one, which has no id yet. */
     @SuppressWarnings("ReferenceEquality") // the decoder repeats objects, and a miss is harmless
