@@ -17,6 +17,7 @@ import java.security.cert.X509Certificate;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Function;
 import javax.net.ssl.SSLEngine;
@@ -63,7 +64,26 @@ final class NodeAdmission implements TcpAdmission {
     String ticket(Purpose purpose, User user) {
         return user.isAnonymous() || purpose == Purpose.MEMBER
                 ? pass(purpose)
-                : ports.tickets().issue(user);
+                : prefix(purpose) + ports.tickets().issue(user);
+    }
+
+    /* The ticket of a link begins with the pass, so that a client's ticket opens none. */
+    private String prefix(Purpose purpose) {
+        return purpose == Purpose.CLIENT ? "" : pass(purpose);
+    }
+
+    private Optional<User> redeem(Preface preface) {
+        String prefix = prefix(preface.purpose());
+        String ticket = preface.ticket();
+        return ticket.length() > prefix.length()
+                        && isSame(ticket.substring(0, prefix.length()), prefix)
+                ? ports.tickets().redeem(ticket.substring(prefix.length()))
+                : Optional.empty();
+    }
+
+    private static boolean isSame(String given, String secret) {
+        return MessageDigest.isEqual(
+                given.getBytes(StandardCharsets.UTF_8), secret.getBytes(StandardCharsets.UTF_8));
     }
 
     private String pass(Purpose purpose) {
@@ -93,9 +113,7 @@ final class NodeAdmission implements TcpAdmission {
     }
 
     private User identify(Preface preface, LoopSocket socket) {
-        if (MessageDigest.isEqual(
-                preface.ticket().getBytes(StandardCharsets.UTF_8),
-                pass(preface.purpose()).getBytes(StandardCharsets.UTF_8))) {
+        if (isSame(preface.ticket(), pass(preface.purpose()))) {
             return User.ANONYMOUS;
         }
         if (preface.purpose() == Purpose.CLIENT && preface.ticket().isEmpty()) {
@@ -105,13 +123,7 @@ final class NodeAdmission implements TcpAdmission {
                     .orElse(User.ANONYMOUS);
         }
         User user =
-                ports.tickets()
-                        .redeem(preface.ticket())
-                        .filter(
-                                holder ->
-                                        preface.purpose() == Purpose.CLIENT
-                                                || (preface.purpose() == Purpose.GATEWAY
-                                                        && !holder.isAnonymous()))
+                redeem(preface)
                         .orElseThrow(
                                 () ->
                                         refusal(

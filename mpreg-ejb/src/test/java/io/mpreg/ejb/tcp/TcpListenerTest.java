@@ -220,11 +220,12 @@ class TcpListenerTest {
                             "client " + revoked,
                             "client " + pass,
                             "member " + pass,
+                            "gateway " + node.admission.ticket(Purpose.CLIENT, ann),
                             "member " + node.admission.ticket(Purpose.CLIENT, ann),
                             "client " + node.admission.ticket(Purpose.MEMBER, ann),
                             "client "
                                     + node.admission.ticket(
-                                            Purpose.GATEWAY,
+                                            Purpose.CLIENT,
                                             new User("eu", Set.of(User.FEDERATION_ROLE))),
                             "client "
                                     + node.admission.ticket(
