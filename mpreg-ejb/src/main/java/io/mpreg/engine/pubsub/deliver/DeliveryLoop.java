@@ -194,7 +194,7 @@ final class DeliveryLoop implements CooperativeTask {
     /** Claims the next run if one is needed; returns whether the caller must start it. */
     boolean schedule() {
         if (scheduled) {
-            if (spinning) {
+            if (spinning && isDeliverable()) {
                 spinning = false;
             }
             return false;
