@@ -1,5 +1,6 @@
 package io.mpreg.client.connection;
 
+import io.mpreg.api.Attachment;
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregAccessException;
 import io.mpreg.api.MpregException;
@@ -102,6 +103,11 @@ public final class Connection implements AutoCloseable {
         return connector;
     }
 
+    /** Returns whether the node is in this process. */
+    public boolean isBridged() {
+        return connector.attachment() == Attachment.BRIDGED;
+    }
+
     public ClientThreads threads() {
         return threads;
     }
@@ -178,10 +184,10 @@ public final class Connection implements AutoCloseable {
         Attempt attempt = usable;
         Link way = attempt == null ? null : attempt.link;
         if (attempt == null || way == null || !attempt.takesAtOnce(request)) {
+
             return false;
         }
-        request.limitTo(attempt.terms);
-        return attempt.unconfirmed.send(request, bytes, way);
+        return attempt.unconfirmed.send(request, bytes, way, attempt.terms);
     }
 
     private <T> CompletionStage<T> begun(Request request, Duration timeout, Reply.Mapped<T> reply) {

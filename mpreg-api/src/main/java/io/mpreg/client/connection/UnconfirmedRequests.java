@@ -2,6 +2,7 @@ package io.mpreg.client.connection;
 
 import io.mpreg.api.MpregException;
 import io.mpreg.client.link.Link;
+import io.mpreg.client.request.LinkTerms;
 import io.mpreg.client.request.Request;
 import java.util.concurrent.atomic.AtomicLong;
 
@@ -10,7 +11,8 @@ import java.util.concurrent.atomic.AtomicLong;
  * so two counters replace their entries in {@link PendingRequests}. The node treats them like any
  * other request.
  *
- * <p><b>Bounds.</b> Nothing is sent while 4,096 requests or about 8 MiB are unanswered.
+ * <p><b>Bounds.</b> Nothing is sent while 4,096 requests, half of the node's limit or about 8 MiB
+ * are unanswered.
  *
  * <p><b>Threads.</b> Safe for use by any number of threads; replies arrive one at a time.
  */
@@ -41,11 +43,12 @@ final class UnconfirmedRequests {
     /**
      * Sends a request of about this size; returns false if the window is full or the link refuses.
      */
-    boolean send(Request request, int bytes, Link link) {
+    boolean send(Request request, int bytes, Link link, LinkTerms terms) {
         long open = open();
-        if (open >= MAX_REQUESTS || open * bytes >= MAX_BYTES) {
+        if (open >= Math.min(MAX_REQUESTS, terms.maxRequests() / 2) || open * bytes >= MAX_BYTES) {
             return false;
         }
+        request.limitTo(terms);
         try {
             link.send(request, sent.incrementAndGet(), open < PendingRequests.FEW);
             return true;

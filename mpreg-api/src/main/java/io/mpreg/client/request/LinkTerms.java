@@ -14,11 +14,12 @@ import java.util.Set;
  * @param features the optional binary features that the node supports
  * @param packFrom the size in bytes from which messages are compressed; 0 for never
  * @param maxBytes the size limit of a message in bytes, over all its parts
+ * @param maxRequests the node's limit of unanswered requests
  */
-public record LinkTerms(Set<String> features, int packFrom, long maxBytes) {
+public record LinkTerms(Set<String> features, int packFrom, long maxBytes, long maxRequests) {
 
     /** The terms before the reply to {@code hello}. */
-    public static final LinkTerms NONE = new LinkTerms(Set.of(), 0, Long.MAX_VALUE);
+    public static final LinkTerms NONE = new LinkTerms(Set.of(), 0, Long.MAX_VALUE, Long.MAX_VALUE);
 
     /** The envelope that a node allows around a payload sent in parts. */
     private static final int ENVELOPE_BYTES = 64 << 10;
@@ -33,7 +34,8 @@ public record LinkTerms(Set<String> features, int packFrom, long maxBytes) {
                 features.contains(Feature.PACKING) ? packFrom : 0,
                 features.contains(Feature.PARTS)
                         ? Math.max(frame, payload + ENVELOPE_BYTES)
-                        : frame);
+                        : frame,
+                limits.has("openRequests") ? limits.whole("openRequests") : Long.MAX_VALUE);
     }
 
     boolean packs(int bytes) {

@@ -1,6 +1,5 @@
 package io.mpreg.client.topic;
 
-import io.mpreg.api.Attachment;
 import io.mpreg.api.Guarantee;
 import io.mpreg.api.Message;
 import io.mpreg.api.Payload;
@@ -63,7 +62,7 @@ public final class RemoteTopics implements TopicClient {
         Payload payload = codec.encode(publication.payload());
         Publication encoded = publication.payload(payload);
         if (publication.guarantee() != Guarantee.FIRE_AND_FORGET
-                || connection.connector().attachment() == Attachment.BRIDGED
+                || connection.isBridged()
                 || !connection.sendUnconfirmed(Request.publish(encoded), payload.weight())) {
             TopicClient.super.publishUnconfirmed(encoded);
         }

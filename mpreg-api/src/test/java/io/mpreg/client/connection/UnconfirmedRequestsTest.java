@@ -8,6 +8,7 @@ import io.mpreg.api.topic.PublishReceipt;
 import io.mpreg.client.ClientThreads;
 import io.mpreg.client.link.Link;
 import io.mpreg.client.request.ClientFailures;
+import io.mpreg.client.request.LinkTerms;
 import io.mpreg.client.request.Request;
 import io.mpreg.wire.Fields;
 import io.mpreg.wire.bin.BinaryWriter;
@@ -17,6 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.logging.Logger;
 import java.util.logging.SimpleFormatter;
 import java.util.stream.IntStream;
@@ -55,6 +57,8 @@ class UnconfirmedRequestsTest {
                 }
             };
 
+    private LinkTerms terms = LinkTerms.NONE;
+
     @AfterEach
     void stop() {
         threads.close();
@@ -62,7 +66,7 @@ class UnconfirmedRequestsTest {
 
     private int fill(int bytes) {
         int sent = 0;
-        while (requests.send(Request.op("publish"), bytes, link)) {
+        while (requests.send(Request.op("publish"), bytes, link, terms)) {
             sent++;
         }
         return sent;
@@ -96,6 +100,13 @@ class UnconfirmedRequestsTest {
         reply("ok", 65);
 
         assertThat(fill(10)).isEqualTo(66);
+    }
+
+    @Test
+    void halfOfTheNodesLimitIsLeftToOtherRequests() {
+        terms = new LinkTerms(Set.of(), 0, Long.MAX_VALUE, 100);
+
+        assertThat(fill(10)).isEqualTo(50);
     }
 
     @Test

@@ -45,7 +45,11 @@ class FrameQueueTest {
                 Publication publication = Publication.on("t" + random.nextInt(2)).payload(payload);
                 Request request = Request.publish(publication);
                 request.limitTo(
-                        new LinkTerms(refers ? Set.of(Feature.REFERENCES) : Set.of(), 0, LONGEST));
+                        new LinkTerms(
+                                refers ? Set.of(Feature.REFERENCES) : Set.of(),
+                                0,
+                                LONGEST,
+                                Long.MAX_VALUE));
                 queue.add(request, i);
                 added.add(publication);
                 if (random.nextInt(400) == 0) {

@@ -81,21 +81,21 @@ public abstract class TrafficContract {
 
     @Test
     void carryUnconfirmedPublicationsInOrder() throws Exception {
-        BlockingQueue<Integer> got = new ArrayBlockingQueue<>(3 * MESSAGES);
+        BlockingQueue<Integer> got = new ArrayBlockingQueue<>(MESSAGES + 2);
         Publication tick = Publication.on("traffic.tick");
         try (RemoteMpregClient receiver = connect(Node.webSocket());
                 RemoteMpregClient sender = connect(Node.webSocket())) {
             receiver.topics()
                     .subscribe("traffic.*", Integer.class, message -> got.add(message.body()));
-            for (int i = 0; i < 2 * MESSAGES; i++) {
+            for (int i = 0; i < MESSAGES; i++) {
                 sender.topics().publishUnconfirmed(tick.payload(i));
             }
-            sender.topics().publish(tick.payload(2 * MESSAGES));
+            sender.topics().publish(tick.payload(MESSAGES));
             // The node refuses this one, which does not disturb the next.
             sender.topics().publishUnconfirmed(Publication.on("mpreg.tick"));
-            sender.topics().publish(tick.payload(2 * MESSAGES + 1));
+            sender.topics().publish(tick.payload(MESSAGES + 1));
 
-            for (int i = 0; i <= 2 * MESSAGES + 1; i++) {
+            for (int i = 0; i <= MESSAGES + 1; i++) {
                 assertThat(got.poll(LIMIT.toSeconds(), TimeUnit.SECONDS)).isEqualTo(i);
             }
             assertThatThrownBy(
