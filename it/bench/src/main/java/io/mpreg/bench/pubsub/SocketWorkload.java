@@ -108,7 +108,7 @@ public final class SocketWorkload implements Workload {
         lines.progress("warming up");
         // The variants share their code, so they share one warm-up, by turns.
         for (int turn = 0; turn < WarmUp.TURNS; turn++) {
-            contenders.get(turn % own).flow().run(WarmUp.seconds(options, "mpreg") / WarmUp.TURNS);
+            contenders.get(turn % own).flow().run(WarmUp.shared(options, own) / WarmUp.TURNS);
         }
         for (TopicSubject contender : contenders.subList(own, contenders.size())) {
             contender.flow().run(WarmUp.seconds(options, contender.name()));

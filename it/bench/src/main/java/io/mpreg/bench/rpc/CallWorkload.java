@@ -81,7 +81,7 @@ public final class CallWorkload implements Workload {
             Callers.throughput(
                     subjects.get(turn % own).callee(),
                     callers,
-                    WarmUp.seconds(options, "mpreg") / WarmUp.TURNS);
+                    WarmUp.shared(options, own) / WarmUp.TURNS);
         }
         for (CallSubject peer : subjects.subList(own, subjects.size())) {
             Callers.throughput(peer.callee(), callers, WarmUp.seconds(options, peer.name()));

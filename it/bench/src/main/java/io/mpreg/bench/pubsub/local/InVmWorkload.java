@@ -53,7 +53,7 @@ public final class InVmWorkload implements Workload {
     public void measure(Options options, Lines lines) throws Exception {
         boolean quick = options.flags().contains("--quick");
         int rounds = options.number("rounds", quick ? 5 : 9);
-        int messages = options.number("messages", quick ? 1_000_000 : 5_000_000);
+        int messages = options.number("messages", quick ? 2_500_000 : 5_000_000);
         int bytes = options.number("bytes", 128);
         Payload payload = new Payload("application/octet-stream", new byte[bytes]);
         String text = "x".repeat(bytes);
