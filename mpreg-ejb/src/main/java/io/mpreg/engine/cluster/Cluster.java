@@ -14,6 +14,7 @@ import io.mpreg.engine.cluster.spi.Member;
 import io.mpreg.engine.cluster.spi.MemberInfo;
 import io.mpreg.engine.cluster.spi.RequestHandler;
 import io.mpreg.engine.cluster.spi.SendResult;
+import io.mpreg.engine.cluster.spi.Standing;
 import io.mpreg.engine.memory.MemoryBudget;
 import io.mpreg.engine.time.HybridClock;
 import io.mpreg.engine.time.Platform;
@@ -60,6 +61,7 @@ public final class Cluster implements AutoCloseable {
     private final List<Runnable> firstPeerListeners = new CopyOnWriteArrayList<>();
     private final AtomicBoolean closed = new AtomicBoolean();
     private volatile List<Member> members;
+    private volatile Standing standing = new ViewStanding(this);
 
     /**
      * Creates a member that is alone.
@@ -156,6 +158,16 @@ public final class Cluster implements AutoCloseable {
     /** Returns the threads for the work between members; they must run no application code. */
     public Executor workers() {
         return group.workers();
+    }
+
+    /** Returns what this node may conclude. Ask again at each use: it is set during the start. */
+    public Standing standing() {
+        return standing;
+    }
+
+    /** Sets the source of {@link #standing()}, before the cluster starts. */
+    public void standing(Standing source) {
+        standing = source;
     }
 
     public Catalog catalog() {

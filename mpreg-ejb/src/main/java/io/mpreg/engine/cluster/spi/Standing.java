@@ -1,0 +1,30 @@
+package io.mpreg.engine.cluster.spi;
+
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * What this node may conclude about its cluster. A view says who answers now; only the standing
+ * says whether that is everybody.
+ *
+ * <p><b>Threads.</b> Thread-safe. No method blocks.
+ */
+public interface Standing {
+    /**
+     * Returns whether this node misses no definition and has the catalog of every member in its
+     * view. It is cheap enough for each message.
+     */
+    boolean isCurrent();
+
+    /**
+     * Returns a future that completes when this node is current. After a bounded wait it fails with
+     * {@code UNAVAILABLE}, and says what the node waits for.
+     */
+    CompletableFuture<Void> whenCurrent();
+
+    /** Returns the ids of all nodes of the cluster, running or not, this one included. */
+    Set<String> nodes();
+
+    /** Returns the nodes that are not in the view. They may hold what no member has. */
+    Set<String> away();
+}
