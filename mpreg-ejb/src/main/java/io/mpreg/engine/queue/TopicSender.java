@@ -13,6 +13,7 @@ import io.mpreg.engine.gate.Action;
 import io.mpreg.engine.gate.Permissions;
 import io.mpreg.engine.queue.cluster.ClusterQueues;
 import io.mpreg.engine.queue.cluster.directory.QueueHosts;
+import io.mpreg.engine.queue.cluster.protocol.OwnerFrames;
 import io.mpreg.engine.queue.cluster.send.SendOptions;
 import io.mpreg.engine.queue.live.BindingInterest;
 import io.mpreg.engine.queue.live.QueueContext;
@@ -41,7 +42,8 @@ import org.jspecify.annotations.Nullable;
  * Sends to the queues that are bound to a topic.
  *
  * <p>If several queues get a copy and some refuse it, the send succeeds and names the others; if
- * all refuse, it fails as the first one did.
+ * all refuse, it fails as the first one did. A queue that is away has not refused: the send fails,
+ * as a guaranteed publication does.
  *
  * <p><b>Threads.</b> Thread-safe.
  */
@@ -187,20 +189,53 @@ final class TopicSender {
             List<CompletableFuture<SendReceipt>> outcomes) {
         List<String> reached = new ArrayList<>();
         Set<String> patterns = new LinkedHashSet<>();
-        CompletionException failure = null;
+        Map<String, MpregException> failures = new LinkedHashMap<>(0);
         for (int i = 0; i < outcomes.size(); i++) {
             patterns.addAll(queues.get(i).patterns());
             try {
                 outcomes.get(i).join();
                 reached.add(queues.get(i).name());
             } catch (CompletionException e) {
-                failure = failure == null ? e : failure;
+                failures.put(queues.get(i).name(), OwnerFrames.typed(e));
             }
         }
-        if (reached.isEmpty() && failure != null) {
-            throw failure;
+        for (MpregException failure : failures.values()) {
+            if (failure.code() == ErrorCode.UNAVAILABLE || failure.code() == ErrorCode.TIMED_OUT) {
+                throw incomplete(routed, failure, reached, failures);
+            }
+        }
+        if (reached.isEmpty() && !failures.isEmpty()) {
+            throw failures.values().iterator().next();
         }
         return routed.receipt(reached, List.copyOf(patterns), time);
+    }
+
+    private static MpregException incomplete(
+            Routed routed,
+            MpregException why,
+            List<String> reached,
+            Map<String, MpregException> failures) {
+        Map<String, String> refused = new LinkedHashMap<>();
+        failures.forEach((queue, failure) -> refused.put(queue, failure.code().id()));
+        Map<String, Object> details = new LinkedHashMap<>(why.details());
+        details.put("messageId", routed.id.toString());
+        details.put("topic", routed.topic.value());
+        details.put("queues", reached);
+        details.put("refused", refused);
+        return MpregException.of(
+                why.code(),
+                "message "
+                        + routed.id
+                        + " on '"
+                        + routed.topic
+                        + "' was not kept by the queues "
+                        + refused.keySet()
+                        + ": "
+                        + why.getMessage()
+                        + (reached.isEmpty() ? "" : "; it was kept by " + reached)
+                        + ". Send it again with this messageId; with EXACTLY_ONCE no queue gets it twice",
+                details,
+                why);
     }
 
     private CompletableFuture<RoutedReceipt> noMatch(Routed routed, int tries) {
