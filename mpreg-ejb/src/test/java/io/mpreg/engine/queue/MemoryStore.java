@@ -4,6 +4,7 @@ import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.queue.Durability;
 import io.mpreg.engine.queue.spi.DeadLetterCause;
+import io.mpreg.engine.queue.spi.Failures;
 import io.mpreg.engine.queue.spi.MessageContent;
 import io.mpreg.engine.queue.spi.QueueStore;
 import io.mpreg.engine.queue.spi.StoredMessage;
@@ -57,7 +58,8 @@ public final class MemoryStore implements QueueStore {
     }
 
     @Override
-    public void failed(long ref, int group, int times, Durability level, Progress progress) {
+    public void failed(
+            long ref, int group, Failures failures, Durability level, Progress progress) {
         progress.reached(ref, Durability.MEMORY);
     }
 

@@ -2,6 +2,7 @@ package io.mpreg.engine.rpc;
 
 import io.mpreg.api.queue.Durability;
 import io.mpreg.engine.queue.spi.DeadLetterCause;
+import io.mpreg.engine.queue.spi.Failures;
 import io.mpreg.engine.queue.spi.MessageContent;
 import io.mpreg.engine.queue.spi.QueueStore;
 import io.mpreg.engine.queue.spi.StoredCopies;
@@ -17,7 +18,7 @@ public final class SurvivingStore implements QueueStore {
 
     private final Map<Integer, StoredQueue> queues = new LinkedHashMap<>();
     private final TreeMap<Long, StoredMessage> messages = new TreeMap<>();
-    private final Map<Long, Map<Integer, Integer>> failed = new HashMap<>();
+    private final Map<Long, StoredCopies> failed = new HashMap<>();
     private long refs;
     private boolean dead;
 
@@ -45,7 +46,7 @@ public final class SurvivingStore implements QueueStore {
                                 ref,
                                 message.head(),
                                 message.content().size(),
-                                new StoredCopies(0, failed.getOrDefault(ref, Map.of()), Map.of())));
+                                failed.getOrDefault(ref, StoredCopies.FRESH)));
     }
 
     @Override
@@ -84,9 +85,10 @@ public final class SurvivingStore implements QueueStore {
     }
 
     @Override
-    public void failed(long ref, int group, int times, Durability level, Progress progress) {
+    public void failed(
+            long ref, int group, Failures failures, Durability level, Progress progress) {
         if (!dead) {
-            failed.put(ref, Map.of(group, times));
+            failed.put(ref, StoredCopies.FRESH.failed(group, failures));
             progress.reached(ref, Durability.DISK);
         }
     }

@@ -13,6 +13,7 @@ import io.mpreg.engine.journal.recovery.Recovery;
 import io.mpreg.engine.queue.live.QueueContext;
 import io.mpreg.engine.queue.spi.ConsumerName;
 import io.mpreg.engine.queue.spi.DeadLetterCause;
+import io.mpreg.engine.queue.spi.Failures;
 import io.mpreg.engine.queue.spi.MessageContent;
 import io.mpreg.engine.queue.spi.QueueStore;
 import io.mpreg.engine.queue.spi.QueueStore.Progress;
@@ -324,8 +325,19 @@ final class ReplicatedStore implements QueueStore {
     }
 
     @Override
-    public void failed(long ref, int group, int times, Durability level, Progress progress) {
-        change(ref, StoredCopies.FRESH.failed(group, times), progress);
+    public void failed(
+            long ref, int group, Failures failures, Durability level, Progress progress) {
+        change(ref, StoredCopies.FRESH.failed(group, failures), progress);
+    }
+
+    @Override
+    public void failed(
+            long ref,
+            ConsumerName receiver,
+            Failures failures,
+            Durability level,
+            Progress progress) {
+        change(ref, StoredCopies.FRESH.failed(receiver, failures), progress);
     }
 
     @Override

@@ -105,8 +105,18 @@ public interface QueueStore extends AutoCloseable {
         progress.reached(ref, level);
     }
 
-    /** Records the number of failed deliveries of a copy. */
-    void failed(long ref, int group, int times, Durability level, Progress progress);
+    /** Records the failed deliveries of a group's copy. */
+    void failed(long ref, int group, Failures failures, Durability level, Progress progress);
+
+    /** Records the failed deliveries of a BROADCAST or QUORUM to one consumer. */
+    default void failed(
+            long ref,
+            ConsumerName receiver,
+            Failures failures,
+            Durability level,
+            Progress progress) {
+        progress.reached(ref, level);
+    }
 
     /** Records that a copy is a dead letter. */
     void deadLetter(

@@ -9,67 +9,87 @@ import java.util.stream.Stream;
  * The stored progress of a message's copies. The update methods return a new value.
  *
  * @param finished the groups that are done, one bit each
- * @param failed the number of failed deliveries by group
+ * @param failed the failed deliveries by group
  * @param dead the dead letters by group
  * @param acknowledged the consumers that have acknowledged a BROADCAST or QUORUM
  * @param left the consumers that are no longer its addressees
+ * @param failedAt its failed deliveries by consumer
  */
 public record StoredCopies(
         long finished,
-        Map<Integer, Integer> failed,
+        Map<Integer, Failures> failed,
         Map<Integer, DeadLetterCause> dead,
         List<ConsumerName> acknowledged,
-        List<ConsumerName> left) {
+        List<ConsumerName> left,
+        Map<ConsumerName, Failures> failedAt) {
 
     /** The progress of a new message. */
-    public static final StoredCopies FRESH = new StoredCopies(0, Map.of(), Map.of());
+    public static final StoredCopies FRESH =
+            new StoredCopies(0, Map.of(), Map.of(), List.of(), List.of(), Map.of());
 
     public StoredCopies {
         failed = Map.copyOf(failed);
         dead = Map.copyOf(dead);
         acknowledged = List.copyOf(acknowledged);
         left = List.copyOf(left);
-    }
-
-    /** Creates the progress of a message that has a copy for each group. */
-    public StoredCopies(
-            long finished, Map<Integer, Integer> failed, Map<Integer, DeadLetterCause> buried) {
-        this(finished, failed, buried, List.of(), List.of());
+        failedAt = Map.copyOf(failedAt);
     }
 
     /** Marks a group as done. */
     public StoredCopies finished(int group) {
         Map<Integer, DeadLetterCause> next = new HashMap<>(dead);
         next.remove(group);
-        return new StoredCopies(finished | 1L << group, failed, next, acknowledged, left);
+        return new StoredCopies(finished | 1L << group, failed, next, acknowledged, left, failedAt);
     }
 
-    /** Sets a group's number of failed deliveries. */
-    public StoredCopies failed(int group, int times) {
-        Map<Integer, Integer> counts = new HashMap<>(failed);
-        counts.put(group, times);
-        return new StoredCopies(finished, counts, dead, acknowledged, left);
+    /** Sets a group's failed deliveries. */
+    public StoredCopies failed(int group, Failures failures) {
+        return new StoredCopies(
+                finished,
+                with(failed, Map.of(group, failures)),
+                dead,
+                acknowledged,
+                left,
+                failedAt);
+    }
+
+    /** Sets the failed deliveries of a BROADCAST or QUORUM to one consumer. */
+    public StoredCopies failed(ConsumerName receiver, Failures failures) {
+        return new StoredCopies(
+                finished,
+                failed,
+                dead,
+                acknowledged,
+                left,
+                with(failedAt, Map.of(receiver, failures)));
     }
 
     /** Marks a group's copy as a dead letter. */
     public StoredCopies dead(int group, DeadLetterCause cause) {
-        Map<Integer, DeadLetterCause> next = new HashMap<>(dead);
-        next.put(group, cause);
-        return new StoredCopies(finished, failed, next, acknowledged, left);
+        return new StoredCopies(
+                finished, failed, with(dead, Map.of(group, cause)), acknowledged, left, failedAt);
     }
 
     /** Adds an acknowledgement. */
     public StoredCopies acknowledged(ConsumerName receiver) {
-        return new StoredCopies(finished, failed, dead, with(acknowledged, receiver), left);
+        return new StoredCopies(
+                finished, failed, dead, with(acknowledged, List.of(receiver)), left, failedAt);
     }
 
     /** Marks an addressee as having left. */
     public StoredCopies left(ConsumerName receiver) {
-        return new StoredCopies(finished, failed, dead, acknowledged, with(left, receiver));
+        return new StoredCopies(
+                finished, failed, dead, acknowledged, with(left, List.of(receiver)), failedAt);
     }
 
-    private static List<ConsumerName> with(List<ConsumerName> some, ConsumerName another) {
-        return Stream.concat(some.stream(), Stream.of(another)).toList();
+    private static List<ConsumerName> with(List<ConsumerName> some, List<ConsumerName> more) {
+        return Stream.concat(some.stream(), more.stream()).toList();
+    }
+
+    private static <K, V> Map<K, V> with(Map<K, V> some, Map<K, V> later) {
+        Map<K, V> all = new HashMap<>(some);
+        all.putAll(later);
+        return all;
     }
 
     /** Returns the groups whose copies are dead letters, one bit each. */
@@ -79,16 +99,14 @@ public record StoredCopies(
 
     /** Adds later progress. */
     public StoredCopies and(StoredCopies later) {
-        Map<Integer, Integer> counts = new HashMap<>(failed);
-        counts.putAll(later.failed);
-        Map<Integer, DeadLetterCause> letters = new HashMap<>(dead);
-        letters.putAll(later.dead);
+        Map<Integer, DeadLetterCause> letters = with(dead, later.dead);
         letters.keySet().removeIf(group -> group >= 0 && (later.finished & 1L << group) != 0);
         return new StoredCopies(
                 finished | later.finished,
-                counts,
+                with(failed, later.failed),
                 letters,
-                Stream.concat(acknowledged.stream(), later.acknowledged.stream()).toList(),
-                Stream.concat(left.stream(), later.left.stream()).toList());
+                with(acknowledged, later.acknowledged),
+                with(left, later.left),
+                with(failedAt, later.failedAt));
     }
 }

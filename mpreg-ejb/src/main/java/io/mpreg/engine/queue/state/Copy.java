@@ -81,6 +81,8 @@ public sealed class Copy {
         FAN_OUT,
         /** The copy becomes a dead letter. */
         GIVE_UP,
+        /** The copy is created within the pause after a failure, as by recovery. */
+        FOUND_BACKING_OFF,
         /** Recovery has found a dead letter. */
         FOUND_DEAD,
         /** The copy has expired, was purged or redriven, or is no longer needed. */

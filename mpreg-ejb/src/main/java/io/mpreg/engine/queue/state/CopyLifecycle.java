@@ -7,6 +7,7 @@ import static io.mpreg.engine.queue.state.Copy.Event.DELAY;
 import static io.mpreg.engine.queue.state.Copy.Event.DELIVER;
 import static io.mpreg.engine.queue.state.Copy.Event.DISCARD;
 import static io.mpreg.engine.queue.state.Copy.Event.FAN_OUT;
+import static io.mpreg.engine.queue.state.Copy.Event.FOUND_BACKING_OFF;
 import static io.mpreg.engine.queue.state.Copy.Event.FOUND_DEAD;
 import static io.mpreg.engine.queue.state.Copy.Event.GIVE_UP;
 import static io.mpreg.engine.queue.state.Copy.Event.NO_CONSUMER;
@@ -25,6 +26,7 @@ import static io.mpreg.engine.queue.state.Copy.State.READY;
 import static io.mpreg.engine.queue.state.Copy.State.SCHEDULED;
 import static io.mpreg.engine.queue.state.Copy.State.UNCLAIMED;
 import static io.mpreg.engine.queue.state.CopyLifecycle.Action.CANCEL_TIMER;
+import static io.mpreg.engine.queue.state.CopyLifecycle.Action.CLAIM_KEY;
 import static io.mpreg.engine.queue.state.CopyLifecycle.Action.DEQUEUE;
 import static io.mpreg.engine.queue.state.CopyLifecycle.Action.ENQUEUE;
 import static io.mpreg.engine.queue.state.CopyLifecycle.Action.FREE_KEY;
@@ -44,6 +46,7 @@ import io.mpreg.api.Guarantee;
 import io.mpreg.api.queue.QueueSettings;
 import io.mpreg.engine.queue.capacity.QueueCapacity;
 import io.mpreg.engine.queue.spi.DeadLetterCause;
+import io.mpreg.engine.queue.spi.Failures;
 import io.mpreg.engine.queue.spi.MessageContent;
 import io.mpreg.engine.queue.state.Copy.Event;
 import io.mpreg.engine.queue.state.Copy.State;
@@ -68,6 +71,7 @@ final class CopyLifecycle {
         on(NEW, DELAY, SCHEDULED, SET_TIMER),
         on(NEW, OFFER, READY, ENQUEUE),
         on(NEW, GIVE_UP, DEAD, STORE_DEAD, KEEP_DEAD),
+        on(NEW, FOUND_BACKING_OFF, BACKOFF, CLAIM_KEY, SET_TIMER),
         on(NEW, FOUND_DEAD, DEAD, KEEP_DEAD),
         on(NEW, DISCARD, DONE, STORE_DONE),
         on(SCHEDULED, OFFER, READY, ENQUEUE),
@@ -111,6 +115,8 @@ final class CopyLifecycle {
         REQUEUE,
         /** Removes the copy from the ready copies and frees its ordering key. */
         DEQUEUE,
+        /** Takes the ordering key, or the next turn for it. */
+        CLAIM_KEY,
         /** Passes the ordering key to the next copy and wakes a consumer for it. */
         FREE_KEY,
         /** Schedules the end of the delay or backoff. */
@@ -131,7 +137,7 @@ final class CopyLifecycle {
         RELEASE,
         /** Adds a dead letter, and discards the oldest one beyond the limit. */
         KEEP_DEAD,
-        /** Stores the number of failed deliveries. */
+        /** Stores the number of failed deliveries and the end of the pause. */
         STORE_FAILURES,
         /** Stores the dead letter's cause. */
         STORE_DEAD,
@@ -246,6 +252,7 @@ final class CopyLifecycle {
                     wake(copy);
                 }
                 case DEQUEUE -> leave(copy, true);
+                case CLAIM_KEY -> ready(copy).claimKey(copy);
                 case FREE_KEY -> leave(copy, false);
                 case SET_TIMER -> {
                     schedule.delay(copy, due);
@@ -258,7 +265,8 @@ final class CopyLifecycle {
                 case UNLOAD -> unload(copy);
                 case RELEASE -> release(copy, event == ACK);
                 case KEEP_DEAD -> keepDead(copy, Objects.requireNonNull(cause));
-                case STORE_FAILURES -> step.effects().failed(copy);
+                case STORE_FAILURES ->
+                        storeFailures(copy, row.to == BACKOFF ? step.ageAt(copy, due) : 0);
                 case STORE_DEAD -> {
                     counters.deadLettered++;
                     step.effects().deadLetter(copy, Objects.requireNonNull(cause));
@@ -274,6 +282,16 @@ final class CopyLifecycle {
             copy.cached = content;
         }
         watchExpiry(copy);
+    }
+
+    /** Makes a new copy ready, or lets it wait for the rest of the pause after its last failure. */
+    void offer(Copy copy, Failures failures) {
+        long due = failures.retryAge() == 0 ? step.now() : step.timeAt(copy, failures.retryAge());
+        if (due > step.now()) {
+            fire(copy, FOUND_BACKING_OFF, due);
+        } else {
+            fire(copy, OFFER);
+        }
     }
 
     /** Makes a copy a dead letter, or discards it if the queue keeps no dead letters. */
@@ -399,6 +417,15 @@ final class CopyLifecycle {
         DeadLetters.Dead evicted = dead.add(copy, cause);
         if (evicted != null) {
             fire(evicted.copy(), DISCARD);
+        }
+    }
+
+    private void storeFailures(Copy copy, long retryAge) {
+        Failures failures = new Failures(copy.failed, retryAge);
+        if (!(copy instanceof Copy.Directed directed)) {
+            step.effects().failed(copy.ref, copy.group, failures);
+        } else if (copy.fanOut().remember(directed.target.name, failures)) {
+            step.effects().failed(copy.ref, directed.target.name, failures);
         }
     }
 

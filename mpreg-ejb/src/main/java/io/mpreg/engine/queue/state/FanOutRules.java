@@ -4,6 +4,7 @@ import io.mpreg.engine.queue.spi.Addressee;
 import io.mpreg.engine.queue.spi.ConsumerIdKind;
 import io.mpreg.engine.queue.spi.ConsumerName;
 import io.mpreg.engine.queue.spi.DeadLetterCause;
+import io.mpreg.engine.queue.spi.Failures;
 import io.mpreg.engine.queue.spi.QueueStore;
 import io.mpreg.engine.queue.spi.StoredCopies;
 import io.mpreg.engine.queue.state.Copy.Event;
@@ -32,7 +33,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class FanOutRules {
 
-    private static final int MAX_ADDRESSEES = 1024;
     private static final long RECONNECT_TIMEOUT_MS = 60_000;
 
     private final CopyLifecycle copies;
@@ -65,7 +65,7 @@ final class FanOutRules {
                 new PendingAddressees(
                         attached.values().stream()
                                 .flatMap(Optional::stream)
-                                .limit(MAX_ADDRESSEES)
+                                .limit(FanOutState.MAX_NAMES)
                                 .toList());
         if (!addressees.all().isEmpty()) {
             pending.add(addressees);
@@ -275,16 +275,18 @@ final class FanOutRules {
     private void direct(
             Copy original, ConsumerState consumer, @Nullable Addressee addressee, short failed) {
         Copy.Directed copy = new Copy.Directed(original, consumer, addressee);
-        copy.failed = failed;
+        Failures before = original.fanOut().failuresOf(consumer.name);
+        copy.failed = (short) Math.max(failed, before.count());
         original.fanOut().add(copy);
         consumer.copies.add(copy);
         copies.load(copy, original.cached);
-        copies.fire(copy, Event.OFFER);
+        copies.offer(copy, before);
     }
 
     private void await(Copy original, Addressee addressee, short failed) {
         Copy.Awaited copy = new Copy.Awaited(original, addressee);
-        copy.failed = failed;
+        copy.failed =
+                (short) Math.max(failed, original.fanOut().failuresOf(addressee.name()).count());
         copies.fire(copy, Event.AWAIT);
         copies.expireAt(copy, waitsUntil(copy, addressee));
     }

@@ -4,6 +4,7 @@ import io.mpreg.api.Guarantee;
 import io.mpreg.engine.queue.spi.Addressee;
 import io.mpreg.engine.queue.spi.ConsumerName;
 import io.mpreg.engine.queue.spi.DeadLetterCause;
+import io.mpreg.engine.queue.spi.Failures;
 import io.mpreg.engine.queue.spi.StoredCopies;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -19,6 +20,9 @@ import org.jspecify.annotations.Nullable;
 /** The progress of one BROADCAST or QUORUM message. Guarded by the queue's lock. */
 final class FanOutState extends Copy.Siblings {
 
+    /** The limit of addressees, and of consumers whose failures outlast their stay. */
+    static final int MAX_NAMES = 1024;
+
     final Copy original;
 
     /** True if the message was sent with addressees. */
@@ -28,6 +32,9 @@ final class FanOutState extends Copy.Siblings {
     final Map<ConsumerName, Addressee> expected = new LinkedHashMap<>(0);
 
     final Set<Copy.Awaited> awaited = new LinkedHashSet<>(0);
+
+    /** The failed deliveries by consumer. Its next copy goes on from them. */
+    final Map<ConsumerName, Failures> failures = new HashMap<>(0);
 
     /** The cause with which a copy has failed for good, if one has. */
     @Nullable DeadLetterCause failure;
@@ -44,6 +51,7 @@ final class FanOutState extends Copy.Siblings {
     FanOutState(Copy original, List<Addressee> addressees, StoredCopies stored) {
         this.original = original;
         this.addressed = !addressees.isEmpty();
+        failures.putAll(stored.failedAt());
         acknowledged.addAll(stored.acknowledged());
         acknowledgements = stored.acknowledged().size();
         for (Addressee addressee : addressees) {
@@ -114,6 +122,19 @@ final class FanOutState extends Copy.Siblings {
     /** Returns whether the consumer has acknowledged the message. */
     boolean isDone(ConsumerState consumer) {
         return done.contains(consumer) || acknowledged.contains(consumer.name);
+    }
+
+    /** Notes a consumer's failures; returns false if too many other consumers have failed. */
+    boolean remember(ConsumerName name, Failures latest) {
+        boolean fits = failures.size() < MAX_NAMES || failures.containsKey(name);
+        if (fits) {
+            failures.put(name, latest);
+        }
+        return fits;
+    }
+
+    Failures failuresOf(ConsumerName name) {
+        return failures.getOrDefault(name, Failures.NONE);
     }
 
     /** Stops waiting for an addressee. */

@@ -4,6 +4,7 @@ import io.mpreg.api.Ulid;
 import io.mpreg.engine.queue.spi.Addressee;
 import io.mpreg.engine.queue.spi.ConsumerName;
 import io.mpreg.engine.queue.spi.DeadLetterCause;
+import io.mpreg.engine.queue.spi.Failures;
 import io.mpreg.engine.queue.spi.StoredCopies;
 import io.mpreg.engine.queue.spi.StoredHead;
 import io.mpreg.engine.queue.spi.StoredMark;
@@ -34,6 +35,7 @@ public record QueueContents(List<Held> messages, List<StoredMark> marks) {
         state.inFlight.select(any -> true).forEach(state::giveBack);
         Map<Copy, DeadLetterCause> causes = new HashMap<>();
         dead(state).forEach(dead -> causes.put(dead.copy(), dead.cause()));
+        Map<Copy, Long> retryAges = state.retryAges();
         Map<Long, List<Copy>> byMessage =
                 all(state)
                         .sorted(Comparator.comparingLong(copy -> copy.order))
@@ -42,13 +44,17 @@ public record QueueContents(List<Held> messages, List<StoredMark> marks) {
                                         Copy::ref, LinkedHashMap::new, Collectors.toList()));
         return new QueueContents(
                 byMessage.values().stream()
-                        .map(copies -> describe(state, queue, copies, causes))
+                        .map(copies -> describe(state, queue, copies, causes, retryAges))
                         .toList(),
                 state.deduplication().openMarks(queue, state.now(), millis));
     }
 
     private static Held describe(
-            QueueState state, int queue, List<Copy> copies, Map<Copy, DeadLetterCause> causes) {
+            QueueState state,
+            int queue,
+            List<Copy> copies,
+            Map<Copy, DeadLetterCause> causes,
+            Map<Copy, Long> retryAges) {
         Copy first = copies.get(0);
         long groups = first.terms.isDirected() ? state.groups.mask() : 0;
         StoredCopies progress = StoredCopies.FRESH;
@@ -57,7 +63,10 @@ public record QueueContents(List<Held> messages, List<StoredMark> marks) {
             if (cause != null) {
                 progress = progress.dead(copy.group, cause);
             } else if (copy.failed > 0 && copy.group >= 0) {
-                progress = progress.failed(copy.group, copy.failed);
+                progress =
+                        progress.failed(
+                                copy.group,
+                                new Failures(copy.failed, retryAges.getOrDefault(copy, 0L)));
             }
             groups |= copy.group >= 0 ? 1L << copy.group : 0;
         }
@@ -66,6 +75,9 @@ public record QueueContents(List<Held> messages, List<StoredMark> marks) {
             addressees = List.copyOf(first.fanOut().expected.values());
             for (ConsumerName name : first.fanOut().acknowledgedBy()) {
                 progress = progress.acknowledged(name);
+            }
+            for (Map.Entry<ConsumerName, Failures> one : first.fanOut().failures.entrySet()) {
+                progress = progress.failed(one.getKey(), one.getValue());
             }
         } else if ((groups & state.groups.mask()) == 0) {
             // No group may inherit the dead letter of a group that is gone.

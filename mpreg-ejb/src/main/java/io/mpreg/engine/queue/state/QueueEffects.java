@@ -3,6 +3,7 @@ package io.mpreg.engine.queue.state;
 import io.mpreg.api.queue.Durability;
 import io.mpreg.engine.queue.spi.ConsumerName;
 import io.mpreg.engine.queue.spi.DeadLetterCause;
+import io.mpreg.engine.queue.spi.Failures;
 import io.mpreg.engine.queue.spi.QueueStore;
 import io.mpreg.engine.queue.spi.StoredMark;
 import io.mpreg.engine.time.Deadlines;
@@ -101,11 +102,12 @@ public final class QueueEffects {
         add((store, level, progress) -> store.left(ref, receiver, level, progress));
     }
 
-    void failed(Copy copy) {
-        long ref = copy.ref;
-        int group = copy.group;
-        int times = copy.failed;
-        add((store, level, progress) -> store.failed(ref, group, times, level, progress));
+    void failed(long ref, int group, Failures failures) {
+        add((store, level, progress) -> store.failed(ref, group, failures, level, progress));
+    }
+
+    void failed(long ref, ConsumerName receiver, Failures failures) {
+        add((store, level, progress) -> store.failed(ref, receiver, failures, level, progress));
     }
 
     void deadLetter(Copy copy, DeadLetterCause cause) {

@@ -7,6 +7,7 @@ import io.mpreg.engine.queue.capacity.QueueCapacity;
 import io.mpreg.engine.queue.spi.BrowsePosition;
 import io.mpreg.engine.queue.spi.ConsumerName;
 import io.mpreg.engine.queue.spi.DeadLetterCause;
+import io.mpreg.engine.queue.spi.Failures;
 import io.mpreg.engine.queue.spi.MessageContent;
 import io.mpreg.engine.queue.spi.QueueEngineSettings;
 import io.mpreg.engine.queue.spi.QueueGauges;
@@ -20,7 +21,9 @@ import io.mpreg.engine.queue.state.Copy.State;
 import io.mpreg.engine.time.Deadlines;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -202,7 +205,7 @@ public final class QueueState {
             original.siblings = new FanOutState(original, head.addressees(), stored);
             DeadLetterCause cause = stored.dead().get(QueueStore.ALL);
             if (cause == null) {
-                start(original, content);
+                start(original, content, Failures.NONE);
             } else {
                 copies.releaseMessage(original, false);
                 copies.fire(original, Event.FOUND_DEAD, cause);
@@ -219,8 +222,7 @@ public final class QueueState {
             copy.siblings = siblings;
             DeadLetterCause cause = stored.dead().get(group);
             if (cause == null) {
-                copy.failed = stored.failed().getOrDefault(group, 0).shortValue();
-                start(copy, content);
+                start(copy, content, stored.failed().getOrDefault(group, Failures.NONE));
             } else {
                 copies.fire(copy, Event.FOUND_DEAD, cause);
             }
@@ -234,9 +236,14 @@ public final class QueueState {
         }
     }
 
-    private void start(Copy copy, @Nullable MessageContent content) {
+    private void start(Copy copy, @Nullable MessageContent content, Failures failures) {
         copies.load(copy, content);
-        boolean delayed = copy.terms.notBefore() != 0 && copy.failed == 0;
+        if (failures.count() > 0) {
+            copy.failed = (short) failures.count();
+            copies.offer(copy, failures);
+            return;
+        }
+        boolean delayed = copy.terms.notBefore() != 0;
         long due = delayed ? step.toMonotonic(copy, copy.terms.notBefore()) : step.now();
         if (due > step.now()) {
             copies.fire(copy, Event.DELAY, due);
@@ -660,6 +667,18 @@ public final class QueueState {
     /** Returns the name under which messages wait for a consumer. Each owner has its own ids. */
     public ConsumerName nameFor(ConsumerName given, String owner) {
         return fanOut.nameFor(given, owner);
+    }
+
+    /** Returns the age of its message at which each copy's backoff ends. */
+    Map<Copy, Long> retryAges() {
+        Map<Copy, Long> ages = new HashMap<>();
+        copies.schedule.forEachDelay(
+                due -> {
+                    if (due.copy.state == State.BACKOFF) {
+                        ages.put(due.copy, step.ageAt(due.copy, due.at));
+                    }
+                });
+        return ages;
     }
 
     /** Returns the number of deliveries in flight. */

@@ -62,7 +62,17 @@ final class QueueStep {
      * clock does not change the remaining wait.
      */
     long toMonotonic(Copy copy, long time) {
-        return Deadlines.after(now, time - copy.sentAt - copy.age(now, millis));
+        return timeAt(copy, time - copy.sentAt);
+    }
+
+    /** Returns the age that a message has at a monotonic time. */
+    long ageAt(Copy copy, long time) {
+        return Deadlines.after(copy.age(now, millis), Deadlines.after(time, -now));
+    }
+
+    /** Returns the monotonic time at which a message has an age. */
+    long timeAt(Copy copy, long age) {
+        return Deadlines.after(now, age - copy.age(now, millis));
     }
 
     boolean hasExpired(Copy copy) {

@@ -41,22 +41,36 @@ final class ReadyCopies {
 
     /** Adds a copy for the first time. */
     void add(Copy copy) {
-        if (copy.terms.orderingKey().isPresent()) {
-            String key = copy.terms.orderingKey().get();
-            KeyQueue sameKey = byKey.get(key);
-            if (sameKey != null) {
-                sameKey.waiting.addLast(copy);
-                behind++;
-                return;
-            }
-            byKey.put(key, new KeyQueue(copy));
+        if (claimKey(copy)) {
+            insert(copy);
+        } else {
+            behind++;
         }
-        insert(copy);
     }
 
-    /** Adds a copy that was taken earlier and still holds its ordering key. */
+    /** Gives a copy its ordering key; returns false if it has to wait for its turn. */
+    boolean claimKey(Copy copy) {
+        if (copy.terms.orderingKey().isEmpty()) {
+            return true;
+        }
+        String key = copy.terms.orderingKey().get();
+        KeyQueue sameKey = byKey.get(key);
+        if (sameKey == null) {
+            byKey.put(key, new KeyQueue(copy));
+        } else {
+            sameKey.waiting.addLast(copy);
+        }
+        return sameKey == null;
+    }
+
+    /** Adds a copy that has claimed its ordering key before. */
     void putBack(Copy copy) {
-        insert(copy);
+        KeyQueue sameKey = copy.terms.orderingKey().map(byKey::get).orElse(null);
+        if (sameKey == null || sameKey.current == copy) {
+            insert(copy);
+        } else {
+            behind++;
+        }
     }
 
     /** Removes and returns the next deliverable copy, which keeps its ordering key. */
@@ -93,10 +107,12 @@ final class ReadyCopies {
         deliverable -= waited ? 1 : 0;
         Copy next;
         while ((next = sameKey.waiting.pollFirst()) != null) {
-            if (next.state == Copy.State.READY) {
-                behind--;
+            if (!next.state.hasEnded()) {
                 sameKey.current = next;
-                insert(next);
+                if (next.state == Copy.State.READY) {
+                    behind--;
+                    insert(next);
+                }
                 return;
             }
         }

@@ -16,6 +16,7 @@ import io.mpreg.engine.journal.spi.ReplayListener;
 import io.mpreg.engine.journal.spi.SyncLevel;
 import io.mpreg.engine.queue.spi.ConsumerName;
 import io.mpreg.engine.queue.spi.DeadLetterCause;
+import io.mpreg.engine.queue.spi.Failures;
 import io.mpreg.engine.queue.spi.MessageContent;
 import io.mpreg.engine.queue.spi.QueueStore;
 import io.mpreg.engine.queue.spi.QueueStore.Progress;
@@ -271,8 +272,19 @@ public final class JournalStore implements QueueStore {
     }
 
     @Override
-    public void failed(long ref, int group, int times, Durability level, Progress progress) {
-        work().states.change(ref, states -> states.failed(group, times), level, progress);
+    public void failed(
+            long ref, int group, Failures failures, Durability level, Progress progress) {
+        work().states.change(ref, states -> states.failed(group, failures), level, progress);
+    }
+
+    @Override
+    public void failed(
+            long ref,
+            ConsumerName receiver,
+            Failures failures,
+            Durability level,
+            Progress progress) {
+        work().states.change(ref, states -> states.failed(receiver, failures), level, progress);
     }
 
     @Override

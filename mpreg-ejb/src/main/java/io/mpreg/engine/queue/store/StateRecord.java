@@ -2,6 +2,7 @@ package io.mpreg.engine.queue.store;
 
 import io.mpreg.engine.queue.spi.ConsumerName;
 import io.mpreg.engine.queue.spi.DeadLetterCause;
+import io.mpreg.engine.queue.spi.Failures;
 import io.mpreg.engine.queue.spi.StoredCopies;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -12,23 +13,22 @@ import java.util.Map;
 /** The record format for the states of a message's copies. */
 final class StateRecord {
 
-    private static final int VERSION = 3;
-
-    /** The version without addressees that have left; still written if there are none. */
-    private static final int EARLIER = 2;
-
-    /** The version that also lacks acknowledgements. */
+    // Each version adds to the one before it. A record has the lowest one that holds it, from 2 on.
     private static final int FIRST = 1;
+    private static final int WITH_ACKNOWLEDGEMENTS = 2;
+    private static final int WITH_DEPARTURES = 3;
+    private static final int WITH_PAUSES = 4;
 
     private StateRecord() {}
 
     /** Encodes the states of the message with this sequence. */
     static byte[] write(long sequence, StoredCopies states) {
-        int version = states.left().isEmpty() ? EARLIER : VERSION;
+        int version = version(states);
         FieldWriter out =
                 new FieldWriter().bits8(version).bits64(sequence).bits64(states.finished());
         out.number(states.failed().size());
-        states.failed().forEach((group, times) -> out.number(group).number(times));
+        states.failed()
+                .forEach((group, failures) -> failures(out.number(group), failures, version));
         out.number(states.dead().size());
         states.dead()
                 .forEach(
@@ -39,10 +39,39 @@ final class StateRecord {
                                         .text(cause.lastError())
                                         .bits64(cause.diedAt()));
         receivers(out, states.acknowledged());
-        if (version == VERSION) {
+        if (version >= WITH_DEPARTURES) {
             receivers(out, states.left());
         }
+        if (version >= WITH_PAUSES) {
+            out.number(states.failedAt().size());
+            states.failedAt()
+                    .forEach(
+                            (who, failures) ->
+                                    failures(
+                                            out.text(who.group()).text(who.id()),
+                                            failures,
+                                            version));
+        }
         return out.toBytes();
+    }
+
+    private static int version(StoredCopies states) {
+        if (!states.failedAt().isEmpty()
+                || states.failed().values().stream().anyMatch(one -> one.retryAge() != 0)) {
+            return WITH_PAUSES;
+        }
+        return states.left().isEmpty() ? WITH_ACKNOWLEDGEMENTS : WITH_DEPARTURES;
+    }
+
+    private static void failures(FieldWriter out, Failures failures, int version) {
+        out.number(failures.count());
+        if (version >= WITH_PAUSES) {
+            out.number(failures.retryAge());
+        }
+    }
+
+    private static Failures failures(FieldReader in, int version) {
+        return new Failures((int) in.number(), version >= WITH_PAUSES ? in.number() : 0);
     }
 
     private static void receivers(FieldWriter out, List<ConsumerName> all) {
@@ -53,15 +82,15 @@ final class StateRecord {
     static Parsed read(ByteBuffer record) {
         FieldReader in = new FieldReader(record);
         int version = in.bits8();
-        if (version != FIRST && version != EARLIER) {
-            RecordVersions.check("message's state", version, VERSION);
+        if (version < FIRST || version > WITH_PAUSES) {
+            RecordVersions.check("message's state", version, WITH_PAUSES);
         }
         long sequence = in.bits64();
         long finished = in.bits64();
-        Map<Integer, Integer> failed = new HashMap<>();
+        Map<Integer, Failures> failed = new HashMap<>();
         for (long i = in.number(); i > 0; i--) {
             int group = (int) in.number();
-            failed.put(group, (int) in.number());
+            failed.put(group, failures(in, version));
         }
         Map<Integer, DeadLetterCause> buried = new HashMap<>();
         for (long i = in.number(); i > 0; i--) {
@@ -71,9 +100,15 @@ final class StateRecord {
             String lastError = in.text();
             buried.put(group, new DeadLetterCause(reason, attempts, lastError, in.bits64()));
         }
-        List<ConsumerName> acknowledged = version == FIRST ? List.of() : receivers(in);
-        List<ConsumerName> left = version == VERSION ? receivers(in) : List.of();
-        return new Parsed(sequence, new StoredCopies(finished, failed, buried, acknowledged, left));
+        List<ConsumerName> acknowledged =
+                version >= WITH_ACKNOWLEDGEMENTS ? receivers(in) : List.of();
+        List<ConsumerName> left = version >= WITH_DEPARTURES ? receivers(in) : List.of();
+        Map<ConsumerName, Failures> failedAt = new HashMap<>();
+        for (long i = version >= WITH_PAUSES ? in.number() : 0; i > 0; i--) {
+            failedAt.put(new ConsumerName(in.text(), in.text()), failures(in, version));
+        }
+        return new Parsed(
+                sequence, new StoredCopies(finished, failed, buried, acknowledged, left, failedAt));
     }
 
     private static List<ConsumerName> receivers(FieldReader in) {

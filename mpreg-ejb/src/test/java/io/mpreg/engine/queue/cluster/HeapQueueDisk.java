@@ -5,6 +5,7 @@ import io.mpreg.api.MpregException;
 import io.mpreg.api.queue.Durability;
 import io.mpreg.engine.journal.recovery.Recovery;
 import io.mpreg.engine.queue.spi.DeadLetterCause;
+import io.mpreg.engine.queue.spi.Failures;
 import io.mpreg.engine.queue.spi.MessageContent;
 import io.mpreg.engine.queue.spi.QueueStore;
 import io.mpreg.engine.queue.spi.QueueStore.Progress;
@@ -123,8 +124,9 @@ final class HeapQueueDisk {
         }
 
         @Override
-        public void failed(long ref, int group, int times, Durability level, Progress progress) {
-            change(ref, progress, StoredCopies.FRESH.failed(group, times));
+        public void failed(
+                long ref, int group, Failures failures, Durability level, Progress progress) {
+            change(ref, progress, StoredCopies.FRESH.failed(group, failures));
         }
 
         @Override

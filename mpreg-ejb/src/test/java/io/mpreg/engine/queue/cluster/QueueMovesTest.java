@@ -86,8 +86,8 @@ class QueueMovesTest {
                 Integer.class,
                 one -> failing.add(one.body() + "/" + one.attempt()));
         List<Integer> done = lab.consume("c", SPEC.group("done"));
-        lab.pass(20_000);
-        assertThat(failing).containsExactly("2/2", "4/1", "3/1");
+        lab.pass(72_000);
+        assertThat(failing).containsExactly("4/1", "3/1", "2/2");
         assertThat(done).containsExactly(4, 3);
     }
 

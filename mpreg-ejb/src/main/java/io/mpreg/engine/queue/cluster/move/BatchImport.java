@@ -9,6 +9,7 @@ import io.mpreg.engine.queue.live.LiveQueue;
 import io.mpreg.engine.queue.live.QueueRecovery;
 import io.mpreg.engine.queue.live.WriteResult;
 import io.mpreg.engine.queue.spi.DeadLetterCause;
+import io.mpreg.engine.queue.spi.Failures;
 import io.mpreg.engine.queue.spi.QueueStore;
 import io.mpreg.engine.queue.spi.StoredCopies;
 import io.mpreg.engine.queue.spi.StoredHead;
@@ -177,7 +178,7 @@ final class BatchImport {
             int group = Long.numberOfTrailingZeros(rest);
             int bit = Long.numberOfTrailingZeros(here(group));
             DeadLetterCause cause = one.copies().dead().get(group);
-            Integer failed = one.copies().failed().get(group);
+            Failures failed = one.copies().failed().get(group);
             if (cause != null) {
                 put(one.message(), 1L << bit, StoredCopies.FRESH.dead(bit, cause));
             } else {
@@ -224,12 +225,21 @@ final class BatchImport {
         List<WriteResult> writes = new ArrayList<>();
         copies.failed()
                 .forEach(
-                        (group, times) ->
+                        (group, failures) ->
                                 writes.add(
                                         write(
                                                 result ->
                                                         store.failed(
-                                                                ref, group, times, level,
+                                                                ref, group, failures, level,
+                                                                result))));
+        copies.failedAt()
+                .forEach(
+                        (name, failures) ->
+                                writes.add(
+                                        write(
+                                                result ->
+                                                        store.failed(
+                                                                ref, name, failures, level,
                                                                 result))));
         copies.dead()
                 .forEach(

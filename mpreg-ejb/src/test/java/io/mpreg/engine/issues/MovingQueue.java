@@ -1,0 +1,85 @@
+package io.mpreg.engine.issues;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.mpreg.api.queue.Consumer;
+import io.mpreg.api.queue.ConsumerSpec;
+import io.mpreg.api.queue.Delivery;
+import io.mpreg.api.queue.QueueSpec;
+import io.mpreg.engine.queue.QueueEngine;
+import io.mpreg.engine.queue.cluster.OwnerLab;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** The queue {@code q} among three nodes. It starts on node a, and moves in either way. */
+final class MovingQueue extends OwnerLab {
+
+    static final ConsumerSpec SPEC = ConsumerSpec.of("q");
+
+    enum Move {
+        HAND_OVER,
+        NEW_LEADER
+    }
+
+    /** A consumer that settles nothing. */
+    record Holder(Consumer consumer, List<Delivery<Integer>> deliveries) {
+        Delivery<Integer> last() {
+            return deliveries.get(deliveries.size() - 1);
+        }
+
+        List<String> attempts() {
+            return deliveries.stream().map(one -> one.body() + "/" + one.attempt()).toList();
+        }
+    }
+
+    private final Move move;
+
+    MovingQueue(Move move, long seed, QueueSpec.Builder spec) {
+        super(seed, "mpreg.queue.ack-timeout", "1h");
+        this.move = move;
+        at("a").create(spec.replicas(move == Move.NEW_LEADER ? 3 : 1).build());
+        if (move == Move.NEW_LEADER) {
+            pass(1_000);
+            lead("a");
+        }
+    }
+
+    MovingQueue(Move move) {
+        this(move, 1, QueueSpec.builder("q"));
+    }
+
+    /** Moves the queue to another node. No node stops, and no connection breaks. */
+    void move() {
+        String before = owner("c", "q");
+        if (move == Move.NEW_LEADER) {
+            lead(IDS.get((IDS.indexOf(before) + 1) % IDS.size()));
+        } else {
+            QueueEngine engine = nodes.node(before).queues();
+            engine.handOver();
+            engine.stay();
+            pass(1_000);
+        }
+        assertThat(owner("c", "q")).isNotEqualTo(before);
+    }
+
+    private void lead(String id) {
+        nodes.client(id).replicas().place("q", IDS, Optional.of(id));
+        pass(3_000);
+    }
+
+    Holder hold(String id, ConsumerSpec spec) {
+        List<Delivery<Integer>> deliveries = new ArrayList<>();
+        Consumer consumer = at(id).<Integer>consume(spec, Integer.class, deliveries::add);
+        pass(50);
+        return new Holder(consumer, deliveries);
+    }
+
+    /** Runs a task a number of times while the time passes. */
+    void repeat(int times, long millis, Runnable task) {
+        for (int i = 1; i <= times; i++) {
+            nodes.network().time().schedule(Duration.ofMillis(i * millis), task);
+        }
+    }
+}
