@@ -1,6 +1,7 @@
 /**
- * Recorded histories of concurrent operations, and their check for linearizability. The engine's
- * simulations and the benchmarks use it. Start at {@link io.mpreg.history.Linearizability}.
+ * Recorded histories of concurrent operations, and their checks. The engine's simulations and the
+ * fault rig use them. Start at {@link io.mpreg.history.DeliveryAudit} for messages, and at {@link
+ * io.mpreg.history.Linearizability} for other objects.
  */
 @NullMarked
 package io.mpreg.history;

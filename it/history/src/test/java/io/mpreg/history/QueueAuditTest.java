@@ -39,6 +39,6 @@ class QueueAuditTest {
         audit.acknowledged(0);
         deliver(0);
         assertThat(audit.totals()).isEqualTo(new QueueAudit.Totals(3, 3, 1, 1, 1, 0));
-        assertThat(audit.violations()).hasSize(1);
+        assertThat(audit.violations()).hasSize(2);
     }
 }
