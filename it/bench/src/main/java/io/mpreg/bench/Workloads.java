@@ -3,6 +3,10 @@ package io.mpreg.bench;
 import io.mpreg.bench.cache.CacheWorkload;
 import io.mpreg.bench.cache.ClusterCacheWorkload;
 import io.mpreg.bench.cluster.ClusterWorkload;
+import io.mpreg.bench.faults.ClusterFaultsWorkload;
+import io.mpreg.bench.faults.FaultsWorkload;
+import io.mpreg.bench.faults.RegistryWorkload;
+import io.mpreg.bench.faults.ReplicatedKillWorkload;
 import io.mpreg.bench.federation.CutsWorkload;
 import io.mpreg.bench.federation.FederationWorkload;
 import io.mpreg.bench.footprint.FootprintWorkload;
@@ -12,8 +16,6 @@ import io.mpreg.bench.kill.KillWorkload;
 import io.mpreg.bench.monitor.MonitorCostWorkload;
 import io.mpreg.bench.monitor.ScrapeWorkload;
 import io.mpreg.bench.monitor.SystemsWorkload;
-import io.mpreg.bench.partition.ClusterFaultsWorkload;
-import io.mpreg.bench.partition.ReplicatedKillWorkload;
 import io.mpreg.bench.pubsub.SeamWorkload;
 import io.mpreg.bench.pubsub.SocketWorkload;
 import io.mpreg.bench.pubsub.local.InVmWorkload;
@@ -29,6 +31,8 @@ import io.mpreg.bench.router.RouterWorkload;
 import io.mpreg.bench.rpc.CallWorkload;
 import io.mpreg.bench.rpc.GraphWorkload;
 import io.mpreg.bench.rpc.TriggerWorkload;
+import io.mpreg.bench.scenario.ScenariosWorkload;
+import io.mpreg.bench.scenario.UpgradeWorkload;
 import io.mpreg.bench.server.StartMode;
 import io.mpreg.bench.slow.SlowWorkload;
 import io.mpreg.bench.topics.ChurnWorkload;
@@ -102,6 +106,9 @@ public final class Workloads {
                     WorkloadSpec.of("cluster-cache", ClusterCacheWorkload::new)
                             .on("liberty", StartMode.BRIEF)
                             .takes("rounds puts operations reads port mpreg.*"),
+                    WorkloadSpec.of("registry", RegistryWorkload::new)
+                            .on("mixed", StartMode.BRIEF)
+                            .takes("queues samples nodes ear port mpreg.*"),
                     WorkloadSpec.of("cache", CacheWorkload::new)
                             .beside("caffeine hazelcast redis")
                             .takes("rounds keys operations monitor"),
@@ -147,6 +154,15 @@ public final class Workloads {
                     WorkloadSpec.of("replicated-kill", ReplicatedKillWorkload::new)
                             .on("mixed", StartMode.BRIEF)
                             .takes("rounds cuts restarts rate seed port"),
+                    WorkloadSpec.of("faults", FaultsWorkload::new)
+                            .on("mixed", StartMode.BRIEF)
+                            .takes("restarts rounds faults seed rate link nodes ear port mpreg.*"),
+                    WorkloadSpec.of("scenarios", ScenariosWorkload::new)
+                            .on("mixed", StartMode.BRIEF)
+                            .takes("only nodes ear port mpreg.*"),
+                    WorkloadSpec.of("upgrade", UpgradeWorkload::new)
+                            .on("mixed", StartMode.BRIEF)
+                            .takes("from ways nodes ear port mpreg.*"),
                     WorkloadSpec.of("replay-seam", root -> new SeamWorkload())
                             .takes("messages resubscriptions"),
                     WorkloadSpec.of("redeploy", RedeployWorkload::new)

@@ -8,19 +8,23 @@ import io.mpreg.api.topic.Publication;
 import io.mpreg.api.topic.SubscriptionSpec;
 import io.mpreg.bench.Options;
 import io.mpreg.bench.Workload;
+import io.mpreg.bench.load.AuditReport;
 import io.mpreg.bench.report.Lines;
 import io.mpreg.bench.report.Series;
+import io.mpreg.bench.rig.ProxyNetwork;
+import io.mpreg.bench.server.Await;
 import io.mpreg.bench.server.ClusterSpecs;
 import io.mpreg.bench.server.FederationSpecs;
 import io.mpreg.bench.server.NodeSpec;
+import io.mpreg.history.DeliveryAudit;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
-import java.util.TreeMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -35,6 +39,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 public final class CutsWorkload implements Workload {
 
     private final Path root;
+    private final DeliveryAudit audit = new DeliveryAudit();
 
     public CutsWorkload(Path root) {
         this.root = root;
@@ -48,7 +53,7 @@ public final class CutsWorkload implements Workload {
         ExecutorService threads = Executors.newCachedThreadPool();
         try (LinkedServers servers = new LinkedServers(root)) {
             List<NodeSpec> specs = servers.chain(Map.of("a", 1, "b", 1, "c", 1), on, options);
-            List<LinkProxy> links =
+            List<ProxyNetwork.Proxy> links =
                     List.of(servers.proxy(specs.get(0)), servers.proxy(specs.get(1)));
             servers.start(
                     List.of(
@@ -75,11 +80,11 @@ public final class CutsWorkload implements Workload {
             Random random = new Random(options.number("seed", 1));
             Series recovery = new Series();
             for (int cut = 1; cut <= cuts; cut++) {
-                recovery.add(
-                        interrupt(
-                                cut % 3 == 0 ? links : List.of(links.get(cut % 3 - 1)),
-                                flows,
-                                random));
+                Map<String, ProxyNetwork.Proxy> chosen = new HashMap<>();
+                for (int link : cut % 3 == 0 ? List.of(0, 1) : List.of(cut % 3 - 1)) {
+                    chosen.put(specs.get(link).node(), links.get(link));
+                }
+                recovery.add(interrupt(servers.network(), chosen, flows, random));
                 lines.progress("cut " + cut + " of " + cuts + ": " + flows);
             }
             flows.forEach(NumberedFlow::stop);
@@ -91,21 +96,27 @@ public final class CutsWorkload implements Workload {
             TimeUnit.SECONDS.sleep(2);
             Map<String, Object> settings = Map.of("on", on, "cuts", cuts, "rate", rate);
             lines.result("recovery_s", recovery, settings);
-            report(flows, lines, settings);
+            AuditReport.print(audit.check(), lines, settings);
         } finally {
             threads.shutdownNow();
         }
     }
 
     /* Returns the seconds from the restoration until the backlog has arrived. */
-    private static double interrupt(List<LinkProxy> links, List<NumberedFlow> flows, Random random)
+    private static double interrupt(
+            ProxyNetwork network,
+            Map<String, ProxyNetwork.Proxy> links,
+            List<NumberedFlow> flows,
+            Random random)
             throws IOException, InterruptedException {
         TimeUnit.MILLISECONDS.sleep(200L + random.nextInt(500));
-        links.forEach(LinkProxy::cut);
+        network.cut((from, to) -> links.containsKey(from) || links.containsKey(to));
         TimeUnit.MILLISECONDS.sleep(200L + random.nextInt(1_500));
-        for (LinkProxy link : links) {
-            link.restore();
+        // The messages and acknowledgements that the cut has held back are lost.
+        for (ProxyNetwork.Proxy link : links.values()) {
+            link.reset();
         }
+        network.heal();
         long restored = System.nanoTime();
         catchUp(flows);
         return (System.nanoTime() - restored) / 1e9;
@@ -114,36 +125,16 @@ public final class CutsWorkload implements Workload {
     private static void catchUp(List<NumberedFlow> flows) throws InterruptedException {
         for (NumberedFlow flow : flows) {
             int due = flow.confirmed();
-            LinkedServers.await(flows::toString, () -> flow.hasReached(due));
+            Await.until(flows::toString, () -> flow.hasReached(due));
         }
     }
 
-    private static void report(
-            List<NumberedFlow> flows, Lines lines, Map<String, Object> settings) {
-        Map<String, Integer> faults = new TreeMap<>();
-        flows.forEach(
-                flow ->
-                        flow.faults()
-                                .forEach(
-                                        (fault, count) ->
-                                                faults.merge(fault, count, Integer::sum)));
-        lines.result(
-                "confirmed",
-                Series.of(flows.stream().mapToInt(NumberedFlow::confirmed).sum()),
-                settings);
-        faults.forEach((fault, count) -> lines.result(fault, Series.of(count), settings));
-        if (faults.values().stream().anyMatch(count -> count > 0)) {
-            throw new IllegalStateException(
-                    "not exactly once and in order: " + faults + " " + flows);
-        }
-    }
-
-    private static NumberedFlow topic(MpregClient from, MpregClient to)
-            throws InterruptedException {
+    private NumberedFlow topic(MpregClient from, MpregClient to) throws InterruptedException {
         String topic = "to-" + to.node().cluster() + ".topic";
         NumberedFlow flow =
                 new NumberedFlow(
                         topic,
+                        audit,
                         number ->
                                 from.topics()
                                         .publish(
@@ -161,7 +152,7 @@ public final class CutsWorkload implements Workload {
                                 flow.arrived(Objects.requireNonNull(message.body()));
                             }
                         });
-        LinkedServers.await(
+        Await.until(
                 () -> "the interest in " + topic,
                 () -> {
                     from.topics().publish(topic + ".probe", 0);
@@ -170,12 +161,13 @@ public final class CutsWorkload implements Workload {
         return flow;
     }
 
-    private static NumberedFlow queue(MpregClient from, MpregClient to) {
+    private NumberedFlow queue(MpregClient from, MpregClient to) {
         String target = to.node().cluster();
         String queue = "to-" + target + ".queue";
         NumberedFlow flow =
                 new NumberedFlow(
                         queue,
+                        audit,
                         number ->
                                 from.queues()
                                         .send(

@@ -9,6 +9,8 @@ import io.mpreg.bench.Workload;
 import io.mpreg.bench.pubsub.TopicsAcrossClusters;
 import io.mpreg.bench.report.Lines;
 import io.mpreg.bench.report.Series;
+import io.mpreg.bench.rig.ProxyNetwork;
+import io.mpreg.bench.server.Await;
 import io.mpreg.bench.server.ClusterSpecs;
 import io.mpreg.bench.server.FederationSpecs;
 import io.mpreg.bench.server.NodeSpec;
@@ -46,7 +48,7 @@ public final class FederationWorkload implements Workload {
                             options.settings().getOrDefault("on", "liberty"),
                             options);
             NodeSpec source = specs.get(0);
-            LinkProxy proxy = servers.proxy(source);
+            ProxyNetwork.Proxy proxy = servers.proxy(source);
             // Once the proxy has counted bytes and is closed, the link takes the direct URL.
             String urls =
                     FederationSpecs.url(proxy.port()) + "," + FederationSpecs.url(source.port());
@@ -75,7 +77,7 @@ public final class FederationWorkload implements Workload {
             MpregClient client = servers.connect(source.port());
             long connects = LinkedServers.link(client, "b").connects();
             proxy.close();
-            LinkedServers.await(
+            Await.until(
                     () -> "the direct link",
                     () -> LinkedServers.link(client, "b").connects() > connects);
             new TopicsAcrossClusters(root)
@@ -86,7 +88,7 @@ public final class FederationWorkload implements Workload {
     /*
      * The baseline is the best case without federation: each node of the other cluster subscribes once, over its own binary connection, and the other three systems' connections cost nothing.
      */
-    private void fanOut(List<NodeSpec> specs, LinkProxy link, Options options, Lines lines)
+    private void fanOut(List<NodeSpec> specs, ProxyNetwork.Proxy link, Options options, Lines lines)
             throws Exception {
         int subscribers = options.number("subscribers", 1_000);
         int messages = options.number("messages", options.quick() ? 200 : 2_000);
@@ -96,7 +98,7 @@ public final class FederationWorkload implements Workload {
         LongAdder probes = new LongAdder();
         try (LinkedServers clients = new LinkedServers(root)) {
             MpregClient publisher = clients.connect(specs.get(0).port());
-            LinkProxy direct = clients.proxy(specs.get(0));
+            ProxyNetwork.Proxy direct = clients.proxy(specs.get(0));
             for (int node = 0; node < nodes; node++) {
                 clients.connect(direct.port())
                         .topics()
@@ -118,7 +120,7 @@ public final class FederationWorkload implements Workload {
                                 Payload.class,
                                 message -> probes.increment());
             }
-            LinkedServers.await(
+            Await.until(
                     () -> "the interest to cross",
                     () -> {
                         publisher.topics().publish("fan.probe" + (nodes - 1), 0);
@@ -130,7 +132,7 @@ public final class FederationWorkload implements Workload {
             for (int sent = 1; sent <= messages; sent++) {
                 publisher.topics().publish(TOPIC, "x".repeat(Math.max(0, bytes - 2)));
                 long due = (long) (sent == messages ? sent : sent - WINDOW) * (subscribers + nodes);
-                LinkedServers.await(
+                Await.until(
                         () -> due + " deliveries, and got " + delivered,
                         () -> delivered.sum() >= due);
             }
@@ -166,16 +168,16 @@ public final class FederationWorkload implements Workload {
     }
 
     /* The gateway tries its URLs in turn, so either may have been the first to answer. */
-    private static void moveLinkTo(LinkProxy proxy, MpregClient dialling)
+    private static void moveLinkTo(ProxyNetwork.Proxy proxy, MpregClient dialling)
             throws InterruptedException {
         for (int attempt = 0; attempt < 5 && !proxy.isUsed(); attempt++) {
             long connects = LinkedServers.link(dialling, "a").connects();
             dialling.federation().openBreaker("a");
-            LinkedServers.await(
+            Await.until(
                     () -> "the link to end",
                     () -> LinkedServers.link(dialling, "a").state() == LinkStatus.State.DOWN);
             dialling.federation().resetBreaker("a");
-            LinkedServers.await(
+            Await.until(
                     () -> "the link to return",
                     () -> LinkedServers.link(dialling, "a").connects() > connects);
         }

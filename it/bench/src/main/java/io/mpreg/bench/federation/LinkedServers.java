@@ -3,6 +3,7 @@ package io.mpreg.bench.federation;
 import io.mpreg.api.MpregClient;
 import io.mpreg.api.federation.LinkStatus;
 import io.mpreg.bench.Options;
+import io.mpreg.bench.rig.ProxyNetwork;
 import io.mpreg.bench.server.Application;
 import io.mpreg.bench.server.FederationSpecs;
 import io.mpreg.bench.server.NodeSpec;
@@ -13,7 +14,6 @@ import io.mpreg.client.RemoteMpregClient;
 import io.mpreg.client.RemoteOptions;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
@@ -21,21 +21,19 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.TimeUnit;
-import java.util.function.BooleanSupplier;
-import java.util.function.Supplier;
 
 /** The servers, proxies and clients of one run, which are closed in reverse order. */
 final class LinkedServers implements AutoCloseable {
 
     private static final int PORT = 9580;
-    private static final Duration LIMIT = Duration.ofMinutes(1);
 
     private final Servers servers;
+    private final ProxyNetwork network = new ProxyNetwork();
     private final Deque<AutoCloseable> open = new ArrayDeque<>();
 
     LinkedServers(Path root) {
         servers = new Servers(root);
+        open.push(network);
     }
 
     /** Returns the specs of a chain of clusters, in the order of their names. */
@@ -61,10 +59,13 @@ final class LinkedServers implements AutoCloseable {
         return nodes;
     }
 
-    LinkProxy proxy(NodeSpec target) throws IOException {
-        LinkProxy proxy = new LinkProxy(target.port());
-        open.push(proxy);
-        return proxy;
+    /** Returns a proxy in front of a node, which a cut of the network names by that node. */
+    ProxyNetwork.Proxy proxy(NodeSpec target) throws IOException {
+        return network.link("", target.node(), target.port());
+    }
+
+    ProxyNetwork network() {
+        return network;
     }
 
     RemoteMpregClient connect(int port) {
@@ -76,17 +77,6 @@ final class LinkedServers implements AutoCloseable {
 
     static LinkStatus link(MpregClient client, String neighbour) {
         return client.federation().status().link(neighbour).orElseThrow();
-    }
-
-    static void await(Supplier<String> what, BooleanSupplier condition)
-            throws InterruptedException {
-        long end = System.nanoTime() + LIMIT.toNanos();
-        while (!condition.getAsBoolean()) {
-            if (System.nanoTime() - end > 0) {
-                throw new IllegalStateException("waited in vain for " + what.get());
-            }
-            TimeUnit.MILLISECONDS.sleep(20);
-        }
     }
 
     @Override

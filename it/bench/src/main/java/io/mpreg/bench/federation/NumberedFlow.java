@@ -1,24 +1,24 @@
 package io.mpreg.bench.federation;
 
-import java.util.BitSet;
-import java.util.Map;
-import java.util.concurrent.atomic.AtomicInteger;
+import io.mpreg.history.DeliveryAudit;
+import java.util.List;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.IntConsumer;
 
-/** A sender of consecutive numbers, and the audit of their arrival. Thread-safe. */
+/**
+ * A blocking sender and its receiver, whose messages must arrive once and in order. Thread-safe.
+ */
 final class NumberedFlow {
 
     private final String name;
+    private final DeliveryAudit audit;
     private final IntConsumer sender;
-    private final AtomicInteger confirmed = new AtomicInteger();
-    private final BitSet arrived = new BitSet();
-    private int duplicated;
-    private int reordered;
+    private volatile int confirmed = -1;
     private volatile String end = "";
 
-    NumberedFlow(String name, IntConsumer sender) {
+    NumberedFlow(String name, DeliveryAudit audit, IntConsumer sender) {
         this.name = name;
+        this.audit = audit;
         this.sender = sender;
     }
 
@@ -26,8 +26,10 @@ final class NumberedFlow {
         try {
             for (long due = System.nanoTime(); end.isEmpty(); due += 1_000_000_000L / perSecond) {
                 LockSupport.parkNanos(due - System.nanoTime());
-                sender.accept(confirmed.get());
-                confirmed.incrementAndGet();
+                int number = audit.sending(List.of(name), name, name);
+                sender.accept(number);
+                audit.confirmed(number);
+                confirmed = number;
             }
         } catch (RuntimeException e) {
             end = " " + e;
@@ -39,36 +41,24 @@ final class NumberedFlow {
         end = " stopped";
     }
 
+    /** Returns the number of the last confirmed message. */
     int confirmed() {
-        return confirmed.get();
+        return confirmed;
     }
 
-    synchronized void arrived(int number) {
-        if (arrived.get(number)) {
-            duplicated++;
-        } else if (number < arrived.length()) {
-            reordered++;
-        }
-        arrived.set(number);
+    /* A link promises to repeat nothing, so every arrival counts as the final one. */
+    void arrived(int number) {
+        audit.delivered(name, number, "");
+        audit.acknowledged(name, number);
     }
 
-    /** Returns whether the last of so many messages, or a later one, has arrived. */
-    synchronized boolean hasReached(int count) {
-        return arrived.length() >= count;
-    }
-
-    synchronized Map<String, Integer> faults() {
-        return Map.of(
-                "lost",
-                confirmed.get() - arrived.cardinality(),
-                "duplicated",
-                duplicated,
-                "reordered",
-                reordered);
+    /** Returns whether the message of a number, or a later one, has arrived. */
+    boolean hasReached(int number) {
+        return audit.newestReceived(name) >= number;
     }
 
     @Override
-    public synchronized String toString() {
-        return name + " " + arrived.cardinality() + "/" + confirmed + end;
+    public String toString() {
+        return name + " " + audit.newestReceived(name) + "/" + confirmed + end;
     }
 }

@@ -82,6 +82,12 @@ public final class Lines {
         print("RATIO", line);
     }
 
+    /** Prints the outcome of one scenario of a check. */
+    public void verdict(String scenario, boolean passed, String detail) {
+        out.println("VERDICT " + scenario + (passed ? " ok: " : " FAILED: ") + detail);
+        out.flush();
+    }
+
     /** Says that a peer is not measured. */
     public void skipped(String peer, String reason) {
         out.println(peer + " skipped: " + reason);

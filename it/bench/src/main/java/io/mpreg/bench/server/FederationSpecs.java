@@ -1,6 +1,5 @@
 package io.mpreg.bench.server;
 
-import io.mpreg.wire.Fields;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -121,9 +120,7 @@ public final class FederationSpecs {
         long end = System.nanoTime() + Duration.ofSeconds(30).toNanos();
         for (NodeSpec spec : specs) {
             try (NodeProbe probe = new NodeProbe(spec)) {
-                while (new Fields(probe.ask("federation.status", Map.of()))
-                                .texts("reachable")
-                                .size()
+                while (probe.ask("federation.status", Map.of()).texts("reachable").size()
                         < others) {
                     if (System.nanoTime() - end > 0) {
                         return false;

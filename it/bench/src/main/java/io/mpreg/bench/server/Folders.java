@@ -3,6 +3,7 @@ package io.mpreg.bench.server;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -23,6 +24,11 @@ final class Folders {
                 Files.copy(source, target);
             }
         }
+    }
+
+    static void replace(Path file, Path target) throws IOException {
+        Files.createDirectories(target.getParent());
+        Files.copy(file, target, StandardCopyOption.REPLACE_EXISTING);
     }
 
     static void remove(Path folder) throws IOException {

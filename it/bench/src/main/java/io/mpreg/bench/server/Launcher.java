@@ -6,8 +6,14 @@ import java.util.List;
 /** The start procedure of one application server. */
 interface Launcher {
 
-    /** Lays out the server's folder. */
+    /** Lays out the server's folder, without MPREG. */
     void install(NodeSpec spec, ServerSetup setup) throws IOException;
+
+    /** Puts a build of MPREG into an installed server that does not run. */
+    void deploy(NodeSpec spec, Build build) throws IOException;
+
+    /** Returns the URL of the server's readiness check. */
+    String readiness(NodeSpec spec);
 
     /** Starts the process of an installed server; does not wait until it is ready. */
     Process launch(NodeSpec spec, List<String> jvmOptions) throws IOException, InterruptedException;

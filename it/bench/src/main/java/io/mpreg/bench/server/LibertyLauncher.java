@@ -25,12 +25,7 @@ final class LibertyLauncher implements Launcher {
     public void install(NodeSpec spec, ServerSetup setup) throws IOException {
         Path server = server(spec);
         Folders.copy(tree.libertyConfig(), server);
-        Files.createDirectories(server.resolve("mpreg"));
-        Files.copy(tree.api(), server.resolve("mpreg/mpreg-api.jar"));
         Path apps = Files.createDirectories(server.resolve("apps"));
-        if (spec.has(Application.MPREG)) {
-            Files.copy(tree.ear(), apps.resolve("mpreg.ear"));
-        }
         for (Path war : setup.allWars(spec, tree)) {
             Files.copy(war, apps.resolve(war.getFileName()));
         }
@@ -52,6 +47,19 @@ final class LibertyLauncher implements Launcher {
     }
 
     @Override
+    public void deploy(NodeSpec spec, Build build) throws IOException {
+        Folders.replace(build.api(), server(spec).resolve("mpreg/mpreg-api.jar"));
+        if (spec.has(Application.MPREG)) {
+            Folders.replace(build.ear(), server(spec).resolve("apps/mpreg.ear"));
+        }
+    }
+
+    @Override
+    public String readiness(NodeSpec spec) {
+        return spec.http() + "/health/ready";
+    }
+
+    @Override
     public Process launch(NodeSpec spec, List<String> jvmOptions) throws IOException {
         Files.writeString(
                 server(spec).resolve("jvm.options"),
@@ -64,7 +72,7 @@ final class LibertyLauncher implements Launcher {
         // process.
         builder.environment().put("WLP_SKIP_UMASK", "true");
         builder.redirectErrorStream(true);
-        builder.redirectOutput(spec.folder().resolve("console.log").toFile());
+        builder.redirectOutput(ProcessBuilder.Redirect.appendTo(spec.log().toFile()));
         return builder.start();
     }
 

@@ -1,5 +1,6 @@
 package io.mpreg.bench.server;
 
+import io.mpreg.wire.Fields;
 import io.mpreg.wire.json.Json;
 import java.io.IOException;
 import java.net.URI;
@@ -11,56 +12,120 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** A connection that asks a node about its cluster in the JSON protocol, one request at a time. */
+/**
+ * One connection to one node in the JSON protocol. Unlike the Java client it never repeats a
+ * request, reconnects or moves to another node. Thread-safe.
+ */
 public final class NodeProbe implements AutoCloseable {
     private static final HttpClient HTTP = HttpClient.newHttpClient();
-    private static final int LIMIT_SECONDS = 30;
+    private static final Duration CONNECT_LIMIT = Duration.ofSeconds(30);
+    private static final int REPLY_SECONDS = 60;
+    private static final int CLOSE_SECONDS = 2;
 
-    private final Map<String, CompletableFuture<Map<?, ?>>> open = new ConcurrentHashMap<>();
+    private final String node;
+    private final Map<String, CompletableFuture<Fields>> open = new ConcurrentHashMap<>();
+    private final CompletableFuture<Boolean> ended = new CompletableFuture<>();
     private final WebSocket socket;
+    private volatile Consumer<Fields> pushes = push -> {};
+
+    /** The last write. A WebSocket of the JDK takes one at a time. */
+    private CompletableFuture<WebSocket> written;
+
     private int requests;
 
+    /** Connects; throws a {@link CompletionException} if the node does not accept. */
     public NodeProbe(NodeSpec spec) {
+        node = spec.node();
         WebSocket.Builder builder =
                 HTTP.newWebSocketBuilder()
                         .subprotocols("mpreg.v1.json")
-                        .connectTimeout(Duration.ofSeconds(LIMIT_SECONDS));
+                        .connectTimeout(CONNECT_LIMIT);
         if (spec.isSecured()) {
             builder.header("Authorization", TestUsers.authorization());
         }
-        socket = builder.buildAsync(URI.create(spec.webSocket()), new Replies()).join();
+        written = builder.buildAsync(URI.create(spec.webSocket()), new Frames());
+        socket = written.join();
     }
 
-    /** Sends a request and returns its reply; throws for an error. */
-    public Map<?, ?> ask(String operation, Map<String, ?> fields) {
+    /** Sets the listener of pushes, which runs on the connection's thread and must not block. */
+    public void onPush(Consumer<Fields> listener) {
+        pushes = listener;
+    }
+
+    public boolean isOpen() {
+        return !ended.isDone();
+    }
+
+    /** Sends a request. The result fails with {@link RequestRefused} for an error reply. */
+    public CompletableFuture<Fields> request(String operation, Map<String, ?> fields) {
+        CompletableFuture<Fields> pending = new CompletableFuture<>();
+        String id = write(operation, fields, pending);
+        if (!isOpen()) {
+            end();
+        }
+        return pending.orTimeout(REPLY_SECONDS, TimeUnit.SECONDS)
+                .whenComplete((reply, failure) -> open.remove(id))
+                .thenApply(
+                        reply -> {
+                            if (!reply.text("op").equals("ok")) {
+                                throw new RequestRefused(node, operation, reply);
+                            }
+                            return reply;
+                        });
+    }
+
+    private synchronized String write(
+            String operation, Map<String, ?> fields, CompletableFuture<Fields> pending) {
         String id = Integer.toString(++requests);
         Map<String, Object> request = new HashMap<>(fields);
         request.putAll(Map.of("op", operation, "id", id));
-        CompletableFuture<Map<?, ?>> pending = new CompletableFuture<>();
+        String text = new String(Json.write(request), StandardCharsets.UTF_8);
         open.put(id, pending);
-        socket.sendText(new String(Json.write(request), StandardCharsets.UTF_8), true).join();
-        Map<?, ?> reply = pending.orTimeout(LIMIT_SECONDS, TimeUnit.SECONDS).join();
-        if (!"ok".equals(reply.get("op"))) {
-            throw new IllegalStateException(operation + " failed: " + reply);
+        written = written.thenCompose(idle -> idle.sendText(text, true));
+        // The callers of failed requests must not run under this lock.
+        var unused =
+                written.exceptionallyAsync(
+                        failure -> {
+                            end();
+                            return socket;
+                        });
+        return id;
+    }
+
+    /**
+     * Sends a request and returns its reply.
+     *
+     * @throws RequestRefused for an error reply
+     * @throws IllegalStateException if no reply comes
+     */
+    public Fields ask(String operation, Map<String, ?> fields) {
+        try {
+            return request(operation, fields).join();
+        } catch (CompletionException e) {
+            if (e.getCause() instanceof RequestRefused refused) {
+                throw refused;
+            }
+            throw new IllegalStateException(
+                    node + " did not answer " + operation + ": " + e.getCause(), e);
         }
-        return reply;
     }
 
     /** Returns the ids of the members in the node's view. */
     public Set<String> members() {
-        return list("cluster.members", "members", member -> String.valueOf(member.get("node")));
+        return list("cluster.members", "members", member -> member.text("node"));
     }
 
     /** Returns the node's catalog, each entry as node, kind and name. */
@@ -68,44 +133,77 @@ public final class NodeProbe implements AutoCloseable {
         return list(
                 "cluster.catalog",
                 "entries",
-                entry -> entry.get("node") + " " + entry.get("kind") + " " + entry.get("name"));
+                entry -> entry.text("node") + " " + entry.text("kind") + " " + entry.text("name"));
     }
 
-    private Set<String> list(String operation, String field, Function<Map<?, ?>, String> text) {
-        List<?> items = (List<?>) Objects.requireNonNull(ask(operation, Map.of()).get(field));
-        return items.stream()
-                .map(item -> text.apply((Map<?, ?>) item))
+    private Set<String> list(String operation, String field, Function<Fields, String> text) {
+        return ask(operation, Map.of()).objects(field).stream()
+                .map(text)
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 
-    /** Waits until each of the nodes has all of them in its view. */
+    /** Returns the reply to {@code cluster.registry}, or nothing from a release without one. */
+    public Optional<Fields> registry() {
+        try {
+            return Optional.of(ask("cluster.registry", Map.of()));
+        } catch (RequestRefused e) {
+            if (e.isUnknownOperation()) {
+                return Optional.empty();
+            }
+            throw e;
+        }
+    }
+
+    /** Returns why the node is not yet a current member of a cluster with these nodes. */
+    public Optional<String> obstacle(Set<String> nodes) {
+        Set<String> alive =
+                ask("cluster.members", Map.of()).objects("members").stream()
+                        .filter(member -> member.text("state").equals("ALIVE"))
+                        .map(member -> member.text("node"))
+                        .collect(Collectors.toSet());
+        if (!alive.containsAll(nodes)) {
+            return Optional.of(node + " has found only " + alive);
+        }
+        return registry()
+                .filter(registry -> !registry.flag("current"))
+                .map(registry -> node + " is not current: " + registry.fields());
+    }
+
+    /** Waits until each of the nodes has all of them in its view, and is current. */
     public static void awaitCluster(List<NodeSpec> specs) throws IOException, InterruptedException {
-        List<String> all = specs.stream().map(NodeSpec::node).toList();
-        long end = System.nanoTime() + Duration.ofMinutes(1).toNanos();
+        Set<String> all = specs.stream().map(NodeSpec::node).collect(Collectors.toSet());
         for (NodeSpec spec : specs) {
             try (NodeProbe probe = new NodeProbe(spec)) {
-                while (!probe.members().containsAll(all)) {
-                    if (System.nanoTime() - end > 0) {
-                        throw new IOException(
-                                spec.node()
-                                        + " has found only "
-                                        + probe.members()
-                                        + ", see "
-                                        + spec.folder());
-                    }
-                    TimeUnit.MILLISECONDS.sleep(100);
-                }
+                Await.cleared(() -> probe.obstacle(all));
+            } catch (IllegalStateException e) {
+                throw new IOException(e.getMessage() + ", see " + spec.folder(), e);
             }
         }
     }
 
-    @Override
-    public void close() {
-        socket.sendClose(WebSocket.NORMAL_CLOSURE, "").exceptionally(gone -> socket).join();
+    private void end() {
+        ended.complete(true);
+        for (CompletableFuture<Fields> pending : open.values()) {
+            pending.completeExceptionally(new IOException("the connection has ended"));
+        }
     }
 
-    /** The reader of replies. */
-    private final class Replies implements WebSocket.Listener {
+    private synchronized void writeClose() {
+        written = written.thenCompose(idle -> idle.sendClose(WebSocket.NORMAL_CLOSURE, ""));
+    }
+
+    @Override
+    public void close() {
+        if (isOpen()) {
+            writeClose();
+            ended.completeOnTimeout(true, CLOSE_SECONDS, TimeUnit.SECONDS).join();
+        }
+        socket.abort();
+        end();
+    }
+
+    /** The reader of replies and pushes. */
+    private final class Frames implements WebSocket.Listener {
         private final StringBuilder text = new StringBuilder();
 
         @Override
@@ -117,14 +215,33 @@ public final class NodeProbe implements AutoCloseable {
                 text.setLength(0);
                 for (Object message :
                         frame instanceof List<?> many ? many : Collections.singletonList(frame)) {
-                    if (message instanceof Map<?, ?> reply) {
-                        Optional.ofNullable(open.remove(String.valueOf(reply.get("id"))))
-                                .ifPresent(pending -> pending.complete(reply));
+                    if (message instanceof Map<?, ?> fields) {
+                        take(new Fields(fields));
                     }
                 }
             }
             from.request(1);
             return null;
+        }
+
+        private void take(Fields message) {
+            if (message.has("id")) {
+                Optional.ofNullable(open.get(message.text("id")))
+                        .ifPresent(pending -> pending.complete(message));
+            } else {
+                pushes.accept(message);
+            }
+        }
+
+        @Override
+        public @Nullable CompletionStage<?> onClose(WebSocket from, int code, String reason) {
+            end();
+            return null;
+        }
+
+        @Override
+        public void onError(WebSocket from, Throwable error) {
+            end();
         }
     }
 }

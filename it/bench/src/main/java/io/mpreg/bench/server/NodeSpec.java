@@ -50,6 +50,11 @@ public record NodeSpec(
         return "http://127.0.0.1:" + port;
     }
 
+    /** Returns the file with the server's output, over all its starts. */
+    public Path log() {
+        return folder.resolve("console.log");
+    }
+
     /** Returns the URL for clients. */
     public String webSocket() {
         return "ws://127.0.0.1:" + port + "/mpreg/ws";

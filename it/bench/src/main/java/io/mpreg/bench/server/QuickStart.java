@@ -23,7 +23,7 @@ public final class QuickStart {
      */
     public static void enable(Path root, StartMode wanted)
             throws IOException, InterruptedException {
-        Path archive = archive(new BuildTree(root));
+        Path archive = archive(new BuildTree(root), Product.LIBERTY);
         if (wanted != StartMode.STANDARD && !Files.exists(archive)) {
             System.err.println("recording the classes of Open Liberty for quick starts ...");
             Servers servers = new Servers(root);
@@ -60,7 +60,8 @@ public final class QuickStart {
                 || own.stream().anyMatch(option -> option.endsWith(".jsa"))) {
             return own;
         }
-        String sharing = product == Product.LIBERTY ? sharing(archive(tree)) : "-Xshare:auto";
+        String sharing =
+                product == Product.LIBERTY ? sharing(archive(tree, product)) : "-Xshare:auto";
         List<String> all =
                 new ArrayList<>(mode == StartMode.BRIEF ? options(sharing) : loading(sharing));
         all.addAll(own);
@@ -68,11 +69,12 @@ public final class QuickStart {
     }
 
     /* The JVM checks each archived class against its jar, so a new EAR needs no new archive. */
-    private static Path archive(BuildTree tree) throws IOException {
+    static Path archive(BuildTree tree, Product product) throws IOException {
         return tree.servers()
                 .resolve(
-                        "liberty-"
-                                + tree.version(Product.LIBERTY)
+                        product.label()
+                                + "-"
+                                + tree.version(product)
                                 + "-java-"
                                 + Runtime.version()
                                 + ".jsa");

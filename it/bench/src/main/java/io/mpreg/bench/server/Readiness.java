@@ -63,7 +63,8 @@ final class Readiness {
                 && (!spec.has(Application.ORDERS) || status(spec.http() + "/orders/") == 200);
     }
 
-    private int status(String url) throws InterruptedException {
+    /** Returns the status of a page, or 0 without an answer. */
+    int status(String url) throws InterruptedException {
         HttpRequest request = HttpRequest.newBuilder(URI.create(url)).timeout(PROBE).build();
         try {
             return http.send(request, HttpResponse.BodyHandlers.discarding()).statusCode();

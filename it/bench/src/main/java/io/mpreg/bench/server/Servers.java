@@ -17,6 +17,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 
 /** Starts servers and remembers them by their process ids, until they are stopped. */
 public final class Servers {
@@ -52,16 +53,19 @@ public final class Servers {
         return run(spec, List.of());
     }
 
-    /** Starts servers and waits until they have one view. If that fails, stops them again. */
+    /**
+     * Starts servers side by side, and waits until they are current members of one cluster. If that
+     * fails, stops them again.
+     */
     public List<RunningNode> startCluster(List<NodeSpec> specs)
             throws IOException, InterruptedException {
-        List<RunningNode> nodes = new ArrayList<>();
+        for (NodeSpec spec : specs) {
+            System.err.println(
+                    "starting " + spec.product().label() + " at " + spec.http() + " ...");
+            install(spec, ServerSetup.standard(spec));
+        }
+        List<RunningNode> nodes = run(specs, spec -> List.of());
         try {
-            for (NodeSpec spec : specs) {
-                System.err.println(
-                        "starting " + spec.product().label() + " at " + spec.http() + " ...");
-                nodes.add(start(spec));
-            }
             if (specs.size() > 1) {
                 NodeProbe.awaitCluster(specs);
             }
@@ -109,30 +113,80 @@ public final class Servers {
         Files.createDirectories(spec.folder());
         Files.createDirectories(spec.data());
         Launcher.of(spec.product(), tree).install(spec, setup);
+        deploy(spec, build());
     }
 
-    /** Starts an installed server, which may have run before, and waits until it is ready. */
+    /** Returns the build of this project. */
+    public Build build() {
+        return new Build(tree.ear(), tree.api());
+    }
+
+    /** Replaces MPREG in an installed server that does not run. */
+    public void deploy(NodeSpec spec, Build build) throws IOException {
+        Launcher.of(spec.product(), tree).deploy(spec, build);
+    }
+
+    /** Empties the data folder of a server that does not run. */
+    public void wipe(NodeSpec spec) throws IOException {
+        Folders.remove(spec.data());
+        Files.createDirectories(spec.data());
+    }
+
+    /** Returns the archive of an application server's classes, which may not exist yet. */
+    public Path archive(Product product) throws IOException {
+        return QuickStart.archive(tree, product);
+    }
+
+    /** Returns whether the server's readiness check says {@code UP}. */
+    public boolean isReady(NodeSpec spec) throws InterruptedException {
+        return new Readiness().status(Launcher.of(spec.product(), tree).readiness(spec)) == 200;
+    }
+
+    /** Starts an installed server, which may have run before, and waits until it answers. */
     public RunningNode run(NodeSpec spec, List<String> jvmOptions)
             throws IOException, InterruptedException {
-        Process process =
-                Launcher.of(spec.product(), tree)
-                        .launch(spec, QuickStart.complete(tree, spec.product(), jvmOptions));
-        remember(process.toHandle());
+        return run(List.of(spec), any -> jvmOptions).get(0);
+    }
+
+    /**
+     * Starts installed servers, and waits until all answer. None is awaited before all are started,
+     * because the applications of a fresh member wait for a majority of its cluster. If one fails,
+     * stops them all again.
+     */
+    public List<RunningNode> run(List<NodeSpec> specs, Function<NodeSpec, List<String>> jvmOptions)
+            throws IOException, InterruptedException {
+        List<Process> processes = new ArrayList<>();
         try {
-            new Readiness().await(spec, process.toHandle(), START_LIMIT);
-        } catch (IOException e) {
-            RunningNode.stop(server(process));
-            RunningNode.stop(process.toHandle());
-            forget(process.pid());
+            for (NodeSpec spec : specs) {
+                List<String> options =
+                        QuickStart.complete(tree, spec.product(), jvmOptions.apply(spec));
+                Process process = Launcher.of(spec.product(), tree).launch(spec, options);
+                processes.add(process);
+                remember(process.toHandle());
+            }
+            Readiness readiness = new Readiness();
+            for (int i = 0; i < specs.size(); i++) {
+                readiness.await(specs.get(i), processes.get(i).toHandle(), START_LIMIT);
+            }
+        } catch (IOException | InterruptedException | RuntimeException e) {
+            for (Process process : processes) {
+                RunningNode.stop(server(process));
+                RunningNode.stop(process.toHandle());
+                forget(process.pid());
+            }
             throw e;
         }
-        // A script that stays in between does not pass on the signal that stops a server.
-        ProcessHandle server = server(process);
-        if (server.pid() != process.pid()) {
-            remember(server);
-            forget(process.pid());
+        List<RunningNode> nodes = new ArrayList<>();
+        for (Process process : processes) {
+            // A script that stays in between does not pass on the signal that stops a server.
+            ProcessHandle server = server(process);
+            if (server.pid() != process.pid()) {
+                remember(server);
+                forget(process.pid());
+            }
+            nodes.add(new RunningNode(specs.get(nodes.size()), server.pid()));
         }
-        return new RunningNode(spec, server.pid());
+        return nodes;
     }
 
     private static ProcessHandle server(Process script) {

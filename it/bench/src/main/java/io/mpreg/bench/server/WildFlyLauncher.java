@@ -11,6 +11,7 @@ import java.util.Map;
 final class WildFlyLauncher implements Launcher {
 
     private static final int STANDARD_PORT = 8080;
+    private static final int MANAGEMENT_PORT = 9990;
 
     private final BuildTree tree;
 
@@ -23,9 +24,6 @@ final class WildFlyLauncher implements Launcher {
         Path base = spec.folder().resolve("standalone");
         Folders.copy(tree.wildfly().resolve("standalone"), base);
         Path deployments = base.resolve("deployments");
-        if (spec.has(Application.MPREG)) {
-            Files.copy(tree.ear(), deployments.resolve("mpreg.ear"));
-        }
         for (Path war : setup.allWars(spec, tree)) {
             Files.copy(war, deployments.resolve(war.getFileName()));
         }
@@ -41,9 +39,22 @@ final class WildFlyLauncher implements Launcher {
         Path modules = spec.folder().resolve("modules");
         Path api = Files.createDirectories(modules.resolve("mpreg/api/main"));
         Files.copy(tree.wildflyModule(), api.resolve("module.xml"));
-        Files.copy(tree.api(), api.resolve("mpreg-api.jar"));
         WildFlyConfiguration.apply(
                 setup, base.resolve("configuration/standalone-mpreg.xml"), modules);
+    }
+
+    @Override
+    public void deploy(NodeSpec spec, Build build) throws IOException {
+        Folders.replace(build.api(), spec.folder().resolve("modules/mpreg/api/main/mpreg-api.jar"));
+        if (spec.has(Application.MPREG)) {
+            Folders.replace(build.ear(), spec.folder().resolve("standalone/deployments/mpreg.ear"));
+        }
+    }
+
+    @Override
+    public String readiness(NodeSpec spec) {
+        int port = spec.port() - STANDARD_PORT + MANAGEMENT_PORT;
+        return "http://127.0.0.1:" + port + "/health/ready";
     }
 
     @Override
@@ -68,7 +79,7 @@ final class WildFlyLauncher implements Launcher {
                         "JAVA_OPTS",
                         "-Xmx512m -Djava.net.preferIPv4Stack=true " + String.join(" ", jvmOptions));
         builder.redirectErrorStream(true);
-        builder.redirectOutput(spec.folder().resolve("console.log").toFile());
+        builder.redirectOutput(ProcessBuilder.Redirect.appendTo(spec.log().toFile()));
         return builder.start();
     }
 

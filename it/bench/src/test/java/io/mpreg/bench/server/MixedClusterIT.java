@@ -57,7 +57,10 @@ class MixedClusterIT {
         for (NodeSpec spec : specs) {
             servers.install(
                     spec, new ServerSetup(Optional.empty(), List.of(), ServerSetup.Profile.LEAN));
-            nodes.add(servers.run(spec, List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC")));
+        }
+        nodes.addAll(
+                servers.run(specs, spec -> List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC")));
+        for (NodeSpec spec : specs) {
             HttpRequest page =
                     HttpRequest.newBuilder(URI.create(spec.http() + "/mpreg/fabric"))
                             .version(HttpClient.Version.HTTP_1_1)

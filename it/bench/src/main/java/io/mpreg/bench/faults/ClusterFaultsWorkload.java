@@ -1,12 +1,13 @@
-package io.mpreg.bench.partition;
+package io.mpreg.bench.faults;
 
 import io.mpreg.bench.Options;
 import io.mpreg.bench.Workload;
 import io.mpreg.bench.report.Lines;
 import io.mpreg.bench.report.Series;
-import io.mpreg.bench.server.Application;
-import io.mpreg.bench.server.ClusterSpecs;
-import io.mpreg.bench.server.Servers;
+import io.mpreg.bench.rig.Fault;
+import io.mpreg.bench.rig.Rig;
+import io.mpreg.bench.rig.RigNode;
+import io.mpreg.bench.rig.RigPlan;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -14,7 +15,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.OptionalDouble;
 import java.util.Random;
-import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
@@ -23,44 +23,35 @@ import java.util.stream.Stream;
  * members and catalog must agree within ten seconds.
  */
 public final class ClusterFaultsWorkload implements Workload {
-    private static final int PORT = 9760;
-    private static final int NODES = 3;
     private static final int LIMIT_MS = 10_000;
 
-    private final Servers servers;
+    private final Path root;
 
     public ClusterFaultsWorkload(Path root) {
-        servers = new Servers(root);
+        this.root = root;
     }
 
     @Override
     public void measure(Options options, Lines lines) throws Exception {
         boolean quick = options.quick();
-        String on = options.settings().getOrDefault("on", "mixed");
+        // The client of a sleeping server is to survive the sleep.
+        RigPlan plan =
+                RigPlan.of("faulty", options).withDefault("mpreg.transport.missed-beats", "1000");
         String chosen = options.settings().get("faults");
-        List<Fault> byDefault = quick ? List.of(Fault.KILL, Fault.CUT) : List.of(Fault.values());
-        List<Fault> faults =
-                chosen == null ? byDefault : Stream.of(chosen.split(",")).map(Fault::of).toList();
+        List<Fault> possible = Stream.of(Fault.values()).filter(one -> one.fits(plan)).toList();
+        List<Fault> byDefault = quick ? List.of(Fault.KILL, Fault.CUT) : possible;
+        List<Fault> faults = chosen == null ? byDefault : Fault.parse(chosen, possible);
         int rounds = options.number("rounds", quick ? faults.size() : 100);
         int sleep = options.number("sleep", quick ? 0 : 60);
         int seed = options.number("seed", 1);
         Random random = new Random(seed);
         Timings timings = new Timings(lines);
-        FaultyCluster cluster = new FaultyCluster(servers);
-        try {
-            lines.progress("starting " + NODES + " nodes on " + on);
-            // The client of a sleeping server is to survive the sleep.
-            cluster.start(
-                    ClusterSpecs.of(
-                            servers,
-                            "faulty",
-                            on,
-                            NODES,
-                            options.number("port", PORT),
-                            Map.of("mpreg.transport.missed-beats", "1000"),
-                            Set.of(Application.MPREG)));
+        try (Rig rig = new Rig(root, plan)) {
+            lines.progress("starting " + plan.nodes() + " nodes on " + plan.on());
+            CatalogAgreement cluster = new CatalogAgreement(rig);
+            cluster.start();
             if (sleep > 0) {
-                timings.round("sleep", cluster, Fault.PAUSE, 0, sleep * 1_000L);
+                timings.round("sleep", cluster, Fault.PAUSE, rig.nodes().get(0), sleep * 1_000L);
             }
             for (int round = 0; round < rounds; round++) {
                 Fault fault = faults.get(round % faults.size());
@@ -68,13 +59,11 @@ public final class ClusterFaultsWorkload implements Workload {
                         fault.label(),
                         cluster,
                         fault,
-                        random.nextInt(NODES),
+                        rig.nodes().get(random.nextInt(plan.nodes())),
                         random.nextInt(1_000));
             }
-        } finally {
-            cluster.stop();
         }
-        timings.report(Map.of("on", on, "rounds", rounds, "sleep", sleep, "seed", seed));
+        timings.report(Map.of("on", plan.on(), "rounds", rounds, "sleep", sleep, "seed", seed));
     }
 
     /** The times until agreement, by fault. */
@@ -88,7 +77,8 @@ public final class ClusterFaultsWorkload implements Workload {
             this.lines = lines;
         }
 
-        void round(String name, FaultyCluster cluster, Fault fault, int victim, long holdMillis)
+        void round(
+                String name, CatalogAgreement cluster, Fault fault, RigNode victim, long holdMillis)
                 throws Exception {
             OptionalDouble struck = cluster.strike(fault, victim);
             TimeUnit.MILLISECONDS.sleep(holdMillis);
@@ -98,10 +88,10 @@ public final class ClusterFaultsWorkload implements Workload {
             lines.progress(
                     String.format(
                             Locale.ROOT,
-                            "%d: %s of node %d: %shealed after %.0f ms",
+                            "%d: %s of %s: %shealed after %.0f ms",
                             ++rounds,
                             name,
-                            victim + 1,
+                            victim,
                             struck.isPresent()
                                     ? "agreed after " + Math.round(struck.getAsDouble()) + " ms, "
                                     : "",

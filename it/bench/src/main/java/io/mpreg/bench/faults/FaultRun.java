@@ -1,0 +1,100 @@
+package io.mpreg.bench.faults;
+
+import io.mpreg.bench.load.Arrivals;
+import io.mpreg.bench.load.RecordedLoad;
+import io.mpreg.bench.rig.Fault;
+import io.mpreg.bench.rig.Rig;
+import io.mpreg.bench.rig.RigNode;
+import io.mpreg.history.DeliveryAudit;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+
+/** Faults of a rig under all flows of a recorded load, one fault at a time. */
+final class FaultRun implements AutoCloseable {
+    /** The rounds after which the durable name is read, long before it is full. */
+    private static final int ROUNDS_BETWEEN_RESTS = 10;
+
+    private final Rig rig;
+    private final DeliveryAudit audit = new DeliveryAudit();
+    private final RecordedLoad load;
+    private int rounds;
+
+    FaultRun(Rig rig, int rate, long seed) {
+        this.rig = rig;
+        load = new RecordedLoad(rig, audit, RecordedLoad.allFlows(rig, audit, seed), rate);
+    }
+
+    /** Starts the servers and the load. */
+    void start() throws IOException, InterruptedException {
+        rig.makeWhole();
+        audit.phase("start");
+        load.start();
+    }
+
+    /**
+     * Strikes a node, and waits until the cluster is whole and all flows run again.
+     *
+     * @param hold the length of a cut or pause. After the end of a process, the time for which the
+     *     restarted node takes clients before it reaches the others
+     * @return the name of the round
+     */
+    String round(Fault fault, RigNode victim, Duration hold)
+            throws IOException, InterruptedException {
+        String name = "round " + ++rounds + ", " + fault.label() + " of " + victim;
+        // Without a rest, a wipe would excuse the losses of the rounds before it.
+        if (fault == Fault.WIPE || rounds % ROUNDS_BETWEEN_RESTS == 0) {
+            load.rest(victim);
+            load.resume();
+            load.awaitTraffic();
+        }
+        audit.phase(name);
+        load.disturb(detachedBy(fault, victim));
+        rig.strike(fault, victim);
+        if (fault == Fault.WIPE) {
+            load.diskLost();
+        }
+        // One of two nodes that starts alone may serve on provisional definitions.
+        if (fault.endsProcess() && !hold.isZero() && rig.nodes().size() > 2) {
+            rig.startCutOff(victim);
+        }
+        TimeUnit.MILLISECONDS.sleep(hold.toMillis());
+        rig.makeWhole();
+        load.recover();
+        return name;
+    }
+
+    /** Returns the nodes whose consumers may lose their queues. */
+    private List<RigNode> detachedBy(Fault fault, RigNode victim) {
+        if (fault == Fault.CUT_LINK) {
+            return List.of();
+        }
+        // Either node of a pair may be excluded, and a queue without replicas fails with its owner.
+        boolean all =
+                fault == Fault.CUT_PAIR || (rig.plan().replicas() == 1 && fault != Fault.STOP);
+        return all ? rig.nodes() : List.of(victim);
+    }
+
+    /** Ends the load, waits for its messages, and returns the queues that do not become empty. */
+    Map<String, String> drain() throws InterruptedException {
+        RigNode first = rig.nodes().get(0);
+        load.rest(first);
+        Map<String, String> backlog = new TreeMap<>(Arrivals.awaitEmpty(first, ""));
+        if (rig.far().isPresent()) {
+            backlog.putAll(Arrivals.awaitEmpty(rig.far().get(), ""));
+        }
+        return backlog;
+    }
+
+    DeliveryAudit.Findings findings() {
+        return audit.check();
+    }
+
+    @Override
+    public void close() {
+        load.close();
+    }
+}

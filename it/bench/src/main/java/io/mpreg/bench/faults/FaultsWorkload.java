@@ -1,0 +1,118 @@
+package io.mpreg.bench.faults;
+
+import io.mpreg.bench.Options;
+import io.mpreg.bench.Workload;
+import io.mpreg.bench.load.AuditReport;
+import io.mpreg.bench.report.Lines;
+import io.mpreg.bench.rig.Fault;
+import io.mpreg.bench.rig.Rig;
+import io.mpreg.bench.rig.RigNode;
+import io.mpreg.bench.rig.RigPlan;
+import io.mpreg.history.DeliveryAudit.Findings;
+import io.mpreg.history.DeliveryAudit.Kind;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+
+/**
+ * A check: a cluster goes through rolling restarts and seeded random faults under a recorded load.
+ * No message may be lost, doubled, reordered or falsely confirmed.
+ */
+public final class FaultsWorkload implements Workload {
+    /** The number of rounds from which an archive of classes pays. */
+    static final int ARCHIVE_FROM = 10;
+
+    /** The share of the cuts and pauses that outlast the cluster's failure timeout. */
+    private static final double LONG_SHARE = 0.4;
+
+    /**
+     * The delay of every other join in the rolling restarts, which may else precede all clients.
+     */
+    private static final Duration LATE_JOIN = Duration.ofMillis(500);
+
+    private final Path root;
+
+    private record Round(Fault fault, int victim, Duration hold) {}
+
+    public FaultsWorkload(Path root) {
+        this.root = root;
+    }
+
+    @Override
+    public void measure(Options options, Lines lines) throws Exception {
+        RigPlan plan =
+                RigPlan.of("faults", options)
+                        .withFederation(options.choice("link", "true", "false").equals("true"));
+        List<Fault> possible = Stream.of(Fault.values()).filter(one -> one.fits(plan)).toList();
+        String chosen = options.settings().get("faults");
+        List<Fault> faults = chosen == null ? possible : Fault.parse(chosen, possible);
+        int restarts = options.number("restarts", options.quick() ? 1 : 50);
+        int count = options.number("rounds", options.quick() ? 2 : 100);
+        int seed = options.number("seed", 1);
+        List<Round> rounds = new ArrayList<>();
+        for (int i = 0; i < restarts; i++) {
+            rounds.add(
+                    new Round(
+                            Fault.STOP, i % plan.nodes(), i % 2 == 0 ? LATE_JOIN : Duration.ZERO));
+        }
+        Random random = new Random(seed);
+        for (int i = 0; i < count; i++) {
+            Fault fault = faults.get(random.nextInt(faults.size()));
+            rounds.add(new Round(fault, random.nextInt(plan.nodes()), hold(fault, random)));
+        }
+        Map<String, ?> settings =
+                Map.of(
+                        "on", plan.on(),
+                        "nodes", plan.nodes(),
+                        "restarts", restarts,
+                        "rounds", count,
+                        "seed", seed);
+        try (Rig rig = new Rig(root, plan);
+                FaultRun run = new FaultRun(rig, options.number("rate", 15), seed)) {
+            if (rounds.size() >= ARCHIVE_FROM) {
+                rig.archiveClasses();
+            }
+            lines.progress("starting " + plan.nodes() + " nodes on " + plan.on());
+            run.start();
+            play(rounds, rig.nodes(), run, lines);
+            Map<String, String> backlog = run.drain();
+            AuditReport.print(run.findings(), lines, settings);
+            if (!backlog.isEmpty()) {
+                throw new IllegalStateException("queues have not become empty: " + backlog);
+            }
+        }
+    }
+
+    private static Duration hold(Fault fault, Random random) {
+        boolean excluding = random.nextDouble() < LONG_SHARE;
+        Duration hold = Duration.ofMillis(random.nextInt(1_500) + (excluding ? 6_000L : 200L));
+        return random.nextBoolean() && fault.endsProcess() ? Duration.ZERO : hold;
+    }
+
+    private static void play(List<Round> rounds, List<RigNode> nodes, FaultRun run, Lines lines)
+            throws Exception {
+        long began = System.nanoTime();
+        for (Round round : rounds) {
+            String name;
+            try {
+                name = run.round(round.fault, nodes.get(round.victim), round.hold);
+            } catch (IllegalStateException e) {
+                lines.progress(round + " did not end; with those on their way: " + run.findings());
+                throw e;
+            }
+            Findings findings = run.findings();
+            lines.progress(
+                    "%d s, %s: %d confirmed, %d other violations than losses"
+                            .formatted(
+                                    TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - began),
+                                    name,
+                                    findings.confirmed(),
+                                    findings.violations().size() - findings.count(Kind.LOST)));
+        }
+    }
+}

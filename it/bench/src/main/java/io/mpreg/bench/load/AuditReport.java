@@ -1,0 +1,30 @@
+package io.mpreg.bench.load;
+
+import io.mpreg.bench.report.Lines;
+import io.mpreg.bench.report.Series;
+import io.mpreg.history.DeliveryAudit.Findings;
+import io.mpreg.history.DeliveryAudit.Kind;
+import java.util.Map;
+
+/** The result lines of an audit. */
+public final class AuditReport {
+    private static final int EXAMPLES = 20;
+
+    private AuditReport() {}
+
+    /** Prints the counts and the first violations of each kind, and throws if there is any. */
+    public static void print(Findings findings, Lines lines, Map<String, ?> settings) {
+        lines.result("confirmed", Series.of(findings.confirmed()), settings);
+        lines.result("redelivered", Series.of(findings.redelivered()), settings);
+        for (Kind kind : Kind.values()) {
+            lines.result(kind.label(), Series.of(findings.count(kind)), settings);
+            findings.violations().stream()
+                    .filter(violation -> violation.kind() == kind)
+                    .limit(EXAMPLES)
+                    .forEach(violation -> lines.progress(violation.text()));
+        }
+        if (!findings.violations().isEmpty()) {
+            throw new IllegalStateException(findings.toString());
+        }
+    }
+}

@@ -1,0 +1,265 @@
+package io.mpreg.bench.load;
+
+import io.mpreg.bench.rig.RigNode;
+import io.mpreg.bench.server.NodeProbe;
+import io.mpreg.history.DeliveryAudit;
+import io.mpreg.wire.Fields;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+
+/**
+ * One connection to one node, which records its sends, deliveries and acknowledgements in an audit.
+ * The result of a send tells whether the node has confirmed it. Thread-safe.
+ */
+public final class AuditedClient implements AutoCloseable {
+    private static final int WINDOW = 32;
+    private static final Executor LATER =
+            CompletableFuture.delayedExecutor(250, TimeUnit.MILLISECONDS);
+    private static final AtomicInteger CONNECTIONS = new AtomicInteger();
+
+    private final String name = "connection" + CONNECTIONS.incrementAndGet();
+    private final RigNode node;
+    private final DeliveryAudit audit;
+    private final NodeProbe probe;
+
+    /** The receivers by the ids of their consumers and subscriptions. */
+    private final Map<String, Receiver> attached = new ConcurrentHashMap<>();
+
+    /** For each durable name, the highest number that it had delivered before this connection. */
+    private final Map<Receiver, Integer> readBefore = new ConcurrentHashMap<>();
+
+    /** The numbers of unanswered sends by queue or topic. */
+    private final Map<String, Integer> open = new ConcurrentHashMap<>();
+
+    private volatile String lastFailure = "none";
+
+    public AuditedClient(RigNode node, DeliveryAudit audit) {
+        this.node = node;
+        this.audit = audit;
+        this.probe = new NodeProbe(node.spec());
+        probe.onPush(this::take);
+    }
+
+    RigNode node() {
+        return node;
+    }
+
+    boolean isOpen() {
+        return probe.isOpen();
+    }
+
+    /** Returns whether so few sends to a queue or topic are unanswered that another may follow. */
+    boolean hasRoom(String destination) {
+        return open.getOrDefault(destination, 0) < WINDOW;
+    }
+
+    boolean isIdle() {
+        return open.values().stream().allMatch(count -> count == 0);
+    }
+
+    /** Returns the error of the last request that has failed. */
+    public String lastFailure() {
+        return lastFailure;
+    }
+
+    /** Sends a message to the groups of one queue. */
+    public CompletableFuture<Boolean> send(List<Receiver> groups) {
+        return send(audit.sending(Receiver.labels(groups)), groups.get(0), Map.of());
+    }
+
+    /** Sends a message that must keep its place among those of its ordering key. */
+    public CompletableFuture<Boolean> sendInOrder(Receiver group, String key, Map<String, ?> more) {
+        Map<String, Object> fields = new HashMap<>(more);
+        fields.put("orderingKey", key);
+        return send(audit.sending(List.of(group.label()), name, key), group, fields);
+    }
+
+    /** Sends a message of the audit EXACTLY_ONCE, with its number as the dedupe id. */
+    public CompletableFuture<Boolean> sendOnce(int number, Receiver group) {
+        return send(number, group, Map.of("guarantee", "EXACTLY_ONCE", "dedupeId", "id" + number));
+    }
+
+    /** Sends a BROADCAST to the queue of an addressee; it is due to the attached addressees. */
+    public CompletableFuture<Boolean> broadcast(Receiver any, List<Receiver> attached) {
+        return send(
+                audit.sending(Receiver.labels(attached)), any, Map.of("guarantee", "BROADCAST"));
+    }
+
+    private CompletableFuture<Boolean> send(int number, Receiver to, Map<String, ?> more) {
+        Map<String, Object> fields = new HashMap<>(more);
+        fields.putAll(Map.of("queue", to.name(), "payload", number));
+        BooleanSupplier isolated = node.isolatedFromNow();
+        return record(
+                number,
+                to.name(),
+                probe.request("queue.send", fields),
+                receipt ->
+                        to.replicated() && isolated.getAsBoolean()
+                                ? Optional.of("for " + to.name() + " while it was cut off")
+                                : Optional.empty());
+    }
+
+    /** Publishes a message AT_LEAST_ONCE. Its receipt has to name the receivers. */
+    public CompletableFuture<Boolean> publish(String topic, List<Receiver> receivers) {
+        int number = audit.sending(Receiver.labels(receivers));
+        return record(
+                number,
+                topic,
+                probe.request(
+                        "publish",
+                        Map.of("topic", topic, "payload", number, "guarantee", "AT_LEAST_ONCE")),
+                receipt ->
+                        receivers.stream()
+                                .filter(receiver -> !names(receipt, receiver))
+                                .map(receiver -> "without " + receiver.label())
+                                .findFirst());
+    }
+
+    private static boolean names(Fields receipt, Receiver receiver) {
+        return receipt.texts(receiver.kind() == Receiver.Kind.DURABLE ? "durables" : "queues")
+                .contains(receiver.name());
+    }
+
+    private CompletableFuture<Boolean> record(
+            int number,
+            String destination,
+            CompletableFuture<Fields> reply,
+            Function<Fields, Optional<String>> objection) {
+        open.merge(destination, 1, Integer::sum);
+        return reply.handle(
+                (receipt, failure) -> {
+                    if (failure == null) {
+                        objection
+                                .apply(receipt)
+                                .ifPresentOrElse(
+                                        why ->
+                                                audit.confirmedFalsely(
+                                                        number, "by " + node + " " + why),
+                                        () -> audit.confirmed(number));
+                    } else {
+                        lastFailure = String.valueOf(failure.getMessage());
+                    }
+                    open.merge(destination, -1, Integer::sum);
+                    return failure == null;
+                });
+    }
+
+    /**
+     * Attaches a consumer that acknowledges everything, or subscribes under a durable name; throws
+     * if the node refuses.
+     */
+    public void attach(Receiver receiver) {
+        probe.ask(attachOperation(receiver), prepare(receiver));
+    }
+
+    /** Attaches a receiver as soon as the node agrees, while this connection lasts. */
+    public void attachWhenPossible(Receiver receiver) {
+        var unused =
+                probe.request(attachOperation(receiver), prepare(receiver))
+                        .whenComplete(
+                                (reply, failure) -> {
+                                    if (failure != null && isOpen()) {
+                                        lastFailure = String.valueOf(failure.getMessage());
+                                        LATER.execute(() -> attachWhenPossible(receiver));
+                                    }
+                                });
+    }
+
+    /** Detaches a group or a durable name, which goes on collecting messages. */
+    public void detach(Receiver receiver) {
+        if (receiver.kind() == Receiver.Kind.DURABLE) {
+            probe.ask("unsubscribe", Map.of("subscription", id(receiver)));
+        } else {
+            probe.ask("queue.cancel", Map.of("consumer", id(receiver)));
+        }
+    }
+
+    /** Makes a group or a durable name exist, without a consumer. */
+    public void declare(Receiver receiver) {
+        attach(receiver);
+        detach(receiver);
+    }
+
+    private static String attachOperation(Receiver receiver) {
+        return receiver.kind() == Receiver.Kind.DURABLE ? "subscribe" : "queue.consume";
+    }
+
+    private String id(Receiver receiver) {
+        return receiver.kind() == Receiver.Kind.ADDRESSEE
+                ? receiver.part()
+                : String.join("-", name, receiver.name(), receiver.part());
+    }
+
+    /** Expects the pushes for a receiver, and returns the fields of the request for them. */
+    private Map<String, Object> prepare(Receiver receiver) {
+        String id = id(receiver);
+        attached.put(id, receiver);
+        if (receiver.kind() == Receiver.Kind.DURABLE) {
+            readBefore.put(receiver, audit.newestReceived(receiver.label()));
+            return Map.of(
+                    "subscription",
+                    id,
+                    "patterns",
+                    List.of(receiver.part()),
+                    "durable",
+                    receiver.name(),
+                    "persistent",
+                    true);
+        }
+        Map<String, Object> fields =
+                new HashMap<>(Map.of("consumer", id, "queue", receiver.name()));
+        if (receiver.kind() == Receiver.Kind.GROUP && !receiver.part().isEmpty()) {
+            fields.put("group", receiver.part());
+        }
+        return fields;
+    }
+
+    private void take(Fields push) {
+        Receiver receiver = attached.get(push.text("consumer", push.text("subscription", "")));
+        if (receiver == null) {
+            return;
+        }
+        switch (push.text("op")) {
+            case "delivery" -> acknowledge(receiver, delivered(receiver, push), push);
+            case "message" -> {
+                int number = delivered(receiver, push);
+                // After a crash a durable name may repeat what an earlier subscriber has read.
+                if (number > readBefore.getOrDefault(receiver, -1)) {
+                    audit.acknowledged(receiver.label(), number);
+                }
+            }
+            default -> lastFailure = push.fields().toString();
+        }
+    }
+
+    private int delivered(Receiver receiver, Fields push) {
+        int number = push.integer("payload");
+        audit.delivered(receiver.label(), number, push.text("messageId"));
+        return number;
+    }
+
+    private void acknowledge(Receiver receiver, int number, Fields delivery) {
+        var unused =
+                probe.request("queue.ack", Map.of("delivery", delivery.text("delivery")))
+                        .thenAccept(
+                                reply -> {
+                                    if (reply.integer("acknowledged") > 0) {
+                                        audit.acknowledged(receiver.label(), number);
+                                    }
+                                });
+    }
+
+    @Override
+    public void close() {
+        probe.close();
+    }
+}

@@ -1,0 +1,66 @@
+package io.mpreg.bench.load;
+
+import io.mpreg.bench.rig.Rig;
+import io.mpreg.bench.rig.RigNode;
+import io.mpreg.bench.server.Await;
+import io.mpreg.history.DeliveryAudit;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** Sends from every node to a queue of the federated cluster, in the order of their node. */
+final class FederatedFlow implements Flow {
+    private static final Receiver QUEUE = Receiver.queue(Rig.FAR_PREFIX + "reports", 1);
+    private static final Map<String, ?> TARGET =
+            Map.of("headers", Map.of("targetCluster", Rig.FAR_CLUSTER));
+
+    private final Rig rig;
+    private final DeliveryAudit audit;
+    private @Nullable AuditedClient consumer;
+
+    FederatedFlow(Rig rig, DeliveryAudit audit) {
+        this.rig = rig;
+        this.audit = audit;
+    }
+
+    @Override
+    public void create(AuditedClient client) throws InterruptedException {
+        Await.until(
+                () -> "the link to the federated cluster",
+                () -> rig.nodes().stream().allMatch(FederatedFlow::isLinked));
+        RigNode far = rig.far().orElseThrow();
+        far.ask("queue.create", Map.of("queue", QUEUE.name()));
+        consumer = new AuditedClient(far, audit);
+        consumer.attach(QUEUE);
+    }
+
+    private static boolean isLinked(RigNode node) {
+        return node.ask("federation.status", Map.of()).texts("reachable").contains(Rig.FAR_CLUSTER);
+    }
+
+    @Override
+    public List<Receiver> receivers() {
+        return List.of(QUEUE);
+    }
+
+    @Override
+    public void send(List<AuditedClient> clients) {
+        for (AuditedClient client : clients) {
+            if (client.hasRoom(QUEUE.name())) {
+                var unused = client.sendInOrder(QUEUE, client.node().id(), TARGET);
+            }
+        }
+    }
+
+    @Override
+    public boolean flowsSince(int number) {
+        return audit.newestReceived(QUEUE.label()) >= number;
+    }
+
+    @Override
+    public void close() {
+        if (consumer != null) {
+            consumer.close();
+        }
+    }
+}

@@ -1,0 +1,37 @@
+package io.mpreg.bench.load;
+
+import io.mpreg.bench.rig.RigNode;
+import java.util.List;
+
+/** One kind of traffic of a {@link RecordedLoad}, which makes one call at a time. */
+public interface Flow extends AutoCloseable {
+
+    /** Creates the queues and names, while the cluster is whole. */
+    void create(AuditedClient client) throws InterruptedException;
+
+    /** Returns the receivers so far. */
+    List<Receiver> receivers();
+
+    /** Attaches consumers to a new connection, without waiting. */
+    default void connected(AuditedClient client) {}
+
+    /** Sends a message for each open connection, without waiting. */
+    void send(List<AuditedClient> clients);
+
+    /** Returns whether messages from a number on have arrived. */
+    boolean flowsSince(int number);
+
+    /** Tells that a fault is about to take a node's consumers from their queues. */
+    default void disturbed(RigNode node) {}
+
+    /** Tells that the cluster is whole again. */
+    default void recovered() {}
+
+    /** Returns whether the flow's own clients, if it has any, wait for no confirmation. */
+    default boolean isIdle() {
+        return true;
+    }
+
+    @Override
+    default void close() {}
+}
