@@ -130,7 +130,7 @@ public class NodeBean {
             watch =
                     EndpointWatch.of(
                             node.sessions(),
-                            platform.platform().timers(),
+                            platform.platform(),
                             departure,
                             fabric == null ? pauseLinks : pauseLinks.andThen(fabric::pause));
             NodeRegistry.publish(node);

@@ -1,6 +1,8 @@
 package io.mpreg.ejb.session;
 
 import io.mpreg.engine.session.Sessions;
+import io.mpreg.engine.time.Platform;
+import io.mpreg.engine.time.ThreadTimers;
 import io.mpreg.engine.time.Timers;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -18,6 +20,9 @@ import org.jspecify.annotations.Nullable;
  * to 30 s for connections and cuts them before it stops applications, but its endpoint MBean shows
  * the shutdown immediately.
  *
+ * <p>{@code server pause} holds the MBean's lock for those 30 s. So the MBean is read on a thread
+ * of its own, and a read that stays blocked on a lock counts as a pause.
+ *
  * <p><b>Threads.</b> Safe for use by any number of threads.
  */
 public final class EndpointWatch implements AutoCloseable {
@@ -28,22 +33,48 @@ public final class EndpointWatch implements AutoCloseable {
      */
     static final Duration INTERVAL = Duration.ofMillis(200);
 
+    /** The number of polls in a row that find the read blocked before it counts as a pause. */
+    static final int BLOCKED_POLLS = 3;
+
     private static final Logger LOG = System.getLogger(EndpointWatch.class.getName());
 
-    private final Sessions sessions;
     private final Timers timers;
+    private final Timers reader;
     private final BooleanSupplier paused;
-    private final Consumer<Boolean> cluster;
+    private final Consumer<Boolean> follower;
     private volatile boolean closed;
     private volatile Timers.@Nullable Timer next;
+    private volatile @Nullable Thread readerThread;
 
+    // Confined to the timer's thread.
+    private boolean reading;
+    private int blockedPolls;
+
+    /**
+     * Starts watching.
+     *
+     * @param reader runs the reads, which may block
+     * @param follower told at each poll, on the timer's thread, whether the server is paused
+     */
     EndpointWatch(
-            Sessions sessions, Timers timers, BooleanSupplier paused, Consumer<Boolean> cluster) {
-        this.cluster = cluster;
-        this.sessions = sessions;
+            Timers timers, Timers reader, BooleanSupplier paused, Consumer<Boolean> follower) {
         this.timers = timers;
+        this.reader = reader;
         this.paused = paused;
+        this.follower = follower;
         schedule();
+    }
+
+    /** Returns the reaction to each poll: the hand-over first, and then the closing. */
+    static Consumer<Boolean> closing(
+            Sessions sessions, @Nullable Departure departure, Consumer<Boolean> cluster) {
+        return paused -> {
+            boolean closes = departure == null ? paused : departure.isComplete(paused);
+            if (closes) {
+                sessions.closeRemote("the server takes no more requests");
+            }
+            cluster.accept(closes);
+        };
     }
 
     /**
@@ -54,7 +85,7 @@ public final class EndpointWatch implements AutoCloseable {
      */
     public static @Nullable EndpointWatch of(
             Sessions sessions,
-            Timers timers,
+            Platform platform,
             @Nullable Departure departure,
             Consumer<Boolean> cluster) {
         MBeanServer beans = ManagementFactory.getPlatformMBeanServer();
@@ -63,13 +94,10 @@ public final class EndpointWatch implements AutoCloseable {
                     new ObjectName("WebSphere:feature=kernel,name=ServerEndpointControl");
             return beans.isRegistered(endpoints)
                     ? new EndpointWatch(
-                            sessions,
-                            timers,
-                            () ->
-                                    departure == null
-                                            ? isPaused(beans, endpoints)
-                                            : departure.isComplete(isPaused(beans, endpoints)),
-                            cluster)
+                            platform.timers(),
+                            new ThreadTimers(platform.threads()),
+                            () -> isPaused(beans, endpoints),
+                            closing(sessions, departure, cluster))
                     : null;
         } catch (JMException e) {
             throw new IllegalStateException("invalid MBean name", e);
@@ -97,11 +125,31 @@ public final class EndpointWatch implements AutoCloseable {
             return;
         }
         schedule();
-        boolean isPaused = paused.getAsBoolean();
-        if (isPaused) {
-            sessions.closeRemote("the server takes no more requests");
+        if (!reading) {
+            reading = true;
+            blockedPolls = 0;
+            reader.schedule(Duration.ZERO, this::read);
+            return;
         }
-        cluster.accept(isPaused);
+        Thread thread = readerThread;
+        blockedPolls =
+                thread != null && thread.getState() == Thread.State.BLOCKED ? blockedPolls + 1 : 0;
+        if (blockedPolls >= BLOCKED_POLLS) {
+            follower.accept(true);
+        }
+    }
+
+    private void read() {
+        readerThread = Thread.currentThread();
+        boolean isPaused = paused.getAsBoolean();
+        timers.schedule(
+                Duration.ZERO,
+                () -> {
+                    reading = false;
+                    if (!closed) {
+                        follower.accept(isPaused);
+                    }
+                });
     }
 
     @Override
@@ -110,6 +158,9 @@ public final class EndpointWatch implements AutoCloseable {
         Timers.Timer due = next;
         if (due != null) {
             due.cancel();
+        }
+        if (reader instanceof ThreadTimers own) {
+            own.close();
         }
     }
 }

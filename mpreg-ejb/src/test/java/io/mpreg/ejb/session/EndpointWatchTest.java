@@ -5,11 +5,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.session.SessionNode;
 import io.mpreg.engine.session.WireClient;
+import io.mpreg.engine.time.ThreadTimers;
 import io.mpreg.engine.transport.spi.Channel;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
 /** Clients get a close frame when the server stops. */
@@ -42,10 +46,35 @@ class EndpointWatchTest {
         assertThat(closed).hasSize(40).isSorted();
     }
 
+    private Consumer<Boolean> closing() {
+        return EndpointWatch.closing(node.sessions, null, isPaused -> {});
+    }
+
+    @Test
+    void aPauseThatHoldsTheLockOfTheMBeanIsNoticedAndStopsNoTimer() {
+        Object controller = new Object();
+        BooleanSupplier read =
+                () -> {
+                    synchronized (controller) {
+                        return paused.get();
+                    }
+                };
+        try (EndpointWatch watch =
+                new EndpointWatch(node.time, new ThreadTimers(Thread::new), read, closing())) {
+            synchronized (controller) {
+                for (int poll = 0; poll < 1000 && client.closeCode == 0; poll++) {
+                    node.time.advance(EndpointWatch.INTERVAL);
+                    LockSupport.parkNanos(poll * 50_000L);
+                }
+            }
+        }
+        assertThat(client.closeCode).isEqualTo(1001);
+    }
+
     @Test
     void closesClientsWhenTheEndpointsPause() {
         try (EndpointWatch watch =
-                new EndpointWatch(node.sessions, node.time, paused::get, isPaused -> {})) {
+                new EndpointWatch(node.time, node.time, paused::get, closing())) {
             node.time.advance(EndpointWatch.INTERVAL.multipliedBy(10));
             assertThat(client.closeCode).isZero();
             paused.set(true);
