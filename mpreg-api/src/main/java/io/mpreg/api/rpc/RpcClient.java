@@ -78,6 +78,7 @@ public interface RpcClient {
      * {@link io.mpreg.api.Guarantee#AT_LEAST_ONCE}. The node keeps results for a configurable time.
      *
      * @return empty if the request is unfinished or unknown, or its result has expired
+     * @throws io.mpreg.api.MpregUnavailableException if it may be on a node that is away
      */
     Optional<RpcResult> result(String requestId);
 
@@ -85,6 +86,7 @@ public interface RpcClient {
      * Cancels a running request, on any node of the cluster.
      *
      * @return false if there is none with that id
+     * @throws io.mpreg.api.MpregUnavailableException if it may be on a node that is away
      */
     boolean cancel(String requestId);
 

@@ -8,7 +8,9 @@ import io.mpreg.api.rpc.RpcResult;
 import io.mpreg.engine.cluster.Cluster;
 import io.mpreg.engine.cluster.spi.Lane;
 import io.mpreg.engine.cluster.spi.Member;
+import io.mpreg.engine.cluster.spi.Standing;
 import io.mpreg.engine.gate.ClientContext;
+import io.mpreg.engine.log.LogText;
 import io.mpreg.engine.rpc.cluster.RequestQuery.Kind;
 import io.mpreg.engine.rpc.durable.CallDraft;
 import io.mpreg.engine.rpc.durable.KeptCalls;
@@ -26,15 +28,20 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.function.Consumer;
 
 /**
  * The requests that other nodes have accepted. A generated id leads to its node; for an id that a
- * caller chose, all nodes are asked.
+ * caller chose, all nodes are asked. A request is unknown only if every node that could have it
+ * says so.
  *
  * <p><b>Threads.</b> Thread-safe. Methods without a future block.
  */
 public final class RemoteRequests {
     private static final Duration PATIENCE = Duration.ofSeconds(3);
+    private static final long RETRY_AFTER_MS = 1_000;
+
     private static final Set<ErrorCode> SILENCE =
             Set.of(ErrorCode.TIMED_OUT, ErrorCode.UNAVAILABLE, ErrorCode.LIMIT_REACHED);
 
@@ -53,9 +60,9 @@ public final class RemoteRequests {
         this.durable = durable;
     }
 
-    /** Cancels a request. It fails if no node has the request and one did not answer. */
+    /** Cancels a request. It fails if the request may be on a node that is away or silent. */
     public CompletableFuture<Boolean> cancel(String requestId, ClientContext by) {
-        return anywhere(new RequestQuery(Kind.CANCEL, requestId, by), true)
+        return anywhere(new RequestQuery(Kind.CANCEL, requestId, by))
                 .thenApply(answer -> !answer.fields().isEmpty());
     }
 
@@ -63,24 +70,71 @@ public final class RemoteRequests {
         if (durable.own().has(requestId)) {
             return Optional.empty();
         }
-        return Optional.of(await(anywhere(new RequestQuery(Kind.RESULT, requestId, by), false)))
+        return Optional.of(await(anywhere(new RequestQuery(Kind.RESULT, requestId, by))))
                 .filter(answer -> answer.has("requestId"))
                 .map(answer -> new ResultForm(by.codec()).result(answer));
     }
 
+    /** Yields the answer of the node that has a request; an empty one if none can have it. */
+    private CompletableFuture<Fields> anywhere(RequestQuery query) {
+        Standing standing = cluster.standing();
+        if (standing.isCurrent()) {
+            return search(query);
+        }
+        // Only a current node knows all nodes, and whether there are replicated requests.
+        return search(query)
+                .thenCompose(
+                        answer ->
+                                answer.fields().isEmpty()
+                                        ? standing.whenCurrent()
+                                                .thenCompose(current -> search(query))
+                                        : CompletableFuture.completedFuture(answer));
+    }
+
     /** Asks the other nodes, and then the keeper of the replicated requests. */
-    private CompletableFuture<Fields> anywhere(RequestQuery query, boolean strict) {
-        return find(query.id(), query, strict)
+    private CompletableFuture<Fields> search(RequestQuery query) {
+        Set<String> unheard = new ConcurrentSkipListSet<>(cluster.standing().away());
+        return find(query.id(), query, unheard::add)
                 .thenCompose(
                         found ->
                                 found.isPresent()
                                         ? CompletableFuture.completedFuture(found.get().object)
-                                        : replicated.query(query));
+                                        : replicated.query(query))
+                .thenApply(
+                        answer -> {
+                            if (answer.fields().isEmpty()) {
+                                requireAllHeard(query.id(), unheard);
+                            }
+                            return answer;
+                        });
+    }
+
+    private static void requireAllHeard(String requestId, Set<String> unheard) {
+        List<String> holders =
+                RequestIdentity.nodeOf(requestId)
+                        .map(named -> unheard.contains(named) ? List.of(named) : List.<String>of())
+                        .orElseGet(() -> List.copyOf(unheard));
+        if (!holders.isEmpty()) {
+            throw MpregException.of(
+                    ErrorCode.UNAVAILABLE,
+                    "request '"
+                            + LogText.of(requestId)
+                            + "' may be on node '"
+                            + String.join("' or '", holders)
+                            + "', which is away or does not answer; ask again when the node is back, or forget it if it is gone for good",
+                    Map.of(
+                            "requestId",
+                            requestId,
+                            "node",
+                            holders.get(0),
+                            "retryAfterMs",
+                            RETRY_AFTER_MS));
+        }
     }
 
     public Optional<CommandProgress> progress(String commandId, ClientContext by) {
         String requestId = commandId.substring(0, Math.max(0, commandId.lastIndexOf(':')));
-        return await(find(requestId, new RequestQuery(Kind.PROGRESS, commandId, by), false))
+        return await(find(requestId, new RequestQuery(Kind.PROGRESS, commandId, by), node -> {}))
                 .map(answer -> ProgressForm.progress(answer.object));
     }
 
@@ -129,7 +183,7 @@ public final class RemoteRequests {
                 : find(
                         draft.id(),
                         new RequestQuery(Kind.STORED, draft.id(), by.caller(), draft.digest()),
-                        false);
+                        node -> {});
     }
 
     private CompletableFuture<RpcResult> awaitAt(Member holder, CallDraft draft, ClientContext by) {
@@ -149,12 +203,12 @@ public final class RemoteRequests {
 
     /* A caller may reuse a generated id at any node, so the named node is only the first to be asked. */
     private CompletableFuture<Optional<Answer>> find(
-            String requestId, RequestQuery query, boolean strict) {
+            String requestId, RequestQuery query, Consumer<String> silent) {
         List<Member> named =
                 others(
                         RequestIdentity.nodeOf(requestId).flatMap(cluster::member).stream()
                                 .toList());
-        return first(named, query, strict)
+        return first(named, query, silent)
                 .thenCompose(
                         found ->
                                 found.isPresent()
@@ -164,22 +218,26 @@ public final class RemoteRequests {
                                                         .filter(member -> !named.contains(member))
                                                         .toList(),
                                                 query,
-                                                strict));
+                                                silent));
     }
 
     /**
      * Yields the first answer that is not empty.
      *
-     * @param strict whether a silent member is a failure
+     * @param silent takes the id of each node that does not answer
      */
     private CompletableFuture<Optional<Answer>> first(
-            List<Member> members, RequestQuery query, boolean strict) {
+            List<Member> members, RequestQuery query, Consumer<String> silent) {
         CompletableFuture<Optional<Answer>> found = new CompletableFuture<>();
         List<CompletableFuture<Void>> asked = new ArrayList<>();
         for (Member member : members) {
-            CompletableFuture<Fields> answer = ask(member, query, PATIENCE);
             asked.add(
-                    (strict ? answer : answer.exceptionally(RemoteRequests::emptyIfSilent))
+                    ask(member, query, PATIENCE)
+                            .exceptionally(
+                                    failure -> {
+                                        silent.accept(member.node());
+                                        return emptyIfSilent(failure);
+                                    })
                             .thenAccept(
                                     object -> {
                                         if (!object.fields().isEmpty()) {
