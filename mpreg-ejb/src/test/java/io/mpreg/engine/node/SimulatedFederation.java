@@ -163,6 +163,11 @@ public final class SimulatedFederation implements AutoCloseable {
         return port(node).status().link(cluster).orElseThrow();
     }
 
+    /** Returns the network within the clusters. */
+    public SimulatedNetwork network() {
+        return network;
+    }
+
     public VirtualTime time() {
         return network.time();
     }

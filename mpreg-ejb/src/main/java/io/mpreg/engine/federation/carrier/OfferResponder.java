@@ -182,9 +182,13 @@ public final class OfferResponder {
     }
 
     private void sendOffers() {
+        // A node that is not current may miss receivers, so the source must not rule out any.
+        boolean current =
+                host.node.cluster().map(cluster -> cluster.standing().isCurrent()).orElse(true);
         List<String> names = host.ownQueues(Runnable::run).list();
         for (Asked asked : askers.values()) {
-            byte[] offer = Records.write(offer(asked, names)::write);
+            Offer known = offer(asked, names);
+            byte[] offer = Records.write((current ? known : known.outdated())::write);
             long digest = Records.digest(offer);
             if (asked.held.getAndSet(digest) != digest) {
                 Map.Entry<String, Long> key = Map.entry(asked.envelope.source(), ++offers);

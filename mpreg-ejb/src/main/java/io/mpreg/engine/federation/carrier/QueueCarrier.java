@@ -50,7 +50,10 @@ public final class QueueCarrier implements QueueExport {
 
     private static final int GUARANTEE_SET = 1;
     private static final int LIFE_SET = 2;
+
+    /** Read only by the first releases; later ones park every arrival. */
     private static final int PARK = 4;
+
     private static final int ROTATIONS = 256;
 
     private final FederationHost host;
@@ -280,14 +283,19 @@ public final class QueueCarrier implements QueueExport {
         return queues.store(linkQueue.substring(LINK_QUEUES.length()), entry);
     }
 
-    /* The queue then stores the id with the message, which covers a crash before the gateway has stored it. */
+    /*
+     * Parking keeps a queue without an owner from holding up the stream. With EXACTLY_ONCE the queue
+     * stores the id with the message, which covers a crash before the gateway has stored it.
+     */
     @Override
     public QueueMessage arriving(Caller sender, QueueMessage message) {
-        return ForeignIdentity.isForeign(sender)
-                        && message.guarantee() == Guarantee.AT_LEAST_ONCE
-                        && message.dedupeId().isEmpty()
-                ? message.guarantee(Guarantee.EXACTLY_ONCE)
-                : message;
+        if (!ForeignIdentity.isForeign(sender)) {
+            return message;
+        }
+        QueueMessage parking = message.park(true);
+        return message.guarantee() == Guarantee.AT_LEAST_ONCE && message.dedupeId().isEmpty()
+                ? parking.guarantee(Guarantee.EXACTLY_ONCE)
+                : parking;
     }
 
     /** Sends a message of another cluster. */
@@ -314,7 +322,7 @@ public final class QueueCarrier implements QueueExport {
                         Optional.empty(),
                         Optional.empty(),
                         (flags & GUARANTEE_SET) != 0,
-                        (flags & PARK) != 0);
+                        /* park= */ true);
         QueueClient client = clients.of(envelope.source());
         return sent.operation() == FederationMessage.Operation.SEND
                 ? client.sendAsync(sent.name(), message)

@@ -106,6 +106,11 @@ public final class TopicCarrier implements PublicationExport {
     }
 
     @Override
+    public boolean isArrival(Caller publisher) {
+        return ForeignIdentity.isForeign(publisher);
+    }
+
+    @Override
     public Optional<Shipment> plan(Caller publisher, UnifiedMessage message, int acks) {
         List<Export> all = exports(message.topic().value());
         if (all.isEmpty() || ForeignIdentity.isForeign(publisher)) {

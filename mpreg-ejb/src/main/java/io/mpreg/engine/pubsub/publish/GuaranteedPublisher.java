@@ -110,7 +110,7 @@ public final class GuaranteedPublisher {
         Supplier<CompletableFuture<Void>> copies =
                 () -> {
                     if (queues.isPresent()) {
-                        send(queues.get(), publication, message, waits, outcomes);
+                        send(queues.get(), context, publication, message, waits, outcomes);
                     }
                     return outcomes.settled();
                 };
@@ -175,6 +175,7 @@ public final class GuaranteedPublisher {
 
     private void send(
             QueueClient queues,
+            ClientContext context,
             Publication publication,
             UnifiedMessage message,
             boolean waits,
@@ -183,7 +184,8 @@ public final class GuaranteedPublisher {
         if (names.isEmpty()) {
             return;
         }
-        QueueMessage copy = copy(publication, message.id());
+        QueueMessage plain = copy(publication, message.id());
+        QueueMessage copy = publisher.isArrival(context.caller()) ? plain.park(true) : plain;
         for (int i = 0; i < names.size(); i++) {
             String queue = names.get(i);
             // A blocking publisher writes the journal for all queues with its last send.

@@ -108,6 +108,10 @@ public final class Publisher {
         return export == null ? Optional.empty() : export.plan(caller, message, acks);
     }
 
+    boolean isArrival(Caller caller) {
+        return export != null && export.isArrival(caller);
+    }
+
     /** Waits for a future if it may depend on other nodes. */
     public void awaitOthers(CompletableFuture<?> future) {
         if (forwarder != null) {

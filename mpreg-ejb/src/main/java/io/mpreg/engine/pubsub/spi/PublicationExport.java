@@ -29,6 +29,12 @@ public interface PublicationExport {
      */
     Optional<Shipment> plan(Caller publisher, UnifiedMessage message, int acks);
 
+    /**
+     * Returns whether a publisher stands for another cluster. Its copies for a queue without an
+     * owner are parked, because a refusal would hold up all messages of that cluster.
+     */
+    boolean isArrival(Caller publisher);
+
     /** The way of one guaranteed message to its target clusters. */
     interface Shipment {
         int clusters();
