@@ -28,10 +28,11 @@ import org.jspecify.annotations.Nullable;
  * <p>The first write creates the region with default settings, unless {@link #configure} was called
  * before. Reading a region that does not exist finds nothing.
  *
- * <p><b>Threads.</b> Thread-safe. Each operation on one key is atomic. After an invalidation
- * returns, no caller on this node reads a dropped entry; other nodes follow within milliseconds.
- * The result of a load that began earlier reaches only the callers that were already waiting for
- * it.
+ * <p><b>Threads.</b> Thread-safe. Each operation on one key is atomic; atomic operations, changes
+ * of data structures and puts with {@code ifAbsent} are so across a cluster, unless the region is
+ * {@code LOCAL}. After an invalidation returns, no caller on this node reads a dropped entry; other
+ * nodes follow within milliseconds. The result of a load that began earlier reaches only the
+ * callers that were already waiting for it.
  *
  * <p><b>Transactions.</b> A write or removal is visible at once and stays if the caller's
  * transaction rolls back. With {@link io.mpreg.api.jta.TransactionMode#JOIN}, an invalidation by an
@@ -39,7 +40,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p><b>Failure.</b> {@link io.mpreg.api.ErrorCode#BAD_REQUEST} for an invalid key, pattern,
  * operation or argument; {@link io.mpreg.api.ErrorCode#LIMIT_REACHED} for too many regions or a
- * value larger than its whole region.
+ * value larger than its whole region; {@link io.mpreg.api.ErrorCode#UNAVAILABLE} for an atomic
+ * operation on a node that reaches no majority of its cluster.
  *
  * @since 0.1
  */

@@ -50,8 +50,8 @@ public record RegionSpec(
         /** Each node has its own entries. */
         LOCAL,
         /**
-         * A write drops the other nodes' copies. It is published on {@code
-         * mpreg.cache.coordination.invalidation.{region}}.
+         * A write drops the other nodes' copies, while the entry of an atomic operation reaches all
+         * nodes. A write is published on {@code mpreg.cache.coordination.invalidation.{region}}.
          */
         INVALIDATION,
         /**

@@ -12,7 +12,7 @@ final class DigestBuilder {
     private final Map<String, VectorClock> held = new HashMap<>();
     private final Map<String, Long> fingerprints = new HashMap<>();
 
-    /** Adds a region in INVALIDATION mode. */
+    /** Adds a region in INVALIDATION mode, after its shared entries. */
     void invalidating(String region, long count) {
         sent.put(region, count);
     }

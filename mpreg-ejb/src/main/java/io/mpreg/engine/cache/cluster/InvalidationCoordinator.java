@@ -10,12 +10,18 @@ import io.mpreg.engine.cache.store.RegionEntry;
 import io.mpreg.engine.time.VectorClock;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /*
- * A lost invalidation could have named any key, so a gap in a peer's sequence drops all entries. Late and duplicate invalidations are applied anyway: dropping too much is safe.
+ * A lost invalidation could have named any key, so a gap in a peer's sequence drops all copies. Late and duplicate invalidations are applied anyway: dropping too much is safe.
  */
 /**
- * Coordinates a region in INVALIDATION mode, where a write drops the key on the other nodes.
+ * Coordinates a region in INVALIDATION mode, where a write drops the key on the other nodes. An
+ * entry that an atomic operation touches is <em>shared</em> instead: it is replicated until it is
+ * removed, evicted or expired.
  *
  * <p><b>Threads.</b> Thread-safe.
  */
@@ -24,6 +30,7 @@ final class InvalidationCoordinator implements RegionCoordinator {
     private final Region region;
     private final PeerOutbox outbox;
     private final InvalidationCascade cascade;
+    private final Supplier<ReplicationCoordinator> replication;
     private final Object order = new Object();
     private final Map<String, Long> lastReceived = new HashMap<>();
     private final long initial;
@@ -32,7 +39,15 @@ final class InvalidationCoordinator implements RegionCoordinator {
     /** Set when a change happened while no peer was reachable. */
     private volatile boolean unsent;
 
-    InvalidationCoordinator(Region region, PeerOutbox outbox, InvalidationCascade cascade) {
+    /** The replication of the shared entries; null until the first. */
+    private volatile @Nullable ReplicationCoordinator shared;
+
+    InvalidationCoordinator(
+            Region region,
+            PeerOutbox outbox,
+            InvalidationCascade cascade,
+            Supplier<ReplicationCoordinator> replication) {
+        this.replication = replication;
         this.region = region;
         this.initial = outbox.initialSequence();
         this.sent = initial;
@@ -40,30 +55,74 @@ final class InvalidationCoordinator implements RegionCoordinator {
         this.cascade = cascade;
     }
 
+    private synchronized ReplicationCoordinator shared() {
+        ReplicationCoordinator present = shared;
+        if (present == null) {
+            present = replication.get();
+            shared = present;
+        }
+        return present;
+    }
+
+    @Override
+    public ReplicatedKeys keys() {
+        return shared().keys();
+    }
+
     @Override
     public void wrote(RegionEntry entry) {
-        broadcast(
-                entry.isAtomic() ? PeerMessage.Invalidate.COPY : Invalidation.By.KEY.name(),
-                entry.key());
+        ReplicationCoordinator present = shared;
+        boolean replicates = present != null && present.keys().isShared(entry.key());
+        if (present != null && replicates) {
+            present.wrote(entry);
+        }
+        // A shared write is numbered too, so that a peer that misses it drops its copy.
+        broadcast(Invalidation.By.KEY.name(), entry.key(), replicates);
+    }
+
+    @Override
+    public void loaded(RegionEntry entry) {
+        ReplicationCoordinator present = shared;
+        if (present != null && present.keys().holds(entry.key())) {
+            present.loaded(entry);
+        }
+    }
+
+    @Override
+    public void dropped(String key) {
+        ReplicationCoordinator present = shared;
+        if (present != null && present.keys().holds(key)) {
+            present.dropped(key);
+        }
+    }
+
+    @Override
+    public void evicted(RegionEntry entry) {
+        ReplicationCoordinator present = shared;
+        if (present != null) {
+            present.evicted(entry);
+        }
     }
 
     @Override
     public void invalidated(Invalidation invalidation) {
-        broadcast(invalidation.by().name(), invalidation.value());
+        broadcast(invalidation.by().name(), invalidation.value(), false);
     }
 
-    private void broadcast(String by, String value) {
+    private void broadcast(String by, String value, boolean copiesOnly) {
         if (outbox.alone()) {
             if (!unsent) {
                 unsent = true;
             }
             return;
         }
+        long issued = copiesOnly ? 0 : outbox.time();
         synchronized (order) {
             countUnsent();
             long previous = latest();
             sent++;
-            outbox.broadcast(new PeerMessage.Invalidate(region.name(), previous, sent, by, value));
+            outbox.broadcast(
+                    new PeerMessage.Invalidate(region.name(), previous, sent, by, value, issued));
         }
     }
 
@@ -81,21 +140,16 @@ final class InvalidationCoordinator implements RegionCoordinator {
     public void receive(String from, PeerMessage message) {
         if (message instanceof PeerMessage.Invalidate invalidate) {
             if (missed(from, invalidate.previous())) {
-                dropAll(from);
+                dropCopies(from);
             }
             arrived(from, invalidate.sequence());
-            if (invalidate.by().equals(PeerMessage.Invalidate.COPY)) {
-                cascade.dropCopy(region, invalidate.value(), ChangeCause.ofPeer(from));
-            } else {
-                cascade.invalidate(
-                        region.name(), invalidate.invalidation(), ChangeCause.ofPeer(from));
-            }
-        } else if (message instanceof PeerMessage.Write write) {
-            // The peer replicates this region and this node does not. The local entry is stale.
             cascade.invalidate(
                     region.name(),
-                    Invalidation.key(write.record().key()),
-                    ChangeCause.ofPeer(from));
+                    invalidate.invalidation(),
+                    ChangeCause.ofPeer(from),
+                    invalidate.issued());
+        } else {
+            shared().receive(from, message);
         }
     }
 
@@ -103,21 +157,40 @@ final class InvalidationCoordinator implements RegionCoordinator {
     public void digestReceived(String from, PeerMessage.Digest digest) {
         long sequence = digest.sent().getOrDefault(region.name(), 0L);
         if (missed(from, sequence)) {
-            dropAll(from);
+            dropCopies(from);
             arrived(from, sequence);
+        }
+        if (digest.held().containsKey(region.name())) {
+            shared().digestReceived(from, digest);
         }
     }
 
     @Override
     public void digest(DigestBuilder parts) {
+        withShared(part -> part.digest(parts));
         synchronized (order) {
             countUnsent();
             parts.invalidating(region.name(), latest());
         }
     }
 
+    private void withShared(Consumer<ReplicationCoordinator> action) {
+        Optional.ofNullable(shared).ifPresent(action);
+    }
+
+    @Override
+    public boolean isBehind() {
+        return Optional.ofNullable(shared).filter(ReplicationCoordinator::isBehind).isPresent();
+    }
+
+    @Override
+    public void repair(String peer) {
+        withShared(part -> part.repair(peer));
+    }
+
     @Override
     public void detached() {
+        withShared(ReplicationCoordinator::detached);
         synchronized (order) {
             outbox.retireSequence(sent);
         }
@@ -125,6 +198,7 @@ final class InvalidationCoordinator implements RegionCoordinator {
 
     @Override
     public void tick() {
+        withShared(ReplicationCoordinator::tick);
         synchronized (order) {
             // A forgotten peer counts as sequence 0, so its return is detected as a gap.
             lastReceived.keySet().retainAll(outbox.others());
@@ -148,9 +222,10 @@ final class InvalidationCoordinator implements RegionCoordinator {
         }
     }
 
-    private void dropAll(String from) {
+    @Override
+    public void dropCopies(String from) {
         region.counters().countGap();
-        cascade.invalidate(region.name(), Invalidation.pattern("#"), ChangeCause.ofPeer(from));
+        cascade.invalidate(region.name(), Invalidation.pattern("#"), ChangeCause.ofPeer(from), 0);
     }
 
     @Override
@@ -164,7 +239,7 @@ final class InvalidationCoordinator implements RegionCoordinator {
 
     @Override
     public long fingerprint(String key) {
-        RegionEntry entry = region.peek(key);
+        RegionEntry entry = region.stored(key);
         return entry == null ? 0 : RegionFingerprints.of(key, entry.value());
     }
 

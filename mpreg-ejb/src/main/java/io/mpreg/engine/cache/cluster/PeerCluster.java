@@ -15,6 +15,7 @@ import io.mpreg.engine.cache.spi.Invalidation;
 import io.mpreg.engine.time.Platform;
 import java.time.Duration;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
 
 /**
  * The cluster of a node that can have peers. It gives each region the coordinator for its mode.
@@ -64,9 +65,19 @@ public final class PeerCluster implements CacheCluster {
         outbox.send(peer, inbox.digest());
     }
 
-    /** Returns the keys of a replicated region. */
+    /** Returns the replicated keys of a shared region. */
     public static ReplicatedKeys keys(Region region) {
-        return ((ReplicationCoordinator) region.listener()).keys();
+        return RegionCoordinator.of(region).keys();
+    }
+
+    /** Returns whether any region is known to miss writes of peers. */
+    public boolean isBehind() {
+        return regions.all().stream().anyMatch(region -> RegionCoordinator.of(region).isBehind());
+    }
+
+    /** Drops the entries of all regions that a missed invalidation of a peer could have named. */
+    public void dropCopies(String peer) {
+        regions.all().forEach(region -> RegionCoordinator.of(region).dropCopies(peer));
     }
 
     @Override
@@ -76,11 +87,12 @@ public final class PeerCluster implements CacheCluster {
 
     @Override
     public RegionListener attach(Region region) {
+        Supplier<ReplicationCoordinator> replication =
+                () -> new ReplicationCoordinator(region, settings, outbox, cascade, events);
         return switch (region.spec().mode()) {
             case LOCAL -> RegionCoordinator.LOCAL;
-            case INVALIDATION -> new InvalidationCoordinator(region, outbox, cascade);
-            case REPLICATED ->
-                    new ReplicationCoordinator(region, settings, outbox, cascade, events);
+            case INVALIDATION -> new InvalidationCoordinator(region, outbox, cascade, replication);
+            case REPLICATED -> replication.get();
         };
     }
 

@@ -72,7 +72,10 @@ final class PeerInbox {
             RegionCoordinator.of(region).receive(from, sent);
         } else if (sent instanceof PeerMessage.Invalidate invalidate) {
             cascade.invalidate(
-                    invalidate.region(), invalidate.invalidation(), ChangeCause.ofPeer(from));
+                    invalidate.region(),
+                    invalidate.invalidation(),
+                    ChangeCause.ofPeer(from),
+                    invalidate.issued());
         }
     }
 

@@ -98,7 +98,7 @@ public final class PeerOutbox {
         if (!alone()) {
             broadcast(
                     new PeerMessage.Invalidate(
-                            region, 0, 0, invalidation.by().name(), invalidation.value()));
+                            region, 0, 0, invalidation.by().name(), invalidation.value(), time()));
         }
     }
 

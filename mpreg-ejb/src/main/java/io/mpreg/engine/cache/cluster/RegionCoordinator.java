@@ -32,6 +32,19 @@ interface RegionCoordinator extends CacheCluster.RegionListener {
     /** Compares a peer's progress with this node's. */
     default void digestReceived(String from, PeerMessage.Digest digest) {}
 
+    /** Returns the keys on which atomic operations agree. A LOCAL region has none. */
+    default ReplicatedKeys keys() {
+        throw new IllegalStateException("the region is local");
+    }
+
+    /** Returns whether writes of peers are known to be missing. */
+    default boolean isBehind() {
+        return false;
+    }
+
+    /** Drops the entries that a missed invalidation of a peer could have named. */
+    default void dropCopies(String peer) {}
+
     /** Does the periodic work. */
     default void tick() {}
 

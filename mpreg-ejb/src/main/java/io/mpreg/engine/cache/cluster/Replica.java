@@ -83,6 +83,8 @@ final class Replica {
                 }
                 if (visible == null) {
                     gone = region.dropSilently(id);
+                } else if (winner.stamp().agreed() || !region.isReplicated()) {
+                    visible.markShared(outbox.time());
                 }
                 after = new KeyState(merged, visible);
             }

@@ -19,7 +19,7 @@ import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The keys of a replicated region: it stamps and sends this node's writes, and exchanges the writes
+ * The replicated keys of a region: it stamps and sends this node's writes, and exchanges the writes
  * of single keys with peers.
  *
  * <p><b>Threads.</b> Thread-safe. Lock order: the key lock, then the monitor of {@code progress}.
@@ -31,8 +31,9 @@ public final class ReplicatedKeys {
      * @param time the time of its write
      * @param hadEntry whether the peers were told that this node has an entry
      * @param rewrites whether an unchanged key is written too, to supersede an unfinished change
+     * @param provisional see {@link WriteStamp#provisional}
      */
-    public record Ballot(long time, boolean hadEntry, boolean rewrites) {}
+    public record Ballot(long time, boolean hadEntry, boolean rewrites, long provisional) {}
 
     private final Region region;
     private final PeerOutbox outbox;
@@ -91,6 +92,49 @@ public final class ReplicatedKeys {
         }
     }
 
+    /** Returns whether this node's entry of a key is a replicated one. Needs the key lock. */
+    boolean holds(String key) {
+        WriteTable.KeyState held = records.of(key);
+        return held != null && held.visible() != null;
+    }
+
+    /**
+     * Returns whether any node may hold a replicated entry of a key, or is about to. Needs the key
+     * lock.
+     */
+    boolean isShared(String key) {
+        WriteTable.KeyState held = records.of(key);
+        return ballots.containsKey(key)
+                || (held != null
+                        && held.siblings().winner(records.resolver()).state()
+                                != WriteRecord.State.GONE);
+    }
+
+    /** Returns whether this node has an entry for a key that it has not replicated. */
+    public boolean hasCopy(String key) {
+        return region.stored(key) != null && fingerprint(key) == 0;
+    }
+
+    /**
+     * Replicates this node's copy of a key, if it has one. It is still an old value, which every
+     * invalidation drops.
+     *
+     * @param provisional see {@link WriteStamp#provisional}
+     */
+    public void share(String key, long provisional) {
+        ReentrantLock keyLock = region.keyLock(new KeyRef(region.name(), key));
+        keyLock.lock();
+        try {
+            RegionEntry copy = region.stored(key);
+            if (copy != null && fingerprint(key) == 0) {
+                replicate(key, copy, provisional);
+                copy.markShared(1);
+            }
+        } finally {
+            keyLock.unlock();
+        }
+    }
+
     boolean had(WriteStamp stamp) {
         synchronized (progress) {
             return progress.had(stamp.owner(), stamp.sequence());
@@ -120,7 +164,7 @@ public final class ReplicatedKeys {
             ballots.put(key, ballot);
             Region.Changed<R> changed = region.change(key, change);
             if (changed.written() == null && ballot.rewrites()) {
-                replicate(key, region.peek(key));
+                replicate(key, region.stored(key));
             }
             return Optional.of(changed);
         } finally {
@@ -131,12 +175,30 @@ public final class ReplicatedKeys {
 
     /** Stamps and sends a key's new entry, or its removal. The caller holds the key lock. */
     void replicate(String key, @Nullable RegionEntry entry) {
+        Ballot ballot = ballots.get(key);
+        if (entry != null && (ballot != null || !region.isReplicated())) {
+            entry.markShared(outbox.time());
+        }
+        replicate(key, entry, ballot != null ? ballot.provisional() : inheritedProvisional(key));
+    }
+
+    /* A lone node that releases its provisional lock must not release the cluster's. */
+    private long inheritedProvisional(String key) {
+        WriteTable.KeyState held = outbox.alone() ? records.of(key) : null;
+        return held == null ? 0 : records.winningStamp(held).provisional();
+    }
+
+    private void replicate(String key, @Nullable RegionEntry entry, long provisional) {
         WriteContent content =
                 entry == null ? null : new WriteContent(entry.value(), entry.attributes());
         long now = outbox.clock().nanos();
         synchronized (progress) {
             WriteStamp stamp =
-                    nextStamp(key, content == null ? 0 : content.attributes().quality(), now);
+                    nextStamp(
+                            key,
+                            content == null ? 0 : content.attributes().quality(),
+                            provisional,
+                            now);
             WriteRecord sent =
                     content == null
                             ? WriteRecord.gone(key, stamp)
@@ -154,7 +216,7 @@ public final class ReplicatedKeys {
         }
     }
 
-    private WriteStamp nextStamp(String key, double quality, long now) {
+    private WriteStamp nextStamp(String key, double quality, long provisional, long now) {
         VectorClock seen =
                 records.clock(records.of(key)).retain(writer -> isNamed(writer, key, now));
         Ballot ballot = ballots.get(key);
@@ -166,7 +228,8 @@ public final class ReplicatedKeys {
                 seen.with(outbox.self(), sequence),
                 time,
                 quality,
-                ballot != null);
+                ballot != null,
+                provisional);
     }
 
     /**

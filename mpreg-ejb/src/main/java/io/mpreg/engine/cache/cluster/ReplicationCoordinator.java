@@ -22,7 +22,8 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Coordinates a region in REPLICATED mode, where every node holds every entry.
+ * Coordinates a region in REPLICATED mode, where every node holds every entry. It also serves the
+ * shared keys of an {@link InvalidationCoordinator}, without sweeps.
  *
  * <p><b>Threads.</b> Thread-safe. Lock order: the key lock, then the monitor of {@code progress}.
  */
@@ -65,7 +66,7 @@ final class ReplicationCoordinator implements RegionCoordinator {
                                 region.spec().conflict(), settings.coordination().resolver()),
                         settings.coordination().maxTombstones(),
                         settings.coordination().tombstoneTime().toNanos(),
-                        region.heap());
+                        region);
         this.replica = new Replica(region, records, outbox, cascade, events);
         this.former = new FormerWriters(settings.coordination().tombstoneTime());
         this.keys = new ReplicatedKeys(region, outbox, records, replica, progress, former);
@@ -94,7 +95,8 @@ final class ReplicationCoordinator implements RegionCoordinator {
         records.evicted(entry, outbox.clock().nanos());
     }
 
-    ReplicatedKeys keys() {
+    @Override
+    public ReplicatedKeys keys() {
         return keys;
     }
 
@@ -106,7 +108,7 @@ final class ReplicationCoordinator implements RegionCoordinator {
                         ? Invalidation.By.DEPENDENCY
                         : invalidation.by();
         synchronized (progress) {
-            PeerMessage.Sweep sweep = sweeps.append(by.name(), invalidation.value());
+            PeerMessage.Sweep sweep = sweeps.append(by.name(), invalidation.value(), outbox.time());
             if (!outbox.alone()) {
                 outbox.broadcast(sweep);
             }
@@ -161,7 +163,8 @@ final class ReplicationCoordinator implements RegionCoordinator {
         cascade.invalidate(
                 region.name(),
                 new Invalidation(Invalidation.By.valueOf(sweep.by()), sweep.value()),
-                ChangeCause.ofPeer(from));
+                ChangeCause.ofPeer(from),
+                sweep.issued());
         boolean misses;
         synchronized (progress) {
             sweeps.arrived(sweep, from);
@@ -251,7 +254,9 @@ final class ReplicationCoordinator implements RegionCoordinator {
         boolean misses;
         boolean comparisonDue;
         synchronized (progress) {
-            sweeps.heard(from, digest.sent().getOrDefault(region.name(), 0L));
+            if (region.isReplicated()) {
+                sweeps.heard(from, digest.sent().getOrDefault(region.name(), 0L));
+            }
             misses = sweeps.misses(from);
             gap = progress.heard(from, theirs.of(from));
             theirs.retain(this::isTracked)
@@ -303,6 +308,13 @@ final class ReplicationCoordinator implements RegionCoordinator {
                             region.name(), round, progress.held(), records.fingerprints());
         }
         transfer.ask(peer, question);
+    }
+
+    @Override
+    public boolean isBehind() {
+        synchronized (progress) {
+            return progress.incomplete();
+        }
     }
 
     @Override

@@ -1,9 +1,11 @@
 package io.mpreg.engine.cache.cluster;
 
+import io.mpreg.api.cache.RegionSpec;
 import io.mpreg.engine.cache.cluster.protocol.RegionFingerprints;
 import io.mpreg.engine.cache.cluster.protocol.Siblings;
 import io.mpreg.engine.cache.cluster.protocol.WriteRecord;
 import io.mpreg.engine.cache.cluster.protocol.WriteStamp;
+import io.mpreg.engine.cache.region.Region;
 import io.mpreg.engine.cache.region.RegionHeap;
 import io.mpreg.engine.cache.spi.ConflictResolver;
 import io.mpreg.engine.cache.store.RegionEntry;
@@ -35,12 +37,16 @@ final class WriteTable {
     /** The estimated heap size of a tombstone. */
     private static final int TOMBSTONE_BYTES = 500;
 
+    /** The estimated heap size of a key's state, where its entry does not account for it. */
+    private static final int STATE_BYTES = 300;
+
     private record Tombstone(String key, long nanos) {}
 
     private final ConcurrentHashMap<String, KeyState> table = new ConcurrentHashMap<>();
     private final Queue<Tombstone> tombstones = new ConcurrentLinkedQueue<>();
     private final AtomicInteger tombstoneCount = new AtomicInteger();
     private final RegionHeap heap;
+    private final int stateBytes;
     private final int maxTombstones;
     private final long tombstoneNanos;
     private final Object forgetting = new Object();
@@ -50,9 +56,10 @@ final class WriteTable {
     private final FingerprintSums fingerprints = new FingerprintSums();
     private final ConflictResolver resolver;
 
-    /** Creates a table that charges its tombstones to {@code heap}. */
-    WriteTable(ConflictResolver resolver, int maxTombstones, long tombstoneNanos, RegionHeap heap) {
-        this.heap = heap;
+    /** Creates a table that charges its heap to a region. */
+    WriteTable(ConflictResolver resolver, int maxTombstones, long tombstoneNanos, Region region) {
+        this.heap = region.heap();
+        this.stateBytes = region.spec().mode() == RegionSpec.Mode.REPLICATED ? 0 : STATE_BYTES;
         this.resolver = resolver;
         this.maxTombstones = maxTombstones;
         this.tombstoneNanos = tombstoneNanos;
@@ -68,10 +75,18 @@ final class WriteTable {
     }
 
     void put(String key, KeyState held, long now) {
-        fingerprints.replace(key, fingerprint(key, table.put(key, held)), fingerprint(key, held));
+        KeyState before = table.put(key, held);
+        fingerprints.replace(key, fingerprint(key, before), fingerprint(key, held));
+        if (stateBytes != 0) {
+            heap.add(bytes(held) - bytes(before));
+        }
         if (held.visible() == null) {
             addTombstone(key, now);
         }
+    }
+
+    private long bytes(@Nullable KeyState held) {
+        return held == null || held.visible() == null ? 0 : stateBytes;
     }
 
     /** Records that this node no longer stores an entry. */
@@ -91,6 +106,7 @@ final class WriteTable {
                             null);
                 });
         if (changed[0]) {
+            heap.add(-stateBytes);
             addTombstone(entry.key(), now);
         }
     }

@@ -21,6 +21,8 @@ final class CacheFrames {
     static final FrameType PREPARE = new FrameType(96, "cache prepare");
     static final FrameType CONFIRM = new FrameType(97, "cache confirm");
     static final FrameType VOTER = new FrameType(98, "cache voter");
+    static final FrameType SHARE = new FrameType(130, "cache share");
+    static final FrameType GREET = new FrameType(131, "cache greet");
 
     static final byte[] EMPTY = {};
 

@@ -12,7 +12,6 @@ import io.mpreg.engine.cache.region.SharedRegionState;
 import io.mpreg.engine.cache.spi.KeyRef;
 import io.mpreg.engine.cache.store.EntryAttributes;
 import io.mpreg.engine.cache.store.RegionEntry;
-import io.mpreg.engine.time.Timers;
 import io.mpreg.engine.time.VectorClock;
 import java.io.DataInputStream;
 import java.io.IOException;
@@ -21,6 +20,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Single flight across the cluster. A load takes the lease of its key; if it had to wait, it
@@ -33,38 +33,28 @@ import java.util.concurrent.Executor;
  */
 final class ClusterLoads {
     private static final Duration FETCH_TIMEOUT = Duration.ofSeconds(2);
-    private static final Duration LAG_PAUSE = Duration.ofMillis(5);
-    private static final int LAG_PAUSES = 50;
 
     private final ClusterPeers peers;
     private final ClusterLeases leases;
     private final Regions regions;
     private final SharedRegionState shared;
-    private final Timers timers;
+
     private final Executor workers;
 
     ClusterLoads(
-            ClusterPeers peers,
-            ClusterLeases leases,
-            Regions regions,
-            SharedRegionState shared,
-            Timers timers) {
+            ClusterPeers peers, ClusterLeases leases, Regions regions, SharedRegionState shared) {
         this.peers = peers;
         this.leases = leases;
         this.regions = regions;
         this.shared = shared;
-        this.timers = timers;
+
         this.workers = peers.cluster().workers();
         peers.onRequest(
                 CacheFrames.FETCH,
                 (from, body) ->
                         CacheFrames.read(
                                 body,
-                                in ->
-                                        answer(
-                                                CacheFrames.key(in),
-                                                WriteRecordCodec.clock(in),
-                                                LAG_PAUSES)));
+                                in -> answer(CacheFrames.key(in), WriteRecordCodec.clock(in))));
     }
 
     CompletableFuture<Optional<Payload>> turn(Region region, InFlightLoad load, Duration patience) {
@@ -115,31 +105,26 @@ final class ClusterLoads {
         return stored(region, load);
     }
 
-    private CompletableFuture<byte[]> answer(KeyRef id, VectorClock begun, int pauses) {
-        boolean current = peers.hasApplied(begun);
-        if (!current && pauses > 0) {
-            CompletableFuture<Void> paused = new CompletableFuture<>();
-            timers.schedule(LAG_PAUSE, () -> paused.complete(null));
-            return paused.thenCompose(later -> answer(id, begun, pauses - 1));
-        }
-        Region region = current ? regions.find(id.region()) : null;
+    private CompletableFuture<byte[]> answer(KeyRef id, VectorClock begun) {
+        return peers.whenApplied(begun)
+                .thenApply(current -> entry(id, current ? regions.find(id.region()) : null));
+    }
+
+    private byte[] entry(KeyRef id, @Nullable Region region) {
         List<WriteRecord> writes =
                 region != null && region.isReplicated()
                         ? PeerCluster.keys(region).writes(id.key())
                         : List.of();
         RegionEntry entry = region == null || region.isReplicated() ? null : region.peek(id.key());
         long now = shared.clock().nanos();
-        return CompletableFuture.completedFuture(
-                CacheFrames.write(
-                        out -> {
-                            WriteRecordCodec.write(out, writes, now);
-                            out.writeBoolean(entry != null);
-                            if (entry != null) {
-                                WriteRecordCodec.write(
-                                        out,
-                                        new WriteContent(entry.value(), entry.attributes()),
-                                        now);
-                            }
-                        }));
+        return CacheFrames.write(
+                out -> {
+                    WriteRecordCodec.write(out, writes, now);
+                    out.writeBoolean(entry != null);
+                    if (entry != null) {
+                        WriteRecordCodec.write(
+                                out, new WriteContent(entry.value(), entry.attributes()), now);
+                    }
+                });
     }
 }

@@ -38,6 +38,8 @@ import java.util.function.Supplier;
 public final class ClusterPeers implements CachePeers {
     private static final String KIND = "cache";
     private static final Duration BARRIER_TIMEOUT = Duration.ofMinutes(1);
+    private static final Duration LAG_PAUSE = Duration.ofMillis(5);
+    private static final int LAG_PAUSES = 50;
 
     /** The events of the peers. */
     interface Listener {
@@ -45,7 +47,7 @@ public final class ClusterPeers implements CachePeers {
         void greet(String peer);
 
         /** Called after a peer's greeting was applied. */
-        void greeted();
+        void greeted(String peer);
 
         void joined(String peer);
 
@@ -105,7 +107,7 @@ public final class ClusterPeers implements CachePeers {
                 case PeerPacket.GREETED -> {
                     begun = packet.number();
                     applied = packet.number();
-                    listener.greeted();
+                    listener.greeted(id);
                 }
                 default -> {
                     // A kind of a later release.
@@ -145,6 +147,12 @@ public final class ClusterPeers implements CachePeers {
         onRequest(
                 CacheFrames.BARRIER,
                 (from, body) -> CompletableFuture.completedFuture(CacheFrames.EMPTY));
+        onRequest(
+                CacheFrames.GREET,
+                (from, body) -> {
+                    peer(from, listener).greet();
+                    return CompletableFuture.completedFuture(CacheFrames.EMPTY);
+                });
         cluster.catalog()
                 .watch(
                         KIND,
@@ -282,6 +290,18 @@ public final class ClusterPeers implements CachePeers {
                         .toArray(CompletableFuture<?>[]::new));
     }
 
+    /** Asks all peers for a greeting. A peer that has excluded this node greets at its return. */
+    void askForGreetings() {
+        for (String id : peers.keySet()) {
+            var unused = ask(id, CacheFrames.GREET, CacheFrames.EMPTY, BARRIER_TIMEOUT);
+        }
+    }
+
+    /** Returns the number of this node's broadcasts. */
+    synchronized long broadcasts() {
+        return broadcasts;
+    }
+
     /** Returns the broadcasts of each node that may have had an effect here. */
     synchronized VectorClock begun() {
         Map<String, Long> counts = new HashMap<>();
@@ -290,8 +310,24 @@ public final class ClusterPeers implements CachePeers {
         return new VectorClock(counts);
     }
 
-    /** Returns whether this node has applied all broadcasts that another has {@link #begun}. */
-    boolean hasApplied(VectorClock counts) {
+    /**
+     * Waits briefly until this node has applied broadcasts of each node, and yields whether it has.
+     */
+    CompletableFuture<Boolean> whenApplied(VectorClock counts) {
+        return whenApplied(counts, LAG_PAUSES);
+    }
+
+    private CompletableFuture<Boolean> whenApplied(VectorClock counts, int pauses) {
+        boolean applied = hasApplied(counts);
+        if (applied || pauses == 0) {
+            return CompletableFuture.completedFuture(applied);
+        }
+        CompletableFuture<Void> paused = new CompletableFuture<>();
+        timers.schedule(LAG_PAUSE, () -> paused.complete(null));
+        return paused.thenCompose(later -> whenApplied(counts, pauses - 1));
+    }
+
+    private boolean hasApplied(VectorClock counts) {
         return counts.counts().keySet().stream()
                 .allMatch(
                         id -> {

@@ -17,9 +17,14 @@ import java.util.TreeSet;
  * The nodes of which an atomic operation needs a majority: the peers, and those that were lost
  * recently without a goodbye. Exactly half is a majority if it includes the first name.
  *
+ * <p>A node that has met nobody yet, or has outwaited the majority, serves <em>provisionally</em>:
+ * its writes lose when the cluster merges.
+ *
  * <p><b>Threads.</b> Thread-safe.
  */
 final class Electorate {
+    private final String self;
+    private final long started;
     private final Clock clock;
     private final long quorumNanos;
 
@@ -29,17 +34,32 @@ final class Electorate {
     /** The time at which each absent node was lost, by its name. */
     private final Map<String, Long> lost = new HashMap<>();
 
-    Electorate(Clock clock, Duration quorumTime) {
+    private boolean provisional = true;
+
+    /** Creates the electorate of one node, which started at a time of the hybrid clock. */
+    Electorate(String self, long started, Clock clock, Duration quorumTime) {
+        this.self = self;
+        this.started = started;
+        present.add(self);
         this.clock = clock;
         this.quorumNanos = quorumTime.toNanos();
     }
 
     synchronized void joined(String id) {
         present.add(id);
+        provisional &= id.equals(self);
     }
 
-    /** Removes a node that leaves in an orderly way. */
+    /** Returns the time of this node's start while it serves provisionally, and otherwise 0. */
+    synchronized long provisional() {
+        return provisional ? started : 0;
+    }
+
+    /** Removes a node that leaves in an orderly way. Its goodbye leaves a majority a majority. */
     synchronized void resigned(String id) {
+        if (isMajority(present)) {
+            lost.clear();
+        }
         present.remove(id);
         lost.remove(CachePeers.node(id));
     }
@@ -58,24 +78,41 @@ final class Electorate {
      */
     synchronized void requireMajority(Collection<String> ids) {
         expire();
-        NavigableSet<String> voters = new TreeSet<>(lost.keySet());
-        present.forEach(id -> voters.add(CachePeers.node(id)));
-        Set<String> votes = new TreeSet<>();
-        ids.stream().map(CachePeers::node).filter(voters::contains).forEach(votes::add);
-        int margin = 2 * votes.size() - voters.size();
-        if (margin < 0 || (margin == 0 && !voters.isEmpty() && !votes.contains(voters.first()))) {
+        if (!isMajority(ids)) {
             throw MpregException.of(
                     ErrorCode.UNAVAILABLE,
                     "the nodes "
-                            + votes
+                            + votes(ids, voters())
                             + " are no majority of "
-                            + voters
+                            + voters()
                             + "; use another node, or wait for the others or for mpreg.cache.quorum-time");
         }
     }
 
+    private boolean isMajority(Collection<String> ids) {
+        NavigableSet<String> voters = voters();
+        Set<String> votes = votes(ids, voters);
+        int margin = 2 * votes.size() - voters.size();
+        return margin > 0 || (margin == 0 && (voters.isEmpty() || votes.contains(voters.first())));
+    }
+
+    private NavigableSet<String> voters() {
+        NavigableSet<String> voters = new TreeSet<>(lost.keySet());
+        present.forEach(id -> voters.add(CachePeers.node(id)));
+        return voters;
+    }
+
+    private static Set<String> votes(Collection<String> ids, Set<String> voters) {
+        Set<String> votes = new TreeSet<>();
+        ids.stream().map(CachePeers::node).filter(voters::contains).forEach(votes::add);
+        return votes;
+    }
+
     private void expire() {
         long now = clock.nanos();
-        lost.values().removeIf(since -> now - since >= quorumNanos);
+        if (lost.values().stream().anyMatch(since -> now - since >= quorumNanos)) {
+            provisional |= !isMajority(present);
+            lost.values().removeIf(since -> now - since >= quorumNanos);
+        }
     }
 }

@@ -19,13 +19,13 @@ import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One linearizable change of a key in a replicated region, in the manner of CASPaxos (Rystsov,
- * 2018).
+ * One linearizable change of a key in a shared region, in the manner of CASPaxos (Rystsov, 2018).
  *
  * <pre>
  * step     action                                            after a failure
  * lease    queue behind other changes of the key             again
  * prepare  all peers promise the ballot, send their writes   again
+ * share    without a shared entry, a node shares its copy    again
  * apply    merge, change, replicate with the ballot's time   again
  * confirm  a majority still has the promise, and the write   again; unknown if it wrote
  * </pre>
@@ -108,22 +108,51 @@ final class KeyAgreement<R> {
         long fingerprint = keys.fingerprint(id.key());
         return services.promises()
                 .prepare(nodes, id, time, fingerprint, services.timeout())
+                .thenCompose(promises -> gather(keys, promises))
                 .thenCompose(
                         promises -> {
-                            promises.forEach(promise -> keys.merge(promise.writes()));
                             boolean rewrites =
                                     promises.stream().anyMatch(KeyPromises.Promise::unfinished);
                             Region.Changed<R> changed =
                                     apply(
                                                     keys,
                                                     new ReplicatedKeys.Ballot(
-                                                            time, fingerprint != 0, rewrites))
+                                                            time,
+                                                            fingerprint != 0,
+                                                            rewrites,
+                                                            services.electorate().provisional()))
                                             .orElseThrow(KeyPromises::overtaken);
                             wrote = changed.written() != null;
                             return services.promises()
                                     .confirm(nodes, id, time, wrote || rewrites, services.timeout())
                                     .thenApply(confirmed -> changed);
                         });
+    }
+
+    /** Brings the key's latest entry to this node, and yields the promises. */
+    private CompletableFuture<List<KeyPromises.Promise>> gather(
+            ReplicatedKeys keys, List<KeyPromises.Promise> promises) {
+        promises.forEach(promise -> keys.merge(promise.writes()));
+        CompletableFuture<Void> gathered = CompletableFuture.completedFuture(null);
+        // From the end, where this node is: its own copy is the one that its callers have read.
+        for (int i = promises.size() - 1; i >= 0; i--) {
+            KeyPromises.Promise holder = promises.get(i);
+            if (holder.hasCopy()) {
+                gathered =
+                        gathered.thenCompose(
+                                before ->
+                                        keys.fingerprint(id.key()) != 0
+                                                ? CompletableFuture.completedFuture(null)
+                                                : services.promises()
+                                                        .share(
+                                                                holder.node(),
+                                                                id,
+                                                                promises,
+                                                                services.timeout())
+                                                        .thenAccept(keys::merge));
+            }
+        }
+        return gathered.thenApply(done -> promises);
     }
 
     private Optional<Region.Changed<R>> apply(ReplicatedKeys keys, ReplicatedKeys.Ballot ballot) {

@@ -8,8 +8,10 @@ import io.mpreg.engine.cache.cluster.protocol.WriteRecord;
 import io.mpreg.engine.cache.cluster.protocol.WriteRecordCodec;
 import io.mpreg.engine.cache.region.Region;
 import io.mpreg.engine.cache.region.Regions;
+import io.mpreg.engine.cache.spi.CachePeers;
 import io.mpreg.engine.cache.spi.KeyRef;
 import io.mpreg.engine.time.Clock;
+import io.mpreg.engine.time.VectorClock;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.time.Duration;
@@ -20,6 +22,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /**
  * A node's part in the {@link KeyAgreement} of any node: it promises a key to the highest ballot,
@@ -34,11 +37,18 @@ final class KeyPromises {
     /**
      * The reply to a prepare request.
      *
+     * @param broadcasts the number of the node's broadcasts so far
+     * @param hasCopy whether the node has an entry that is not replicated
      * @param unfinished whether an earlier ballot was not confirmed here, so that its write may
      *     still appear
      * @param writes this node's writes of the key, unless the requester has the same entry
      */
-    record Promise(boolean unfinished, List<WriteRecord> writes) {}
+    record Promise(
+            String node,
+            long broadcasts,
+            boolean hasCopy,
+            boolean unfinished,
+            List<WriteRecord> writes) {}
 
     private final ClusterPeers peers;
     private final Regions regions;
@@ -61,6 +71,8 @@ final class KeyPromises {
                 (from, body) ->
                         CompletableFuture.completedFuture(
                                 CacheFrames.read(body, this::answerConfirm)));
+        peers.onRequest(
+                CacheFrames.SHARE, (from, body) -> CacheFrames.read(body, this::answerShare));
     }
 
     /** Asks nodes for their promises; fails unless all give one. */
@@ -81,13 +93,62 @@ final class KeyPromises {
                 nodes,
                 node ->
                         peers.ask(node, CacheFrames.PREPARE, request, timeout)
-                                .thenApply(this::readPromise));
+                                .thenApply(reply -> readPromise(node, reply)));
     }
 
-    private Promise readPromise(byte[] reply) {
+    private Promise readPromise(String node, byte[] reply) {
         return CacheFrames.read(
                 reply,
-                in -> new Promise(in.readBoolean(), WriteRecordCodec.records(in, clock.nanos())));
+                in ->
+                        new Promise(
+                                node,
+                                in.readLong(),
+                                in.readBoolean(),
+                                in.readBoolean(),
+                                WriteRecordCodec.records(in, clock.nanos())));
+    }
+
+    /**
+     * Asks a node to replicate its copy of a key, and yields its writes. The node first applies the
+     * invalidations that preceded the promises, so a stale copy is gone by then.
+     */
+    CompletableFuture<List<WriteRecord>> share(
+            String node, KeyRef id, List<Promise> promises, Duration timeout) {
+        VectorClock sent =
+                new VectorClock(
+                        promises.stream()
+                                .collect(Collectors.toMap(Promise::node, Promise::broadcasts)));
+        return peers.ask(
+                        node,
+                        CacheFrames.SHARE,
+                        CacheFrames.write(id, out -> WriteRecordCodec.write(out, sent)),
+                        timeout)
+                .thenApply(
+                        reply ->
+                                CacheFrames.read(
+                                        reply, in -> WriteRecordCodec.records(in, clock.nanos())));
+    }
+
+    private CompletableFuture<byte[]> answerShare(DataInputStream in) throws IOException {
+        KeyRef id = CacheFrames.key(in);
+        return peers.whenApplied(WriteRecordCodec.clock(in))
+                .thenApply(
+                        applied -> {
+                            if (!applied) {
+                                throw MpregException.of(
+                                        ErrorCode.UNAVAILABLE,
+                                        "node '"
+                                                + CachePeers.node(peers.self())
+                                                + "' has the entry, but lags behind the invalidations; try again");
+                            }
+                            Optional<ReplicatedKeys> keys = keys(id);
+                            keys.ifPresent(
+                                    found -> found.share(id.key(), electorate.provisional()));
+                            List<WriteRecord> writes =
+                                    keys.map(found -> found.writes(id.key())).orElse(List.of());
+                            return CacheFrames.write(
+                                    out -> WriteRecordCodec.write(out, writes, clock.nanos()));
+                        });
     }
 
     /**
@@ -129,6 +190,8 @@ final class KeyPromises {
         // A requester that has just started does not know of the nodes that are cut off.
         electorate.requireMajority(nodes);
         boolean unfinished = promise(id, ballot);
+        // Before the writes: a copy that is shared meanwhile is then among them.
+        boolean hasCopy = keys(id).filter(keys -> keys.hasCopy(id.key())).isPresent();
         List<WriteRecord> writes =
                 keys(id).filter(
                                 keys ->
@@ -138,6 +201,8 @@ final class KeyPromises {
                         .orElse(List.of());
         return CacheFrames.write(
                 out -> {
+                    out.writeLong(peers.broadcasts());
+                    out.writeBoolean(hasCopy);
                     out.writeBoolean(unfinished);
                     WriteRecordCodec.write(out, writes, clock.nanos());
                 });
@@ -170,7 +235,7 @@ final class KeyPromises {
 
     private Optional<ReplicatedKeys> keys(KeyRef id) {
         return Optional.ofNullable(regions.find(id.region()))
-                .filter(Region::isReplicated)
+                .filter(Region::isShared)
                 .map(PeerCluster::keys);
     }
 

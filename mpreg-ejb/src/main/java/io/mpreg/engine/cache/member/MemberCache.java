@@ -3,7 +3,6 @@ package io.mpreg.engine.cache.member;
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.Payload;
-import io.mpreg.api.cache.RegionSpec;
 import io.mpreg.engine.cache.cluster.PeerCluster;
 import io.mpreg.engine.cache.region.InFlightLoad;
 import io.mpreg.engine.cache.region.KeyCoordination;
@@ -14,6 +13,7 @@ import io.mpreg.engine.cache.region.SharedRegionState;
 import io.mpreg.engine.cache.spi.CoordinationSettings;
 import io.mpreg.engine.cache.spi.KeyRef;
 import io.mpreg.engine.cache.store.RegionEntry;
+import io.mpreg.engine.cluster.spi.Standing;
 import io.mpreg.engine.time.Platform;
 import io.mpreg.engine.time.Timers;
 import java.time.Duration;
@@ -40,6 +40,7 @@ public final class MemberCache implements KeyCoordination {
     private final Timers timers;
     private final Duration joinTime;
     private final Electorate electorate;
+    private final AbsenceWatch absences;
     private final ClusterLeases leases;
     private final ClusterLoads loads;
     private final LocalLoadQueue localLoads;
@@ -62,10 +63,11 @@ public final class MemberCache implements KeyCoordination {
         this.peers = peers;
         timers = platform.timers();
         joinTime = settings.checkTimeout();
-        electorate = new Electorate(platform.clock(), settings.quorumTime());
-        electorate.joined(peers.self());
+        electorate =
+                new Electorate(peers.self(), peers.time(), platform.clock(), settings.quorumTime());
+        absences = new AbsenceWatch(peers, coordinators, regions, platform);
         leases = new ClusterLeases(peers);
-        loads = new ClusterLoads(peers, leases, regions, shared, timers);
+        loads = new ClusterLoads(peers, leases, regions, shared);
         localLoads = new LocalLoadQueue(timers);
         KeyPromises promises = new KeyPromises(peers, regions, electorate, platform.clock());
         agreement =
@@ -103,12 +105,14 @@ public final class MemberCache implements KeyCoordination {
         }
 
         @Override
-        public void greeted() {
+        public void greeted(String peer) {
+            absences.greeted(peer);
             joined.complete(true);
         }
 
         @Override
         public void joined(String peer) {
+            absences.joined(peer);
             electorate.joined(peer);
         }
 
@@ -116,6 +120,7 @@ public final class MemberCache implements KeyCoordination {
         public void lost(String peer, boolean left) {
             if (left) {
                 electorate.lost(peer);
+                absences.left(peer);
             }
             leases.lost(peer);
         }
@@ -133,6 +138,17 @@ public final class MemberCache implements KeyCoordination {
 
     @Override
     public void awaitJoin() {
+        Standing standing = peers.cluster().standing();
+        if (!standing.isCurrent()) {
+            CompletableFuture<Void> current = standing.whenCurrent().copy();
+            await(
+                    current,
+                    () ->
+                            current.completeExceptionally(
+                                    MpregException.of(
+                                            ErrorCode.UNAVAILABLE,
+                                            "the node's cache has stopped")));
+        }
         if (isJoining()) {
             timers.schedule(joinTime, () -> joined.complete(false));
             await(joined, () -> joined.complete(false));
@@ -140,9 +156,14 @@ public final class MemberCache implements KeyCoordination {
     }
 
     @Override
+    public void checkAwake() {
+        absences.check();
+    }
+
+    @Override
     public <R> Region.Changed<R> change(
             Region region, String key, BiFunction<@Nullable RegionEntry, Region.Writer, R> change) {
-        if (!region.isReplicated()) {
+        if (!region.isShared()) {
             return region.change(key, change);
         }
         CompletableFuture<Region.Changed<R>> result =
@@ -159,7 +180,7 @@ public final class MemberCache implements KeyCoordination {
     }
 
     private boolean sharesLoads(Region region) {
-        return region.spec().mode() != RegionSpec.Mode.LOCAL && !peers.others().isEmpty();
+        return region.isShared() && !peers.others().isEmpty();
     }
 
     @Override
@@ -184,7 +205,7 @@ public final class MemberCache implements KeyCoordination {
         return peers.delivered();
     }
 
-    private <T> T await(CompletableFuture<T> future, Runnable atClose) {
+    private <T extends @Nullable Object> T await(CompletableFuture<T> future, Runnable atClose) {
         waits.add(atClose);
         try {
             if (closed) {
@@ -220,6 +241,7 @@ public final class MemberCache implements KeyCoordination {
     @Override
     public void close() {
         closed = true;
+        absences.close();
         leave();
         waits.forEach(Runnable::run);
     }

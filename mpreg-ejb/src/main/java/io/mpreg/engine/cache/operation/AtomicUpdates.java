@@ -45,13 +45,13 @@ final class AtomicUpdates {
      */
     boolean blocks(@Nullable Region region) {
         return region != null
-                ? region.isReplicated()
+                ? region.isShared()
                 : core.keys().isJoining()
                         || (core.keys().isClustered()
-                                && core.regions().settings().mode() == RegionSpec.Mode.REPLICATED);
+                                && core.regions().settings().mode() != RegionSpec.Mode.LOCAL);
     }
 
-    /** Lets a node that has just started learn of a region before it creates or changes it. */
+    /** Lets a node catch up with its cluster before it creates or changes a region. */
     void awaitJoin(@Nullable Region region) {
         if (blocks(region)) {
             core.keys().awaitJoin();
@@ -139,7 +139,11 @@ final class AtomicUpdates {
                     return result;
                 };
         return RegionRights.onlyReads(operation)
-                ? finish(region.change(key, apply))
+                ? finish(
+                        region.change(
+                                key,
+                                (before, writer) ->
+                                        apply.apply(region.isWithheld() ? null : before, writer)))
                 : change(region, key, apply);
     }
 

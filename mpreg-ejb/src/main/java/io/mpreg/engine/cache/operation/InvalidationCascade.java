@@ -52,12 +52,22 @@ public final class InvalidationCascade {
 
     /** Carries out an invalidation and returns the number of entries dropped. */
     public int invalidate(String name, Invalidation invalidation, ChangeCause origin) {
+        return invalidate(name, invalidation, origin, Long.MAX_VALUE);
+    }
+
+    /**
+     * Carries out an invalidation of a peer. It may arrive late, so it spares the entries that
+     * atomic operations have written since.
+     *
+     * @param issued the peer's hybrid clock at the invalidation; 0 to drop copies only
+     */
+    public int invalidate(String name, Invalidation invalidation, ChangeCause origin, long issued) {
         ChangeCause cause = origin.selecting(invalidation);
         Map<KeyRef, RegionEntry> dropped = new LinkedHashMap<>();
         Lock lock = shared.cascadeLock();
         lock.lock();
         try {
-            drop(name, invalidation, dropped);
+            drop(name, invalidation, issued, dropped);
             notifyCluster(name, invalidation, cause);
         } finally {
             lock.unlock();
@@ -75,7 +85,8 @@ public final class InvalidationCascade {
         return dropped.size();
     }
 
-    private void drop(String name, Invalidation invalidation, Map<KeyRef, RegionEntry> dropped) {
+    private void drop(
+            String name, Invalidation invalidation, long issued, Map<KeyRef, RegionEntry> dropped) {
         Region region = regions.find(name);
         List<KeyRef> keys =
                 switch (invalidation.by()) {
@@ -83,28 +94,36 @@ public final class InvalidationCascade {
                             dropKey(
                                     region,
                                     new KeyRef(name, CacheNames.key(invalidation.value())),
+                                    issued,
                                     dropped);
                     case PATTERN -> {
                         KeyPattern pattern = KeyPattern.of(invalidation.value());
-                        yield region == null ? List.of() : region.dropMatching(pattern, dropped);
+                        yield region == null
+                                ? List.of()
+                                : region.dropMatching(pattern, issued, dropped);
                     }
                     case TAG -> {
                         String tag = CacheNames.tag(invalidation.value());
-                        yield region == null ? List.of() : region.dropTagged(tag, dropped);
+                        yield region == null ? List.of() : region.dropTagged(tag, issued, dropped);
                     }
                     case DEPENDENCY -> CacheNames.inputs(name, invalidation.value());
                 };
         dropDependents(
                 keys,
                 invalidation.by() == Invalidation.By.DEPENDENCY ? Set.copyOf(keys) : Set.of(),
+                (entry, fits) ->
+                        Region.of(entry)
+                                .dropIf(
+                                        entry.id(),
+                                        fits.and(present -> present.sharedAt() <= issued)),
                 dropped);
     }
 
     private List<KeyRef> dropKey(
-            @Nullable Region region, KeyRef id, Map<KeyRef, RegionEntry> dropped) {
+            @Nullable Region region, KeyRef id, long issued, Map<KeyRef, RegionEntry> dropped) {
         RegionEntry entry = null;
         if (region != null) {
-            entry = region.drop(id);
+            entry = region.drop(id, issued);
         } else {
             shared.loads().markAllStale(load -> load.id().equals(id));
         }
@@ -118,29 +137,6 @@ public final class InvalidationCascade {
         if (!cause.remote()) {
             cluster.invalidated(name, invalidation);
         }
-    }
-
-    /**
-     * Invalidates a key that a peer changed atomically. A counter or structure of this node stays,
-     * or the nodes would reset each other's.
-     */
-    public void dropCopy(Region region, String key, ChangeCause cause) {
-        KeyRef id = new KeyRef(region.name(), key);
-        Map<KeyRef, RegionEntry> dropped = new LinkedHashMap<>();
-        Lock lock = shared.cascadeLock();
-        lock.lock();
-        try {
-            shared.loads().markAllStale(load -> load.id().equals(id));
-            RegionEntry copy = region.dropIf(id, entry -> !entry.isAtomic());
-            if (copy != null) {
-                dropped.put(id, copy);
-            }
-            dropDependents(List.of(id), Set.of(), dropped);
-        } finally {
-            lock.unlock();
-        }
-        announce(dropped, cause.selecting(Invalidation.key(key)));
-        processEvictions();
     }
 
     /** Drops the dependents of a key that a peer removed, except those the peer drops itself. */
@@ -198,7 +194,7 @@ public final class InvalidationCascade {
         lock.lock();
         try {
             entry = region == null ? null : region.drop(id);
-            dropDependents(List.of(id), Set.of(), dropped);
+            dropDependents(List.of(id), dropped);
             notifyCluster(id.region(), Invalidation.key(id.key()), cause);
         } finally {
             lock.unlock();
@@ -285,7 +281,7 @@ public final class InvalidationCascade {
                 }
             }
         }
-        dropDependents(keys, Set.of(), dropped);
+        dropDependents(keys, dropped);
         return removed;
     }
 
@@ -318,13 +314,15 @@ public final class InvalidationCascade {
         @Nullable RegionEntry drop(RegionEntry entry, Predicate<RegionEntry> fits);
     }
 
-    /** Drops the transitive dependents of the keys, except the keys in {@code kept}. */
-    private void dropDependents(
-            Collection<KeyRef> from, Set<KeyRef> kept, Map<KeyRef, RegionEntry> dropped) {
+    private void dropDependents(Collection<KeyRef> from, Map<KeyRef, RegionEntry> dropped) {
         dropDependents(
-                from, kept, (entry, fits) -> Region.of(entry).dropIf(entry.id(), fits), dropped);
+                from,
+                Set.of(),
+                (entry, fits) -> Region.of(entry).dropIf(entry.id(), fits),
+                dropped);
     }
 
+    /** Drops the transitive dependents of the keys, except the keys in {@code kept}. */
     private void dropDependents(
             Collection<KeyRef> from,
             Set<KeyRef> kept,

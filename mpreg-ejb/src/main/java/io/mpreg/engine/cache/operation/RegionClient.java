@@ -290,7 +290,9 @@ public final class RegionClient implements CacheClient, RegionDifferences, Clust
         core.ensureOpen();
         CacheNames.key(key);
         rights.structure(operation);
-        updates.awaitJoin(known());
+        if (!RegionRights.onlyReads(operation)) {
+            updates.awaitJoin(known());
+        }
         return updates.structure(this::obtain, find(key), key, type, operation, arguments);
     }
 
@@ -337,6 +339,11 @@ public final class RegionClient implements CacheClient, RegionDifferences, Clust
     }
 
     @Override
+    public boolean structureBlocks(String operation) {
+        return !RegionRights.onlyReads(operation) && atomicsBlock();
+    }
+
+    @Override
     public boolean isShared() {
         Region region = known();
         return core.keys().isClustered()
@@ -358,6 +365,11 @@ public final class RegionClient implements CacheClient, RegionDifferences, Clust
     private @Nullable RegionEntry read(String key) {
         rights.read();
         core.ensureOpen();
+        if (correlated) {
+            // A request may have waited in its socket while the node slept. Other reads rely on the
+            // timer.
+            core.keys().checkAwake();
+        }
         Region region = known();
         RegionEntry entry = region == null ? null : region.read(key);
         if (region == null || entry == null) {
@@ -406,6 +418,7 @@ public final class RegionClient implements CacheClient, RegionDifferences, Clust
         rights.read();
         core.ensureOpen();
         CacheNames.key(key);
+        core.keys().checkAwake();
         return known();
     }
 

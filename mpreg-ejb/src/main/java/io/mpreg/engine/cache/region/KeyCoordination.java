@@ -25,10 +25,17 @@ public interface KeyCoordination {
         return false;
     }
 
-    /** Blocks until {@link #isJoining} is false. */
+    /**
+     * Blocks until {@link #isJoining} is false and the node is current.
+     *
+     * @throws io.mpreg.api.MpregException {@code UNAVAILABLE} if it does not become current in time
+     */
     default void awaitJoin() {}
 
-    /** Runs {@link Region#change}; in a replicated region, on the latest entry of all nodes. */
+    /** Withholds the entries if the node has just slept. It reads the clock. */
+    default void checkAwake() {}
+
+    /** Runs {@link Region#change}; in a shared region, on the latest entry of all nodes. */
     default <R> Region.Changed<R> change(
             Region region, String key, BiFunction<@Nullable RegionEntry, Region.Writer, R> change) {
         return region.change(key, change);

@@ -55,6 +55,7 @@ public final class Region implements RegionEntry.Owner, EntryStore.Listener {
     private final EntryIndex<String> tags = new EntryIndex<>();
     private final AtomicLong versions = new AtomicLong();
     private volatile boolean removed;
+    private volatile boolean withheld;
 
     Region(
             String name,
@@ -99,6 +100,20 @@ public final class Region implements RegionEntry.Owner, EntryStore.Listener {
     public boolean isReplicated() {
         return spec.mode() == RegionSpec.Mode.REPLICATED
                 && listener != CacheCluster.RegionListener.NONE;
+    }
+
+    /** Returns whether changes of entries go to other nodes. */
+    public boolean isShared() {
+        return spec.mode() != RegionSpec.Mode.LOCAL && listener != CacheCluster.RegionListener.NONE;
+    }
+
+    /** Makes all reads miss and keeps no loaded value, or ends that. The entries stay. */
+    public void withhold(boolean now) {
+        withheld = now;
+    }
+
+    public boolean isWithheld() {
+        return withheld;
     }
 
     public RegionSpec spec() {
@@ -160,7 +175,7 @@ public final class Region implements RegionEntry.Owner, EntryStore.Listener {
 
     /** Reads a value by the fast path; see {@link EntryStore#readHot}. */
     public @Nullable Payload readHot(String key) {
-        return publishesReads ? null : store.readHot(key);
+        return publishesReads || withheld ? null : store.readHot(key);
     }
 
     /** Returns the number of reads of an entry. */
@@ -170,6 +185,10 @@ public final class Region implements RegionEntry.Owner, EntryStore.Listener {
 
     /** Returns the entry of a key and counts an access. */
     public @Nullable RegionEntry read(String key) {
+        return withheld ? null : access(key);
+    }
+
+    private @Nullable RegionEntry access(String key) {
         RegionEntry entry = store.read(key);
         return entry == null || entry.orphaned() ? null : entry;
     }
@@ -194,6 +213,11 @@ public final class Region implements RegionEntry.Owner, EntryStore.Listener {
 
     /** Returns the entry of a key without counting an access. */
     public @Nullable RegionEntry peek(String key) {
+        return withheld ? null : stored(key);
+    }
+
+    /** Works like {@link #peek}, also while the entries are withheld. */
+    public @Nullable RegionEntry stored(String key) {
         RegionEntry entry = store.peek(key);
         return entry == null || entry.orphaned() ? null : entry;
     }
@@ -272,7 +296,7 @@ public final class Region implements RegionEntry.Owner, EntryStore.Listener {
             RegionEntry present = ifAbsent ? peek(key) : null;
             return present != null
                     ? new Written(present, false)
-                    : new Written(write(key, value, attributes, ifAbsent), true);
+                    : new Written(write(key, value, attributes), true);
         } finally {
             keyLock.unlock();
         }
@@ -303,7 +327,7 @@ public final class Region implements RegionEntry.Owner, EntryStore.Listener {
         ReentrantLock keyLock = shared.keyLocks().of(name, key);
         keyLock.lock();
         try {
-            RegionEntry before = read(key);
+            RegionEntry before = access(key);
             EntryAttributes attributes =
                     before == null ? attributes(PutOptions.NONE) : before.attributes();
             RegionEntry[] written = new RegionEntry[1];
@@ -318,14 +342,14 @@ public final class Region implements RegionEntry.Owner, EntryStore.Listener {
 
                                 @Override
                                 public RegionEntry write(Payload value, EntryAttributes given) {
-                                    written[0] = Region.this.write(key, value, given, true);
+                                    written[0] = Region.this.write(key, value, given);
                                     return written[0];
                                 }
 
                                 @Override
                                 public void write(MutableStructure value) {
                                     capacity.admit(name, key, value.bytes());
-                                    written[0] = wrote(place(entry(key, value, attributes)), true);
+                                    written[0] = wrote(place(entry(key, value, attributes)));
                                 }
                             });
             return new Changed<>(result, written[0]);
@@ -344,7 +368,7 @@ public final class Region implements RegionEntry.Owner, EntryStore.Listener {
         ReentrantLock keyLock = shared.keyLocks().of(load.id());
         keyLock.lock();
         try {
-            boolean wanted = !load.stale() && capacity.fits(value.size());
+            boolean wanted = !load.stale() && !withheld && capacity.fits(value.size());
             // Store before unregistering, so that an invalidation finds the load or its entry.
             RegionEntry entry = wanted ? place(load.id().key(), value, attributes) : null;
             if (entry == null) {
@@ -361,12 +385,24 @@ public final class Region implements RegionEntry.Owner, EntryStore.Listener {
 
     /** Drops a key and marks its loads stale; returns the dropped entry or null. */
     public @Nullable RegionEntry drop(KeyRef id) {
+        return drop(id, Long.MAX_VALUE);
+    }
+
+    /** Works like {@link #drop(KeyRef)}, but spares an entry that was shared after a time. */
+    public @Nullable RegionEntry drop(KeyRef id, long issued) {
         ReentrantLock keyLock = shared.keyLocks().of(id);
         keyLock.lock();
         try {
             shared.loads().markStale(id);
-            RegionEntry entry = takeOut(id, present -> true);
-            listener.dropped(id.key());
+            RegionEntry present = store.peek(id.key());
+            if (present != null && present.sharedAt() > issued) {
+                return null;
+            }
+            RegionEntry entry = present != null && discard(present) ? present : null;
+            // A late invalidation of a peer must not become a new removal.
+            if (entry != null || issued == Long.MAX_VALUE) {
+                listener.dropped(id.key());
+            }
             return entry;
         } finally {
             keyLock.unlock();
@@ -376,20 +412,30 @@ public final class Region implements RegionEntry.Owner, EntryStore.Listener {
     /**
      * Drops the entries with a tag, and marks the loads with that tag as stale.
      *
+     * @param issued the time after which shared entries are spared
      * @param dropped receives the dropped entries
      * @return the keys that are now invalid
      */
-    public List<KeyRef> dropTagged(String tag, Map<KeyRef, RegionEntry> dropped) {
+    public List<KeyRef> dropTagged(String tag, long issued, Map<KeyRef, RegionEntry> dropped) {
         // Loads first: a load that completes meanwhile has indexed its entry by then.
         List<KeyRef> keys = markLoadsStale(load -> load.tags().contains(tag));
-        dropAll(tags.of(tag), entry -> entry.attributes().tags().contains(tag), keys, dropped);
+        dropAll(
+                tags.of(tag),
+                entry -> entry.sharedAt() <= issued && entry.attributes().tags().contains(tag),
+                keys,
+                dropped);
         return keys;
     }
 
     /** Like {@link #dropTagged}, for the keys that match a pattern. */
-    public List<KeyRef> dropMatching(KeyPattern pattern, Map<KeyRef, RegionEntry> dropped) {
+    public List<KeyRef> dropMatching(
+            KeyPattern pattern, long issued, Map<KeyRef, RegionEntry> dropped) {
         List<KeyRef> keys = markLoadsStale(load -> pattern.matches(load.id().key()));
-        dropAll(store.entries(), entry -> pattern.matches(entry.key()), keys, dropped);
+        dropAll(
+                store.entries(),
+                entry -> entry.sharedAt() <= issued && pattern.matches(entry.key()),
+                keys,
+                dropped);
         return keys;
     }
 
@@ -521,10 +567,9 @@ public final class Region implements RegionEntry.Owner, EntryStore.Listener {
         }
     }
 
-    private RegionEntry write(
-            String key, Payload value, EntryAttributes attributes, boolean atomic) {
+    private RegionEntry write(String key, Payload value, EntryAttributes attributes) {
         capacity.admit(name, key, value.size());
-        return wrote(place(key, value, attributes), atomic);
+        return wrote(place(key, value, attributes));
     }
 
     private RegionEntry entry(String key, MutableStructure value, EntryAttributes attributes) {
@@ -532,10 +577,7 @@ public final class Region implements RegionEntry.Owner, EntryStore.Listener {
         return new RegionEntry(this, key, value, versions.incrementAndGet(), millis, attributes);
     }
 
-    private RegionEntry wrote(RegionEntry entry, boolean atomic) {
-        if (atomic) {
-            entry.markAtomic();
-        }
+    private RegionEntry wrote(RegionEntry entry) {
         // After storing, so that a load that starts from now on finds the entry.
         shared.loads().markStale(name, entry.key());
         listener.wrote(entry);

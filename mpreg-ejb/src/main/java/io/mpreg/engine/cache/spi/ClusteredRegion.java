@@ -9,6 +9,9 @@ public interface ClusteredRegion {
     /** Returns whether an atomic operation waits for other nodes. */
     boolean atomicsBlock();
 
+    /** Returns whether an operation on a data structure waits for other nodes. */
+    boolean structureBlocks(String operation);
+
     /** Returns whether changes of entries go to other nodes. */
     boolean isShared();
 

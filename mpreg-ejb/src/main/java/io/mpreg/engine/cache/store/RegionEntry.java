@@ -32,7 +32,7 @@ public final class RegionEntry extends EntryReadFields {
     private final long createdMillis;
     private final EntryAttributes attributes;
     private boolean refreshing;
-    private boolean atomic;
+    private long sharedAt;
     private final int size;
     private final int heap;
     private final @Nullable MutableStructure structure;
@@ -157,12 +157,15 @@ public final class RegionEntry extends EntryReadFields {
         return bytes;
     }
 
-    /** Returns whether an atomic operation of this node wrote the entry. Needs the key lock. */
-    public boolean isAtomic() {
-        return atomic;
+    /**
+     * Returns the time of the hybrid clock up to which the invalidations of peers spare this entry,
+     * because they are older than its atomic write; 0 for a copy. Needs the key lock.
+     */
+    public long sharedAt() {
+        return sharedAt;
     }
 
-    public void markAtomic() {
-        atomic = true;
+    public void markShared(long time) {
+        sharedAt = time;
     }
 }

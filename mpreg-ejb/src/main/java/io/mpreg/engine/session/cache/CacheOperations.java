@@ -40,6 +40,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -75,7 +76,7 @@ public final class CacheOperations {
                         "cache.atomic", CacheOperations::atomicsBlock, in(AtomicOperations::atomic))
                 .blockingIf(
                         "cache.structure",
-                        CacheOperations::atomicsBlock,
+                        CacheOperations::structureBlocks,
                         in(AtomicOperations::structure))
                 .nonBlocking("cache.release", CacheOperations::release)
                 .blocking("cache.scan", in(CacheOperations::scan))
@@ -91,11 +92,20 @@ public final class CacheOperations {
     }
 
     private boolean atomicsBlock(RequestFields fields) {
+        return blocks(fields, ClusteredRegion::atomicsBlock);
+    }
+
+    private boolean structureBlocks(RequestFields fields) {
+        return fields.values().get("operation") instanceof String operation
+                && blocks(fields, region -> region.structureBlocks(operation));
+    }
+
+    private boolean blocks(RequestFields fields, Predicate<ClusteredRegion> test) {
         return session.client().cluster().isPresent()
                 && fields.values().get("region") instanceof String name
                 && NameGrammar.isRegion(name)
                 && session.client().cache(name, Optional.empty()) instanceof ClusteredRegion region
-                && region.atomicsBlock();
+                && test.test(region);
     }
 
     /** An operation on a region. */

@@ -18,8 +18,8 @@ import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
 /**
- * Compare-and-set in a replicated region is linearizable while one node at a time is cut off,
- * paused or restarted.
+ * Compare-and-set in a shared region is linearizable while one node at a time is cut off, paused or
+ * restarted.
  */
 class CompareAndSetSimulationTest {
     private static final List<String> NODES = List.of("a", "b", "c");
@@ -44,7 +44,9 @@ class CompareAndSetSimulationTest {
         }
 
         void play() {
-            caches.replicate();
+            if (random.nextBoolean()) {
+                caches.replicate();
+            }
             caches.on("a").atomic("k", AtomicOperation.PUT_IF_ABSENT, null, 0L);
             for (int round = 0; round < 5; round++) {
                 String victim = NODES.get(random.nextInt(3));

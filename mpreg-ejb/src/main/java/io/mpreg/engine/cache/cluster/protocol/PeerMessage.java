@@ -24,16 +24,14 @@ public sealed interface PeerMessage {
      *
      * @param previous the number of the message before it; 0 for none
      * @param sequence the sender's message number in the region; 0 if it does not have the region
-     * @param by the selector: KEY, PATTERN, TAG, DEPENDENCY or {@link #COPY}
+     * @param by the selector: KEY, PATTERN, TAG or DEPENDENCY
+     * @param issued the sender's hybrid clock; 0 if only copies are meant
      */
-    record Invalidate(String region, long previous, long sequence, String by, String value)
+    record Invalidate(
+            String region, long previous, long sequence, String by, String value, long issued)
             implements PeerMessage {
-        /** The selector of a key, unless an atomic operation of the receiver wrote its entry. */
-        public static final String COPY = "COPY";
-
         public Invalidation invalidation() {
-            return new Invalidation(
-                    by.equals(COPY) ? Invalidation.By.KEY : Invalidation.By.valueOf(by), value);
+            return new Invalidation(Invalidation.By.valueOf(by), value);
         }
 
         @Override
@@ -52,8 +50,11 @@ public sealed interface PeerMessage {
     /**
      * An invalidation in a replicated region. The sender replicates the removal of its own entries
      * one by one; the sweep covers entries that only other nodes have.
+     *
+     * @param issued the sender's hybrid clock; 0 to spare all that atomic operations wrote
      */
-    record Sweep(String region, long sequence, String by, String value) implements PeerMessage {}
+    record Sweep(String region, long sequence, String by, String value, long issued)
+            implements PeerMessage {}
 
     /** A request for the sweeps after sequence number {@code held}. */
     record Missed(String region, long held) implements PeerMessage {}

@@ -53,11 +53,13 @@ public final class PeerMessageCodec {
                 out.writeLong(invalidate.sequence());
                 out.writeUTF(invalidate.by());
                 out.writeUTF(invalidate.value());
+                out.writeLong(invalidate.issued());
             } else if (message instanceof PeerMessage.Sweep sweep) {
                 begin(out, Form.SWEEP, sweep.region());
                 out.writeLong(sweep.sequence());
                 out.writeUTF(sweep.by());
                 out.writeUTF(sweep.value());
+                out.writeLong(sweep.issued());
             } else if (message instanceof PeerMessage.Missed missed) {
                 begin(out, Form.MISSED, missed.region());
                 out.writeLong(missed.held());
@@ -124,9 +126,15 @@ public final class PeerMessageCodec {
             return switch (form) {
                 case INVALIDATE ->
                         new PeerMessage.Invalidate(
-                                region, in.readLong(), in.readLong(), in.readUTF(), in.readUTF());
+                                region,
+                                in.readLong(),
+                                in.readLong(),
+                                in.readUTF(),
+                                in.readUTF(),
+                                in.readLong());
                 case SWEEP ->
-                        new PeerMessage.Sweep(region, in.readLong(), in.readUTF(), in.readUTF());
+                        new PeerMessage.Sweep(
+                                region, in.readLong(), in.readUTF(), in.readUTF(), in.readLong());
                 case MISSED -> new PeerMessage.Missed(region, in.readLong());
                 case WRITE ->
                         new PeerMessage.Write(

@@ -53,18 +53,28 @@ public record Siblings(List<WriteRecord> records) {
         return new Siblings(records.stream().map(change).toList());
     }
 
+    /**
+     * Returns the visible write. A provisional write does not compete with a value of the majority,
+     * or of a node that has run longer.
+     */
     public WriteRecord winner(ConflictResolver resolver) {
+        if (records.size() == 1) {
+            return records.get(0);
+        }
         Comparator<WriteStamp> order =
                 resolver == ConflictResolver.HIGHEST_QUALITY
                         ? WriteStamp.BY_QUALITY
                         : WriteStamp.BY_TIME;
-        WriteRecord winner = records.get(0);
-        for (WriteRecord other : records) {
-            if (order.compare(other.stamp(), winner.stamp()) > 0) {
-                winner = other;
-            }
-        }
-        return winner;
+        long firmest =
+                records.stream()
+                        .filter(record -> record.state() != WriteRecord.State.GONE)
+                        .mapToLong(record -> record.stamp().provisional())
+                        .min()
+                        .orElse(Long.MAX_VALUE);
+        return records.stream()
+                .filter(record -> record.stamp().provisional() <= firmest)
+                .max(Comparator.comparing(WriteRecord::stamp, order))
+                .orElseThrow();
     }
 
     /** Returns whether there are concurrent writes and at least one of them has a value. */

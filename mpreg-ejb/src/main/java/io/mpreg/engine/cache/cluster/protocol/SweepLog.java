@@ -38,8 +38,8 @@ public final class SweepLog {
     }
 
     /** Creates and records the next sweep. */
-    public PeerMessage.Sweep append(String by, String value) {
-        PeerMessage.Sweep sweep = new PeerMessage.Sweep(region, ++count, by, value);
+    public PeerMessage.Sweep append(String by, String value, long issued) {
+        PeerMessage.Sweep sweep = new PeerMessage.Sweep(region, ++count, by, value, issued);
         sent.add(sweep);
         if (sent.size() > MAX_RETAINED) {
             sent.remove();
@@ -55,8 +55,9 @@ public final class SweepLog {
         List<PeerMessage.Sweep> missed = new ArrayList<>();
         long first = sent.isEmpty() ? count + 1 : sent.peek().sequence();
         if (held < first - 1) {
-            // One sweep of all keys replaces the sweeps that are no longer retained.
-            missed.add(new PeerMessage.Sweep(region, first - 1, "PATTERN", "#"));
+            // One sweep of all keys replaces the sweeps that are no longer retained. It is a guess,
+            // so it spares locks and counters.
+            missed.add(new PeerMessage.Sweep(region, first - 1, "PATTERN", "#", 0));
         }
         for (PeerMessage.Sweep sweep : sent) {
             if (sweep.sequence() > held) {

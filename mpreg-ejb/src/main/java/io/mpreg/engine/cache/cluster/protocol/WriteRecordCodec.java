@@ -47,6 +47,7 @@ public final class WriteRecordCodec {
         out.writeLong(stamp.time());
         out.writeDouble(stamp.quality());
         out.writeBoolean(stamp.agreed());
+        out.writeLong(stamp.provisional());
         WriteContent content = record.content();
         if (content != null) {
             write(out, content, now);
@@ -79,7 +80,8 @@ public final class WriteRecordCodec {
                         clock(in),
                         in.readLong(),
                         in.readDouble(),
-                        in.readBoolean());
+                        in.readBoolean(),
+                        in.readLong());
         return state == WriteRecord.State.LIVE
                 ? WriteRecord.live(key, stamp, content(in, now))
                 : new WriteRecord(key, stamp, state, null);

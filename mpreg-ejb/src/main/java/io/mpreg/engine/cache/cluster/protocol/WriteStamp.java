@@ -12,9 +12,17 @@ import java.util.Comparator;
  * @param time the writer's hybrid clock, later than all those earlier writes
  * @param quality the quality that the writer gave the value
  * @param agreed whether an atomic operation wrote it under the promises of a majority
+ * @param provisional 0, unless an atomic operation wrote it apart from the cluster's majority: then
+ *     the time at which its node started
  */
 public record WriteStamp(
-        String owner, long sequence, VectorClock clock, long time, double quality, boolean agreed) {
+        String owner,
+        long sequence,
+        VectorClock clock,
+        long time,
+        double quality,
+        boolean agreed,
+        long provisional) {
 
     /** Orders by time. No two writes compare equal. */
     public static final Comparator<WriteStamp> BY_TIME =

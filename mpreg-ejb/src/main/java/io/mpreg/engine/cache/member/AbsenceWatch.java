@@ -1,0 +1,189 @@
+package io.mpreg.engine.cache.member;
+
+import io.mpreg.engine.cache.cluster.PeerCluster;
+import io.mpreg.engine.cache.region.Region;
+import io.mpreg.engine.cache.region.Regions;
+import io.mpreg.engine.time.Clock;
+import io.mpreg.engine.time.Platform;
+import io.mpreg.engine.time.Timers;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * The recovery of a node that was out of touch, and may have missed invalidations.
+ *
+ * <pre>
+ * event                              effect
+ * the clock jumps: the node slept    withhold all entries, ask for greetings, recover
+ * a peer that had left returns       recover
+ * all members have greeted           end; drop the copies if a peer of that time is gone
+ * the recovery outlasts its limit    end; drop the copies
+ * </pre>
+ *
+ * <p>A greeting reveals the missed messages of its sender. Nobody reveals those of a peer that is
+ * gone.
+ *
+ * <p><b>Threads.</b> Thread-safe. Its lock comes before those of the cache.
+ */
+final class AbsenceWatch {
+    private static final Duration BEAT = Duration.ofSeconds(1);
+
+    /** The pause between two beats that counts as sleep; less than the time to an exclusion. */
+    private static final long SLEEP_NANOS = Duration.ofSeconds(2).toNanos();
+
+    /** The time within which the peers behind one cut leave the view. */
+    private static final long SAME_CUT_NANOS = Duration.ofSeconds(5).toNanos();
+
+    private static final Duration POLL = Duration.ofMillis(20);
+    private static final long LIMIT_NANOS = Duration.ofSeconds(30).toNanos();
+
+    /** The number of former peers that are remembered; the oldest go first. */
+    private static final int MAX_GONE = 256;
+
+    private final ClusterPeers peers;
+    private final PeerCluster coordinators;
+    private final Regions regions;
+    private final Clock clock;
+    private final Timers timers;
+
+    private volatile long awakeAt;
+    private volatile boolean closed;
+
+    // Guarded by this.
+    private final Set<String> ungreeted = new HashSet<>();
+    private final Map<String, Long> goneAt = new LinkedHashMap<>();
+    private boolean recovering;
+    private long absentSince;
+    private long deadline;
+
+    AbsenceWatch(ClusterPeers peers, PeerCluster coordinators, Regions regions, Platform platform) {
+        this.peers = peers;
+        this.coordinators = coordinators;
+        this.regions = regions;
+        clock = platform.clock();
+        timers = platform.timers();
+        awakeAt = clock.nanos();
+        timers.schedule(BEAT, this::beat);
+    }
+
+    private void beat() {
+        if (!closed) {
+            timers.schedule(BEAT, this::beat);
+            review();
+        }
+    }
+
+    /** Notices a sleep that has just ended, before the timer does. */
+    void check() {
+        if (clock.nanos() - awakeAt >= SLEEP_NANOS) {
+            review();
+        }
+    }
+
+    private void review() {
+        synchronized (this) {
+            long now = clock.nanos();
+            long before = awakeAt;
+            boolean slept =
+                    now - before >= SLEEP_NANOS
+                            && (!peers.others().isEmpty() || goneSince(before).isPresent());
+            if (slept) {
+                regions.all().forEach(region -> region.withhold(region.isShared()));
+                ungreeted.addAll(peers.others());
+                recover(before);
+            }
+            // Last, so that a concurrent check waits for the lock until the entries are withheld.
+            awakeAt = now;
+            if (!slept) {
+                return;
+            }
+        }
+        peers.askForGreetings();
+    }
+
+    synchronized void joined(String peer) {
+        ungreeted.add(peer);
+        Long left = goneAt.remove(peer);
+        if (left != null) {
+            recover(left - SAME_CUT_NANOS);
+        }
+    }
+
+    synchronized void greeted(String peer) {
+        ungreeted.remove(peer);
+    }
+
+    synchronized void left(String peer) {
+        ungreeted.remove(peer);
+        goneAt.put(peer, clock.nanos());
+        if (goneAt.size() > MAX_GONE) {
+            goneAt.remove(goneAt.keySet().iterator().next());
+        }
+    }
+
+    private void recover(long since) {
+        deadline = clock.nanos() + LIMIT_NANOS;
+        if (!recovering || since - absentSince < 0) {
+            absentSince = since;
+        }
+        if (!recovering) {
+            recovering = true;
+            schedulePoll();
+        }
+    }
+
+    private void schedulePoll() {
+        timers.schedule(POLL, () -> peers.cluster().workers().execute(this::poll));
+    }
+
+    private void poll() {
+        Optional<String> unheard;
+        long judged;
+        synchronized (this) {
+            if (closed) {
+                return;
+            }
+            if (!hasCaughtUp() && clock.nanos() - deadline < 0) {
+                schedulePoll();
+                return;
+            }
+            judged = deadline;
+            unheard = goneSince(absentSince).or(() -> ungreeted.stream().findAny());
+        }
+        // Outside the lock, because it publishes events.
+        unheard.ifPresent(coordinators::dropCopies);
+        synchronized (this) {
+            recovering = deadline != judged;
+            if (recovering) {
+                schedulePoll();
+            } else {
+                for (Region region : regions.all()) {
+                    region.withhold(false);
+                }
+            }
+        }
+    }
+
+    private boolean hasCaughtUp() {
+        int others = peers.others().size();
+        return others > 0
+                && others + 1 >= peers.cluster().members().size()
+                && ungreeted.isEmpty()
+                && !coordinators.isBehind();
+    }
+
+    private Optional<String> goneSince(long time) {
+        return goneAt.entrySet().stream()
+                .filter(gone -> gone.getValue() - time >= 0)
+                .map(Map.Entry::getKey)
+                .findFirst();
+    }
+
+    void close() {
+        closed = true;
+    }
+}
