@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Coordinates a region in INVALIDATION mode, where a write drops the key on the other nodes. An
  * entry that an atomic operation touches is <em>shared</em> instead: it is replicated until it is
- * removed, evicted or expired.
+ * removed, or until its eviction is forgotten.
  *
  * <p><b>Threads.</b> Thread-safe.
  */
