@@ -30,7 +30,8 @@ public interface Consumer extends Registration {
     /**
      * Returns a stage that completes when the consumer is closed or replaced, or ends with its
      * client or node. The stage fails with {@link io.mpreg.api.ErrorCode#NOT_FOUND} if the queue is
-     * deleted; the consumer is then not restored, even by a reconnection.
+     * deleted, and with {@link io.mpreg.api.ErrorCode#CONFLICT} if the consumer is disconnected or
+     * displaced; the consumer is then not restored, even by a reconnection.
      *
      * <p>Dependent actions run on a listener thread or on the thread that ends the consumer.
      */

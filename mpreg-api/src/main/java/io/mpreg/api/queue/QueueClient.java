@@ -204,7 +204,8 @@ public interface QueueClient {
 
     /**
      * Sends dead letters again and waits for the end. Stops early if the target queue accepts no
-     * more.
+     * more. Any other early end, such as a move of the queue, is an exception whose details {@code
+     * redriven} and {@code remaining} say how far it has come, if that is known.
      *
      * @return the number of messages sent
      */

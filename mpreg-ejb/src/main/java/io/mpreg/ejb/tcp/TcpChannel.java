@@ -175,7 +175,7 @@ final class TcpChannel implements Channel, SelectorLoop.Handler, FrameDecoder.Si
             case Opcode.PONG -> receiver().pong();
             default -> {
                 int code = CloseFrame.decode(payload).answerCode();
-                receiver().closed("closed by the client with " + code);
+                receiver().closed("closed by the client with " + code, code);
                 close(code, "");
             }
         }

@@ -27,6 +27,7 @@ import io.mpreg.engine.session.Sessions;
 import io.mpreg.engine.session.spi.SessionClient;
 import io.mpreg.engine.time.Platform;
 import io.mpreg.engine.time.Trampoline;
+import io.mpreg.wire.ws.CloseCode;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -136,7 +137,7 @@ public final class LocalNode implements MpregNode, AutoCloseable {
             if (frame.length > 0) {
                 session.frame(frame);
             } else {
-                session.closed("the application has closed its client");
+                session.closed("the application has closed its client", CloseCode.NORMAL);
                 left(caller.application());
             }
         };

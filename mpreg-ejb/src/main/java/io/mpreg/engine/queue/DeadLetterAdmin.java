@@ -4,7 +4,9 @@ import io.mpreg.api.MpregRequestException;
 import io.mpreg.api.Ulid;
 import io.mpreg.api.queue.DeadLetter;
 import io.mpreg.api.queue.RedriveSpec;
+import io.mpreg.engine.queue.cluster.ClusterQueues;
 import io.mpreg.engine.queue.live.LiveQueue;
+import io.mpreg.engine.queue.live.WriteResult;
 import io.mpreg.engine.queue.spi.DeadLetterCause;
 import io.mpreg.engine.queue.spi.MessageContent;
 import io.mpreg.engine.queue.state.Copy;
@@ -18,9 +20,10 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Predicate;
 
-/** Lists, redrives and purges the dead letters of a queue. */
+/** Lists and redrives the dead letters of a queue, and purges them or its messages. */
 final class DeadLetterAdmin {
 
     private final QueueEngine engine;
@@ -120,21 +123,25 @@ final class DeadLetterAdmin {
         return topic && content.headers().contains(spec.headers());
     }
 
-    long purge() {
-        List<DeadLetters.Dead> all = select(Set.of(), Integer.MAX_VALUE);
-        long purged = 0;
-        for (DeadLetters.Dead dead : all) {
-            purged += queue.call(state -> discard(state, dead)) ? 1 : 0;
+    /**
+     * Removes messages in one step, and returns their number once that is stored. An orderly move
+     * comes before or after it.
+     */
+    long purge(Function<QueueState, Long> removal) {
+        if (!queue.beginJob()) {
+            throw queue.moving();
         }
-        return purged;
-    }
-
-    private static boolean discard(QueueState state, DeadLetters.Dead dead) {
-        if (!state.deadLetters().remove(dead)) {
-            return false;
+        try {
+            WriteResult stored = new WriteResult();
+            long purged = queue.call(stored, removal);
+            queue.shared().store.drive();
+            queue.shared().store.awaitReplicas();
+            ClusterQueues cluster = engine.cluster();
+            var unused = cluster == null ? StoreWait.await(stored) : cluster.context.await(stored);
+            return purged;
+        } finally {
+            queue.endJob();
         }
-        state.discardDead(dead.copy());
-        return true;
     }
 
     private List<DeadLetters.Dead> select(Set<Ulid> ids, int limit) {

@@ -141,10 +141,7 @@ sealed class LocalQueues implements QueueClient permits ClusterQueueClient {
 
     @Override
     public long purge(String queue) {
-        LiveQueue live = own(queue);
-        long purged = live.call(QueueState::purge);
-        live.shared().store.awaitReplicas();
-        return purged;
+        return new DeadLetterAdmin(engine, own(queue)).purge(QueueState::purge);
     }
 
     @Override
@@ -346,10 +343,7 @@ sealed class LocalQueues implements QueueClient permits ClusterQueueClient {
 
     @Override
     public long purgeDeadLetters(String queue) {
-        LiveQueue live = own(queue);
-        long purged = new DeadLetterAdmin(engine, live).purge();
-        live.shared().store.awaitReplicas();
-        return purged;
+        return new DeadLetterAdmin(engine, own(queue)).purge(QueueState::purgeDead);
     }
 
     private void admit(String queue) {

@@ -8,6 +8,7 @@ import io.mpreg.engine.queue.cluster.send.SendOptions;
 import io.mpreg.engine.queue.live.LiveQueue;
 import io.mpreg.engine.queue.live.QueueContext;
 import io.mpreg.engine.queue.live.QueueSend;
+import io.mpreg.engine.queue.live.WriteResult;
 import io.mpreg.engine.queue.spi.DeadLetterJob;
 import io.mpreg.engine.queue.spi.DeliveryTerms;
 import io.mpreg.engine.queue.spi.MessageContent;
@@ -18,7 +19,9 @@ import io.mpreg.engine.queue.state.DeadLetters;
 import io.mpreg.engine.time.Deadlines;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -27,7 +30,12 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Resends dead letters in batches at a limited rate, until all are sent or the target is full.
+ * Resends dead letters in batches at a limited rate, until all are sent or the target is full. Any
+ * other early end is a failure that says how far the redrive has come.
+ *
+ * <p>Within one store a dead letter and its new message change places in one write. Otherwise the
+ * letter is removed after the target has stored it, and has a key by which the target recognises it
+ * if that removal gets lost.
  *
  * <p><b>Threads.</b> Used by one thread at a time: first the caller, then the node's workers.
  */
@@ -39,6 +47,7 @@ final class Redrive implements Runnable, DeadLetterJob {
     private static final int WINDOW = 64;
     private static final double NANOS = 1e9;
     private static final long MIN_WAIT_NANOS = 5_000_000;
+    private static final Duration LEASE_POLL = Duration.ofMillis(25);
 
     private final LiveQueue queue;
     private final QueueEngine engine;
@@ -50,6 +59,10 @@ final class Redrive implements Runnable, DeadLetterJob {
     private final long began;
     private int begun;
     private boolean discards;
+
+    /** True if a dead letter may have reached the target although it is not counted as done. */
+    private boolean uncertain;
+
     private final AtomicInteger done = new AtomicInteger();
     private volatile boolean cancelled;
     private volatile @Nullable MpregException failure;
@@ -87,12 +100,7 @@ final class Redrive implements Runnable, DeadLetterJob {
 
     @Override
     public Optional<MpregException> failure() {
-        return failure == null && queue.isClosed() && done() < total()
-                ? Optional.of(
-                        MpregException.of(
-                                ErrorCode.UNAVAILABLE,
-                                "queue '" + queue.name() + "' was deleted or has left this node"))
-                : Optional.ofNullable(failure);
+        return Optional.ofNullable(failure);
     }
 
     @Override
@@ -117,7 +125,14 @@ final class Redrive implements Runnable, DeadLetterJob {
 
     @Override
     public void run() {
-        while (begun < all.size() && failure == null && !queue.isClosed() && !cancelled) {
+        while (begun < all.size() && failure == null && !cancelled) {
+            if (queue.isClosed() || queue.isLeaving()) {
+                failure =
+                        MpregException.of(
+                                ErrorCode.UNAVAILABLE,
+                                "the queue was deleted or has left this node");
+                break;
+            }
             int count = Math.min(allowed(), Math.min(WINDOW, all.size() - begun));
             if (count <= 0) {
                 long passed = shared.platform.clock().nanos() - began;
@@ -126,12 +141,9 @@ final class Redrive implements Runnable, DeadLetterJob {
                 return;
             }
             // A dead letter that is under way is in no queue, so a move has to wait for it.
-            if (!queue.pin()) {
-                failure =
-                        MpregException.of(
-                                ErrorCode.UNAVAILABLE,
-                                "queue '" + queue.name() + "' moves to another node; try again");
-                break;
+            if (!queue.beginJob()) {
+                shared.platform.timers().schedule(LEASE_POLL, this::again);
+                return;
             }
             List<Resend> moving = some(all.subList(begun, begun + count));
             begun += count;
@@ -145,19 +157,54 @@ final class Redrive implements Runnable, DeadLetterJob {
                 stored.whenComplete(
                         (ok, failed) -> {
                             moving.forEach(this::finish);
-                            queue.unpin();
+                            queue.endJob();
                             again();
                         });
                 return;
             }
             moving.forEach(this::finish);
-            queue.unpin();
+            queue.endJob();
         }
-        if (done() == 0 && failure != null) {
-            outcome.completeExceptionally(failure);
-        } else {
+        end(failure);
+    }
+
+    private void end(@Nullable MpregException why) {
+        if (why == null || (done() > 0 && isFull(why) && !uncertain)) {
             outcome.complete(done());
+        } else if (done() == 0 && !uncertain) {
+            outcome.completeExceptionally(begun == 0 ? queue.moving() : why);
+        } else {
+            MpregException stop = stopped(why);
+            failure = stop;
+            outcome.completeExceptionally(stop);
         }
+    }
+
+    private static boolean isFull(MpregException why) {
+        return why.code() == ErrorCode.LIMIT_REACHED || why.code() == ErrorCode.STORAGE_FULL;
+    }
+
+    private MpregException stopped(MpregException why) {
+        Map<String, Object> details = new LinkedHashMap<>(why.details());
+        details.putIfAbsent("queue", queue.name());
+        details.put(discards ? "discarded" : "redriven", done());
+        details.put("remaining", total() - done());
+        details.put("uncertain", uncertain);
+        return MpregException.of(
+                why.code(),
+                "the "
+                        + (discards ? "removal" : "redrive")
+                        + " of the dead letters of queue '"
+                        + queue.name()
+                        + "' has stopped after "
+                        + done()
+                        + " of "
+                        + total()
+                        + ": "
+                        + why.getMessage()
+                        + ". Repeat it for the rest",
+                details,
+                why);
     }
 
     private int allowed() {
@@ -183,13 +230,11 @@ final class Redrive implements Runnable, DeadLetterJob {
             if (!queue.call(state -> state.deadLetters().remove(dead))) {
                 continue;
             }
-            if (discards) {
-                queue.run(state -> state.discardDead(dead.copy()));
-                done.incrementAndGet();
-                continue;
-            }
             try {
-                moving.add(new Resend(dead, send(dead.copy())));
+                moving.add(
+                        discards
+                                ? removing(dead, CompletableFuture.completedFuture(true))
+                                : send(dead));
             } catch (MpregException e) {
                 failure = e;
                 restore(dead);
@@ -199,18 +244,27 @@ final class Redrive implements Runnable, DeadLetterJob {
         return moving;
     }
 
-    private CompletableFuture<SendReceipt> send(Copy copy) {
+    private Resend send(DeadLetters.Dead dead) {
         if (to.equals(queue.name())) {
-            return resend(copy, queue);
+            return resend(dead, queue);
         }
         ClusterQueues cluster = engine.clusterOf(to);
         if (cluster == null) {
-            return resend(copy, engine.get(to));
+            return resend(dead, engine.get(to));
         }
         LiveQueue own = cluster.directory.pinOwn(to);
         if (own != null) {
-            return own.unpinAfter(() -> resend(copy, own));
+            Resend resend;
+            try {
+                resend = resend(dead, own);
+            } catch (RuntimeException e) {
+                own.unpin();
+                throw e;
+            }
+            var unused = own.unpinAfter(resend::sent);
+            return resend;
         }
+        Copy copy = dead.copy();
         // A due time keeps the target's delay from applying.
         QueueSend send =
                 new QueueSend(
@@ -219,13 +273,42 @@ final class Redrive implements Runnable, DeadLetterJob {
                         terms(copy, shared.millis(), DeliveryTerms.NEVER),
                         false,
                         true,
-                        "");
-        return engine.send(to, send, SendOptions.PLAIN, false)
-                .thenApply(
+                        "",
+                        key(dead));
+        return removing(dead, engine.send(to, send, SendOptions.PLAIN, false));
+    }
+
+    /* Every leader finds the same key. Its first character sets it apart from the ids of senders. */
+    private String key(DeadLetters.Dead dead) {
+        Copy copy = dead.copy();
+        return "\0"
+                + queue.name()
+                + '/'
+                + copy.id()
+                + '/'
+                + copy.ref()
+                + '/'
+                + copy.group()
+                + '/'
+                + dead.cause().diedAt();
+    }
+
+    /** Removes a dead letter once its send is confirmed. */
+    private Resend removing(DeadLetters.Dead dead, CompletableFuture<?> sent) {
+        return new Resend(
+                dead,
+                sent,
+                sent.thenCompose(
                         receipt -> {
-                            queue.run(state -> state.discardDead(copy));
-                            return receipt;
-                        });
+                            WriteResult removed = new WriteResult();
+                            queue.call(
+                                    removed,
+                                    state -> {
+                                        state.discardDead(dead.copy());
+                                        return true;
+                                    });
+                            return removed;
+                        }));
     }
 
     private static DeliveryTerms terms(Copy copy, long due, long expires) {
@@ -241,7 +324,8 @@ final class Redrive implements Runnable, DeadLetterJob {
                 .canonical();
     }
 
-    private CompletableFuture<SendReceipt> resend(Copy copy, LiveQueue target) {
+    private Resend resend(DeadLetters.Dead dead, LiveQueue target) {
+        Copy copy = dead.copy();
         MessageContent content = queue.read(copy.ref());
         long now = queue.shared().millis();
 
@@ -254,17 +338,19 @@ final class Redrive implements Runnable, DeadLetterJob {
         boolean home = target == queue && copy.group() >= 0;
         long groups = home ? 1L << copy.group() : target.receivers();
         StoredHead head = new StoredHead(target.number(), copy.id(), now, again, groups);
+        if (target.shared().store != shared.store) {
+            return removing(
+                    dead, target.writer().resendOnce(new StoredMessage(head, content), key(dead)));
+        }
         StoredMessage.Replaced replaced = new StoredMessage.Replaced(copy.ref(), copy.group());
-        return target.writer()
-                .resend(
-                        new StoredMessage(
-                                head,
-                                content,
-                                target.shared().store == shared.store
-                                        ? Optional.of(replaced)
-                                        : Optional.empty()),
-                        // Must precede any acknowledgement, or the dead letter could come back.
-                        () -> queue.run(state -> state.discardDead(copy)));
+        CompletableFuture<SendReceipt> sent =
+                target.writer()
+                        .resend(
+                                new StoredMessage(head, content, Optional.of(replaced)),
+                                // Must precede any acknowledgement, or the dead letter could come
+                                // back.
+                                () -> queue.run(state -> state.discardDead(copy)));
+        return new Resend(dead, sent, sent);
     }
 
     private void finish(Resend one) {
@@ -272,8 +358,13 @@ final class Redrive implements Runnable, DeadLetterJob {
             one.outcome.join();
             done.incrementAndGet();
         } catch (CompletionException e) {
-            restore(one.dead);
-            failure = StoreWait.failure(e);
+            MpregException why = StoreWait.failure(e);
+            boolean sent = !one.sent.isCompletedExceptionally();
+            if (!sent) {
+                restore(one.dead);
+            }
+            uncertain |= sent || Boolean.TRUE.equals(why.details().get("uncertain"));
+            failure = why;
         }
     }
 
@@ -281,5 +372,7 @@ final class Redrive implements Runnable, DeadLetterJob {
         queue.run(state -> state.deadLetters().restore(dead));
     }
 
-    private record Resend(DeadLetters.Dead dead, CompletableFuture<SendReceipt> outcome) {}
+    /** A dead letter under way; its outcome includes its removal. */
+    private record Resend(
+            DeadLetters.Dead dead, CompletableFuture<?> sent, CompletableFuture<?> outcome) {}
 }

@@ -23,10 +23,22 @@ public final class SessionConsumers {
      * messages addressed to the consumer wait a while for it to come back.
      */
     public static void lost(Consumer consumer) {
+        end(consumer, ConsumerEnd.LOST);
+    }
+
+    /**
+     * Works like {@link #lost} for a client that has vanished without a word. Its oldest unsettled
+     * delivery counts as failed, because that message may have killed it.
+     */
+    public static void crashed(Consumer consumer) {
+        end(consumer, ConsumerEnd.CRASHED);
+    }
+
+    private static void end(Consumer consumer, ConsumerEnd how) {
         if (consumer instanceof LocalConsumer known) {
-            known.end(ConsumerEnd.LOST);
+            known.end(how);
         } else if (consumer instanceof RoamingConsumer roaming) {
-            roaming.end(ConsumerEnd.LOST);
+            roaming.end(how);
         } else {
             consumer.close();
         }

@@ -173,12 +173,21 @@ public final class Session implements FrameReceiver {
     @Override
     public void failed(Throwable failure) {
         LOG.log(Level.DEBUG, "a client connection failed", LogText.of(failure));
-        core.closed(String.valueOf(failure));
+        core.closed(String.valueOf(failure), false);
     }
 
     @Override
     public void closed(String reason) {
-        core.closed(reason);
+        core.closed(reason, false);
+    }
+
+    @Override
+    public void closed(String reason, int code) {
+        core.closed(
+                reason,
+                code == CloseCode.NORMAL
+                        || code == CloseCode.GOING_AWAY
+                        || code == CloseCode.NO_STATUS);
     }
 
     private void releaseMemory() {

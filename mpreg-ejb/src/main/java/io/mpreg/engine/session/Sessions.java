@@ -244,11 +244,13 @@ public final class Sessions implements AutoCloseable {
     /** Asks remote clients to move to another node, and takes no new one until {@link #resume}. */
     public CompletableFuture<Void> drain() {
         draining = true;
+        open.forEach(session -> session.expectEnd(true));
         return new SessionDrain(open, host.platform().timers()).start();
     }
 
     public void resume() {
         draining = false;
+        open.forEach(session -> session.expectEnd(false));
     }
 
     /** Ends every session, on the calling thread. */

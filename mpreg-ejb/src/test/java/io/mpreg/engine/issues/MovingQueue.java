@@ -36,10 +36,13 @@ final class MovingQueue extends OwnerLab {
 
     private final Move move;
 
-    MovingQueue(Move move, long seed, QueueSpec.Builder spec) {
-        super(seed, "mpreg.queue.ack-timeout", "1h");
+    MovingQueue(Move move, QueueSpec.Builder spec, String... keys) {
+        super(1, keys);
         this.move = move;
-        at("a").create(spec.replicas(move == Move.NEW_LEADER ? 3 : 1).build());
+        at("a").create(
+                        spec.ackTimeout(Duration.ofHours(1))
+                                .replicas(move == Move.NEW_LEADER ? 3 : 1)
+                                .build());
         if (move == Move.NEW_LEADER) {
             pass(1_000);
             lead("a");
@@ -47,7 +50,7 @@ final class MovingQueue extends OwnerLab {
     }
 
     MovingQueue(Move move) {
-        this(move, 1, QueueSpec.builder("q"));
+        this(move, QueueSpec.builder("q"));
     }
 
     /** Moves the queue to another node. No node stops, and no connection breaks. */
@@ -64,9 +67,34 @@ final class MovingQueue extends OwnerLab {
         assertThat(owner("c", "q")).isNotEqualTo(before);
     }
 
+    /** Moves the queue from a to b, and returns while node c cannot reach b yet. */
+    void moveBehindTheBackOfC() {
+        if (move == Move.NEW_LEADER) {
+            nodes.client("b").replicas().place("q", IDS, Optional.of("b"));
+            delay("c", "b", 2_500);
+        } else {
+            nodes.node("c").queues().announceLeaving();
+            pass(100);
+            nodes.node("a").queues().handOver();
+            delay("c", "b", 2_500);
+        }
+        while (!nodes.node("b").queues().gauges().containsKey("q")) {
+            pass(1);
+        }
+    }
+
+    /** Holds the frames of one direction back, too briefly for a change of the view. */
+    void delay(String from, String to, long millis) {
+        nodes.network().cutOneWay(from, to);
+        repeat(1, millis, nodes.network()::heal);
+    }
+
     private void lead(String id) {
         nodes.client(id).replicas().place("q", IDS, Optional.of(id));
         pass(3_000);
+        for (int i = 0; i < 30 && !owner("c", "q").equals(id); i++) {
+            pass(1_000);
+        }
     }
 
     Holder hold(String id, ConsumerSpec spec) {

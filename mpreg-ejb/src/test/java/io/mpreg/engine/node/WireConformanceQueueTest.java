@@ -181,7 +181,7 @@ class WireConformanceQueueTest {
     }
 
     @Test
-    void doesNotCountDisconnectionAndCancel() {
+    void doesNotCountAnOrderlyCloseAndCancel() {
         WirePeer sender = node.peer();
         sender.ok("queue.create", "'queue':'dc','maxRetries':0");
         sender.ok("queue.send", "'queue':'dc','payload':1");
@@ -191,6 +191,8 @@ class WireConformanceQueueTest {
             consumer.push("delivery", "'attempt':1,'payload':1");
             if (i % 2 == 0) {
                 consumer.ok("queue.cancel", "'consumer':'%s'", id);
+            } else {
+                consumer.leave();
             }
             consumer.finish();
         }

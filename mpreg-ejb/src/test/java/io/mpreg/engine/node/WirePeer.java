@@ -3,6 +3,7 @@ package io.mpreg.engine.node;
 import io.mpreg.engine.session.Session;
 import io.mpreg.engine.transport.spi.Channel;
 import io.mpreg.wire.json.Json;
+import io.mpreg.wire.ws.CloseCode;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -286,6 +287,12 @@ final class WirePeer implements Channel {
     void cut() {
         finished = true;
         session.closed("cut");
+    }
+
+    /** Closes the connection as a client does that ends in order. */
+    void leave() {
+        finished = true;
+        session.closed("done", CloseCode.NORMAL);
     }
 
     /** Ends the connection; every request must have had exactly one reply. */

@@ -88,7 +88,8 @@ public class ClientEndpoint extends Endpoint {
     public void onClose(Session socket, CloseReason reason) {
         ContainerChannel to = link;
         if (to != null) {
-            to.receiver().closed(reason.getCloseCode().getCode() + " " + reason.getReasonPhrase());
+            int code = reason.getCloseCode().getCode();
+            to.receiver().closed(code + " " + reason.getReasonPhrase(), code);
         }
     }
 

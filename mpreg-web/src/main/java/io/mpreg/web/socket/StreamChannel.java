@@ -160,7 +160,7 @@ public final class StreamChannel
         } catch (ProtocolViolation e) {
             decoder = null;
             // Close the receiver first, so that it flushes its replies to earlier frames.
-            closed(String.valueOf(e.getMessage()));
+            closed(String.valueOf(e.getMessage()), e.closeCode());
             close(e.closeCode(), String.valueOf(e.getMessage()));
         }
     }
@@ -194,7 +194,7 @@ public final class StreamChannel
             case Opcode.PONG -> pong(payload);
             default -> {
                 int code = CloseFrame.decode(payload).answerCode();
-                closed("closed by the client with " + code);
+                closed("closed by the client with " + code, code);
                 close(code, "");
                 end();
             }
@@ -232,10 +232,10 @@ public final class StreamChannel
         }
     }
 
-    private void closed(String reason) {
+    private void closed(String reason, int code) {
         FrameReceiver ending = receiver;
         if (ending != null) {
-            ending.closed(reason);
+            ending.closed(reason, code);
         }
     }
 
@@ -349,7 +349,7 @@ public final class StreamChannel
     @Override
     public void destroy() {
         closing.set(true);
-        closed("the server has closed the connection");
+        closed("the server has closed the connection", CloseCode.GOING_AWAY);
         StreamOutput out = output;
         if (out != null) {
             out.onError(new IOException("the server has closed the connection"));

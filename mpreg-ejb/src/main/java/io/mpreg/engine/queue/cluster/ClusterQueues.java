@@ -69,6 +69,7 @@ public final class ClusterQueues {
         sends.metrics(registry, joining::refused);
         moves.metrics(registry);
         registry.accept("queue.cluster.dropped", consumers::dropped);
+        registry.accept("queue.cluster.unanswered", consumers::unanswered);
         registry.accept("queue.cluster.away", () -> directory.awayFor(Duration.ZERO).size());
     }
 

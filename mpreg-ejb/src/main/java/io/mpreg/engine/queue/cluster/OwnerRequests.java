@@ -104,6 +104,9 @@ public final class OwnerRequests {
                                     || why.details().containsKey("queue")) {
                                 throw why;
                             }
+                            if (Boolean.FALSE.equals(why.details().get("uncertain"))) {
+                                return again(call, since, uncertain);
+                            }
                             if (!call.repeatable) {
                                 throw location.refusal(call.queue, true);
                             }

@@ -17,6 +17,7 @@ import io.mpreg.engine.queue.spi.MessageContent;
 import io.mpreg.engine.queue.spi.QueueStore;
 import io.mpreg.engine.queue.spi.StoredQueue;
 import io.mpreg.engine.queue.state.ConsumerGroup;
+import io.mpreg.engine.queue.state.ConsumerState;
 import io.mpreg.engine.queue.state.Deduplication;
 import io.mpreg.engine.queue.state.QueueEffects;
 import io.mpreg.engine.queue.state.QueueState;
@@ -24,7 +25,9 @@ import io.mpreg.engine.time.Deadlines;
 import java.lang.System.Logger;
 import java.lang.reflect.Type;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -68,6 +71,7 @@ public final class LiveQueue {
     private final QueueWriter writer;
     private final Settlements settlements;
     private final AtomicInteger pins = new AtomicInteger();
+    private final AtomicInteger jobs = new AtomicInteger();
     private volatile StoredQueue definition;
     private volatile boolean leaving;
     private volatile boolean frozen;
@@ -145,6 +149,38 @@ public final class LiveQueue {
         }
         result.whenComplete((value, failure) -> unpin());
         return result;
+    }
+
+    /**
+     * Pins the queue for work of several writes, until {@link #endJob}. An orderly change of the
+     * leader waits for it too. Returns false if the queue has begun to leave, or this node has no
+     * lease.
+     */
+    public boolean beginJob() {
+        jobs.incrementAndGet();
+        boolean begun = shared.store.mayDeliver() && pin();
+        if (!begun) {
+            jobs.decrementAndGet();
+        }
+        return begun;
+    }
+
+    public void endJob() {
+        unpin();
+        jobs.decrementAndGet();
+    }
+
+    /** Returns whether a job or a delivery is unfinished. */
+    public boolean isAtWork() {
+        return jobs.get() > 0 || call(QueueState::unsettled) > 0;
+    }
+
+    /** Returns the refusal of a request that has had no effect, because the queue is moving. */
+    public MpregException moving() {
+        return MpregException.of(
+                ErrorCode.UNAVAILABLE,
+                "queue '" + name + "' is moving to another node; try again",
+                Map.of("uncertain", false));
     }
 
     public boolean isPinned() {
@@ -398,23 +434,29 @@ public final class LiveQueue {
         String groupName = spec.group().orElse("");
         // Store the group before it gets a delivery.
         run(s -> s.groups().join(groupName));
-        return call(
-                s -> {
-                    checkOpen();
-                    ConsumerGroup group = s.groups().join(groupName);
-                    LocalConsumer consumer =
-                            new LocalConsumer(
-                                    this,
-                                    group,
-                                    s.nameFor(new ConsumerName(groupName, id), client.idOwner()),
-                                    id,
-                                    spec,
-                                    client,
-                                    type,
-                                    listener);
-                    s.attach(consumer);
-                    return consumer;
-                });
+        List<ConsumerState> earlier = new ArrayList<>(0);
+        LocalConsumer attached =
+                call(
+                        s -> {
+                            checkOpen();
+                            ConsumerGroup group = s.groups().join(groupName);
+                            LocalConsumer consumer =
+                                    new LocalConsumer(
+                                            this,
+                                            group,
+                                            s.nameFor(
+                                                    new ConsumerName(groupName, id),
+                                                    client.idOwner()),
+                                            id,
+                                            spec,
+                                            client,
+                                            type,
+                                            listener);
+                            s.attach(consumer, client.seat()).ifPresent(earlier::add);
+                            return consumer;
+                        });
+        earlier.forEach(stay -> ((LocalConsumer) stay).superseded());
+        return attached;
     }
 
     int take(LocalConsumer consumer, LocalDelivery[] into) {

@@ -23,6 +23,7 @@ import io.mpreg.engine.queue.spi.StoredMessage;
 import io.mpreg.engine.queue.state.ConsumerEnd;
 import io.mpreg.engine.queue.state.ConsumerGroup;
 import io.mpreg.engine.queue.state.ConsumerState;
+import io.mpreg.engine.queue.state.ConsumerState.Seat;
 import io.mpreg.engine.queue.state.Copy;
 import io.mpreg.engine.route.TrafficClass;
 import io.mpreg.engine.time.Deadlines;
@@ -103,10 +104,16 @@ public final class LocalConsumer extends ConsumerState implements Consumer, Coop
             ClientContext context,
             Completions completions,
             long maxUnsettledBytes,
-            Optional<String> otherNode) {
+            Optional<String> otherNode,
+            Seat seat) {
         /** Creates a client on this node, whose deliveries only the prefetch limits. */
         public Client(ClientContext context, Completions completions) {
-            this(context, completions, Long.MAX_VALUE, Optional.empty());
+            this(context, completions, Long.MAX_VALUE, Optional.empty(), Seat.NONE);
+        }
+
+        /** Returns this client for a consumer that follows its queue. */
+        public Client at(Seat place) {
+            return new Client(context, completions, maxUnsettledBytes, otherNode, place);
         }
 
         /**
@@ -171,6 +178,13 @@ public final class LocalConsumer extends ConsumerState implements Consumer, Coop
     void deposed(MpregException why) {
         live.run(s -> s.detach(this, ConsumerEnd.LOST));
         endWith(why);
+    }
+
+    /** Reports that a later stay of the same consumer has taken the place of this one. */
+    void superseded() {
+        endWith(
+                MpregException.of(
+                        ErrorCode.UNAVAILABLE, "consumer '" + id + "' has attached again"));
     }
 
     private void endWith(MpregException why) {

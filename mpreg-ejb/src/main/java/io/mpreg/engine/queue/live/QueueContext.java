@@ -50,6 +50,7 @@ public final class QueueContext {
     public final BoundedCounter readAhead;
 
     private final List<Consumer<String>> watchers;
+    private final List<Consumer<LiveQueue>> takeOverWatchers;
 
     public QueueContext(
             QueueEngineSettings settings,
@@ -72,6 +73,7 @@ public final class QueueContext {
         this.memory = memory;
         this.batches = new ConfirmedBatches();
         this.watchers = new CopyOnWriteArrayList<>();
+        this.takeOverWatchers = new CopyOnWriteArrayList<>();
         this.account = memory.account("queues");
         this.contentMemory = new QueueMemory(account, settings.cacheBytes());
         this.readAhead =
@@ -97,6 +99,7 @@ public final class QueueContext {
         this.contentMemory = own.contentMemory;
         this.readAhead = own.readAhead;
         this.watchers = own.watchers;
+        this.takeOverWatchers = own.takeOverWatchers;
     }
 
     /** Returns the monotonic time in milliseconds. */
@@ -112,6 +115,16 @@ public final class QueueContext {
     /** Adds a listener for the names of queues that are created, changed or closed. */
     public void watchDefinitions(Consumer<String> watcher) {
         watchers.add(watcher);
+    }
+
+    /** Adds a listener for the queues that this node takes over, before they get their messages. */
+    public void watchTakeOvers(Consumer<LiveQueue> watcher) {
+        takeOverWatchers.add(watcher);
+    }
+
+    /** Reports a queue that may have had consumers at another owner, or in an earlier life. */
+    public void tookOver(LiveQueue queue) {
+        takeOverWatchers.forEach(watcher -> watcher.accept(queue));
     }
 
     public void definitionChanged(String queue) {

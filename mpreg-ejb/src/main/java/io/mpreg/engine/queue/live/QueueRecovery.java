@@ -56,6 +56,11 @@ public final class QueueRecovery implements QueueStore.Recovery {
 
     @Override
     public void queue(StoredQueue stored) {
+        shared.tookOver(created(stored));
+    }
+
+    /** Adds a new queue, which has never had a consumer. */
+    public LiveQueue created(StoredQueue stored) {
         LiveQueue queue = new LiveQueue(shared, stored);
         for (QueueBinding binding : stored.bindings()) {
             queue.bindings().bind(binding);
@@ -63,6 +68,7 @@ public final class QueueRecovery implements QueueStore.Recovery {
         byName.put(stored.name(), queue);
         byNumber.put(stored.number(), queue);
         highest = Math.max(highest, stored.number());
+        return queue;
     }
 
     @Override

@@ -17,6 +17,8 @@ import java.util.concurrent.CompletableFuture;
  * @param ownLife true if the sender has set a time to live, even an endless one
  * @param resent true if it comes from another queue, and so is no duplicate
  * @param deadReason if not empty, the message becomes a dead letter for this reason
+ * @param redriveKey if not empty, the identity of the dead letter that is resent; the queue takes
+ *     it only once within its dedupe window
  */
 public record QueueSend(
         Ulid id,
@@ -24,15 +26,16 @@ public record QueueSend(
         DeliveryTerms terms,
         boolean ownLife,
         boolean resent,
-        String deadReason) {
+        String deadReason,
+        String redriveKey) {
     /** Creates the send of a client. */
     public QueueSend(Ulid id, MessageContent content, DeliveryTerms terms, boolean ownLife) {
-        this(id, content, terms, ownLife, false, "");
+        this(id, content, terms, ownLife, false, "", "");
     }
 
     /** Creates the send of a dead letter. */
     public static QueueSend dead(Ulid id, MessageContent content, String reason) {
-        return new QueueSend(id, content, DeliveryTerms.PLAIN, true, false, reason);
+        return new QueueSend(id, content, DeliveryTerms.PLAIN, true, false, reason, "");
     }
 
     /** Adds the send time, the consumer groups and the queue's defaults. */
@@ -62,7 +65,9 @@ public record QueueSend(
         }
         StoredMessage message = stamped(queue, origin);
         if (resent) {
-            return writer.resend(message, () -> {});
+            return redriveKey.isEmpty()
+                    ? writer.resend(message, () -> {})
+                    : writer.resendOnce(message, redriveKey);
         }
         return drive ? writer.sendAndDrive(message) : writer.send(message);
     }

@@ -14,10 +14,14 @@ import io.mpreg.engine.queue.spi.DeliveryTerms;
 import io.mpreg.engine.queue.spi.MessageContent;
 import io.mpreg.engine.queue.spi.QueueStore;
 import io.mpreg.engine.queue.spi.StoredHead;
+import io.mpreg.engine.queue.spi.StoredMark;
 import io.mpreg.engine.queue.spi.StoredMessage;
 import io.mpreg.engine.queue.state.Deduplication.FirstSend;
 import io.mpreg.engine.queue.state.PendingAddressees;
 import io.mpreg.engine.queue.state.QueueState;
+import io.mpreg.engine.time.Deadlines;
+import java.lang.System.Logger;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -30,6 +34,7 @@ import org.jspecify.annotations.Nullable;
  * <p><b>Threads.</b> Thread-safe.
  */
 public final class QueueWriter {
+    private static final Logger LOG = System.getLogger(QueueWriter.class.getName());
 
     private final LiveQueue queue;
     private final QueueContext shared;
@@ -75,6 +80,32 @@ public final class QueueWriter {
      */
     public CompletableFuture<SendReceipt> resend(StoredMessage message, Runnable onStored) {
         return send(message, lasting(message), onStored, false);
+    }
+
+    /**
+     * Sends a dead letter of another store, where its removal may get lost. It is a duplicate only
+     * of an earlier send with the same key.
+     */
+    public CompletableFuture<SendReceipt> resendOnce(StoredMessage message, String redriveKey) {
+        DedupeKey key = new DedupeKey.Given(redriveKey);
+        List<DedupeKey> keys = new ArrayList<>(lasting(message));
+        keys.add(key);
+        return send(message, keys, () -> remember(key, message.head().id()), false);
+    }
+
+    /* The key follows its message into the store: the other order could lose the message. */
+    private void remember(DedupeKey key, Ulid id) {
+        if (durability == Durability.MEMORY) {
+            return;
+        }
+        long until = Deadlines.after(shared.millis(), queue.settings().dedupeWindow());
+        try {
+            shared.store.putMarks(List.of(new StoredMark(queue.number(), key, id, until)));
+        } catch (MpregException e) {
+            // The message is stored, so its send must not fail. The key is still known until a
+            // restart.
+            LOG.log(Logger.Level.DEBUG, "the key of a redriven message is not stored", e);
+        }
     }
 
     private CompletableFuture<SendReceipt> send(
@@ -199,10 +230,11 @@ public final class QueueWriter {
     @Nullable FirstSend claim(
             StoredMessage message, List<DedupeKey> keys, FirstSend mine, boolean redriven) {
         List<DedupeKey> lasting = lasting(message);
+        List<DedupeKey> checked =
+                redriven ? keys.stream().filter(key -> !lasting.contains(key)).toList() : keys;
         return queue.call(
                         s -> {
-                            FirstSend known =
-                                    redriven ? null : s.deduplication().find(keys, s.now());
+                            FirstSend known = s.deduplication().find(checked, s.now());
                             if (known == null) {
                                 s.deduplication().add(keys, lasting, mine, s.now());
                             }

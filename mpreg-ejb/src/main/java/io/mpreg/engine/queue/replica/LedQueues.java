@@ -117,7 +117,7 @@ final class LedQueues {
                                     checkAttached();
                                     creations.remove(name);
                                     QueueRecovery recovery = new QueueRecovery(context);
-                                    recovery.queue(stored);
+                                    recovery.created(stored);
                                     add(recovery);
                                     return true;
                                 },
@@ -148,7 +148,7 @@ final class LedQueues {
         return true;
     }
 
-    boolean hasUnsettledDeliveries() {
-        return queues.values().stream().anyMatch(queue -> queue.call(QueueState::unsettled) > 0);
+    boolean isAtWork() {
+        return queues.values().stream().anyMatch(LiveQueue::isAtWork);
     }
 }

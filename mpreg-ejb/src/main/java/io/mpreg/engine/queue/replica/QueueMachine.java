@@ -132,7 +132,7 @@ final class QueueMachine implements ReplicatedMachine {
     @Override
     public boolean quiesce(boolean patient) {
         LedQueues queues = Objects.requireNonNull(led);
-        return !(patient && queues.hasUnsettledDeliveries()) && queues.store().seal();
+        return !(patient && queues.isAtWork()) && queues.store().seal();
     }
 
     @Override

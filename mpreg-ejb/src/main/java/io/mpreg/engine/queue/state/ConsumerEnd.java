@@ -8,6 +8,8 @@ public enum ConsumerEnd {
     STOPPED(true, true),
     /** The client is gone or the consumer was replaced. It will settle nothing. */
     LOST(true, false),
+    /** Like {@link #LOST}, but without a word, so the message at hand may have been the cause. */
+    CRASHED(true, false),
     /** The queue was deleted. */
     DELETED(false, false);
 

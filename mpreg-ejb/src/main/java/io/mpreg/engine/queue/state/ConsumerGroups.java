@@ -5,6 +5,7 @@ import io.mpreg.api.MpregException;
 import io.mpreg.api.MpregLimitException;
 import io.mpreg.api.queue.QueueType;
 import io.mpreg.engine.queue.spi.StoredQueue;
+import io.mpreg.engine.queue.state.ConsumerState.Seat;
 import io.mpreg.engine.time.Deadlines;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,6 +17,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * The consumer groups of a queue, at least one, and the rules for waking their consumers. Guarded
  * by the queue's lock, except for {@link #mask()}.
+ *
+ * <p>A <i>roll call</i> lasts from the moment a node takes a queue over until the consumers of the
+ * former owner have returned. Meanwhile the attached consumers are not all, so nothing is concluded
+ * from them: new consumers wait, nobody becomes the single active one, and no message fans out.
  */
 public final class ConsumerGroups {
 
@@ -29,6 +34,15 @@ public final class ConsumerGroups {
     private final List<ConsumerGroup> all = new ArrayList<>(1);
     private volatile long mask;
     private boolean paused;
+    private long highestRank;
+
+    /** The number of open roll calls, which may overlap. */
+    private int rollCalls;
+
+    private long calledAt;
+
+    /** The highest rank before the roll call. Returning consumers stay behind the present ones. */
+    private long seatedBefore;
 
     ConsumerGroups(StoredQueue queue, QueueStep step, long now) {
         this.queue = queue.name();
@@ -162,14 +176,18 @@ public final class ConsumerGroups {
     /** Returns whether the single-active rule lets a consumer take the group's copies. */
     boolean isActive(ConsumerState consumer) {
         return !singleActive
-                || (!consumer.group.consumers.isEmpty()
+                || (!consumer.provisional
+                        && !consumer.group.consumers.isEmpty()
                         && consumer.group.consumers.get(0) == consumer);
     }
 
     /** Returns the next active consumer that can take a FIRE_AND_FORGET message. */
     @Nullable ConsumerState nextForUrgent(ConsumerGroup group) {
         int there = group.consumers.size();
-        return paused ? null : group.nextForUrgent(singleActive ? Math.min(1, there) : there);
+        if (paused || there == 0 || !isActive(group.consumers.get(0))) {
+            return null;
+        }
+        return group.nextForUrgent(singleActive ? 1 : there);
     }
 
     /** Makes a consumer wait for a message or for credit. */
@@ -253,10 +271,61 @@ public final class ConsumerGroups {
                 exclusive);
     }
 
+    /** Ranks a consumer, or throws if it is new and has to wait for the roll call. */
+    void seat(ConsumerState consumer, Seat seat) {
+        if (!isCallingRoll()) {
+            consumer.rank = highestRank + 1;
+            consumer.since = step.now();
+        } else if (seat.rank() > 0) {
+            consumer.rank = seatedBefore + seat.rank();
+            consumer.since = Math.min(calledAt, step.now() - seat.heldMillis());
+            consumer.provisional = true;
+        } else {
+            throw MpregException.of(
+                    ErrorCode.UNAVAILABLE,
+                    "queue '" + queue + "' has moved and waits for its consumers; try again",
+                    Map.of("queue", queue));
+        }
+        highestRank = Math.max(highestRank, consumer.rank);
+    }
+
+    /** Adds a consumer that has its rank. */
     void attach(ConsumerState consumer) {
-        admit(consumer.group, consumer.group.consumers, consumer.exclusive);
-        consumer.group.consumers.add(consumer);
+        List<ConsumerState> there = consumer.group.consumers;
+        admit(consumer.group, there, consumer.exclusive);
+        int at = there.size();
+        while (at > 0 && there.get(at - 1).rank > consumer.rank) {
+            at--;
+        }
+        there.add(at, consumer);
         consumer.markAvailable(step.now());
+    }
+
+    boolean isCallingRoll() {
+        return rollCalls > 0;
+    }
+
+    void beginRollCall() {
+        if (rollCalls++ == 0) {
+            calledAt = step.now();
+            seatedBefore = highestRank;
+        }
+    }
+
+    /** Ends a roll call. After the last one the ranks are final, and the result is true. */
+    boolean endRollCall() {
+        if (--rollCalls > 0) {
+            return false;
+        }
+        for (ConsumerState consumer : consumers()) {
+            if (consumer.provisional) {
+                consumer.provisional = false;
+                if (singleActive && isActive(consumer)) {
+                    wake(consumer);
+                }
+            }
+        }
+        return true;
     }
 
     void detach(ConsumerState consumer) {

@@ -28,6 +28,18 @@ public abstract class ConsumerState {
         REFUSED
     }
 
+    /**
+     * A consumer's place at a queue, which the consumer brings from one owner to the next.
+     *
+     * @param key the consumer's identity in the cluster; empty if it cannot follow its queue
+     * @param rank its seniority at the last owner, the lowest first; 0 if none has accepted it yet
+     * @param heldMillis the time since an owner first accepted it
+     */
+    public record Seat(String key, long rank, long heldMillis) {
+        /** The seat of a consumer that cannot follow its queue. */
+        public static final Seat NONE = new Seat("", 0, 0);
+    }
+
     private static final int MAX_CREDIT = 1 << 20;
 
     final ConsumerGroup group;
@@ -54,6 +66,16 @@ public abstract class ConsumerState {
 
     /** True if messages addressed to the consumer wait for it after it is gone. */
     boolean mayReturn;
+
+    // Set when the consumer attaches; see Seat.
+    String key = "";
+    long rank;
+
+    /** The monotonic time since which the consumer is attached, here or at earlier owners. */
+    long since;
+
+    /** True while a consumer with a lower rank may still return. */
+    boolean provisional;
 
     private int limit;
     private long acknowledged;
@@ -83,6 +105,23 @@ public abstract class ConsumerState {
 
     /** Arranges for {@link QueueState#take} to be called soon. Called after the lock. */
     protected abstract void wake();
+
+    /** Returns the key of the consumer's {@link Seat}. */
+    public final String key() {
+        return key;
+    }
+
+    /** Returns the consumer's seniority, which does not change once it is attached. */
+    public final long rank() {
+        return rank;
+    }
+
+    /** Takes the seat of this consumer's own earlier stay. */
+    final void succeed(ConsumerState earlier) {
+        rank = earlier.rank;
+        since = earlier.since;
+        provisional = earlier.provisional;
+    }
 
     public final boolean isGone() {
         return gone;

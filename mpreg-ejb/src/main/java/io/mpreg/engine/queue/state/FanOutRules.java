@@ -51,26 +51,28 @@ final class FanOutRules {
     }
 
     PendingAddressees address() {
-        Map<ConsumerName, Optional<Addressee>> attached = new LinkedHashMap<>();
-        for (ConsumerState consumer : groups.consumers()) {
-            if (consumer.idKind != ConsumerIdKind.NONE) {
-                Addressee addressee =
-                        new Addressee(consumer.name, consumer.idKind == ConsumerIdKind.NAME);
-                // Two consumers with one name could not be callbacks apart when one comes back.
-                attached.merge(
-                        consumer.name, Optional.of(addressee), (one, other) -> Optional.empty());
-            }
-        }
-        PendingAddressees addressees =
-                new PendingAddressees(
-                        attached.values().stream()
-                                .flatMap(Optional::stream)
-                                .limit(FanOutState.MAX_NAMES)
-                                .toList());
+        PendingAddressees addressees = new PendingAddressees(addressees(groups.consumers()));
         if (!addressees.all().isEmpty()) {
             pending.add(addressees);
         }
         return addressees;
+    }
+
+    private static List<Addressee> addressees(List<ConsumerState> consumers) {
+        Map<ConsumerName, Optional<Addressee>> attached = new LinkedHashMap<>();
+        for (ConsumerState consumer : consumers) {
+            if (consumer.idKind != ConsumerIdKind.NONE) {
+                Addressee addressee =
+                        new Addressee(consumer.name, consumer.idKind == ConsumerIdKind.NAME);
+                // Two consumers with one name could not be told apart when one comes back.
+                attached.merge(
+                        consumer.name, Optional.of(addressee), (one, other) -> Optional.empty());
+            }
+        }
+        return attached.values().stream()
+                .flatMap(Optional::stream)
+                .limit(FanOutState.MAX_NAMES)
+                .toList();
     }
 
     void abandon(PendingAddressees addressees) {
@@ -92,8 +94,37 @@ final class FanOutRules {
      * away.
      */
     void fanOut(Copy original) {
+        if (groups.isCallingRoll()) {
+            copies.fire(original, Event.NO_CONSUMER);
+        } else {
+            fanOut(original, groups.consumers());
+        }
+    }
+
+    /**
+     * Fans out the messages that have waited for a roll call. Each goes to the consumers that were
+     * attached when it was due, at whichever owner, and they become its addressees.
+     */
+    void rollCalled() {
+        for (Copy original : List.copyOf(copies.unclaimed)) {
+            FanOutState message = original.fanOut();
+            long due = dueTime(original);
+            List<ConsumerState> receivers = groups.consumers();
+            receivers.removeIf(
+                    one ->
+                            message.isDone(one)
+                                    || (one.since > due
+                                            && !message.expected.containsKey(one.name)));
+            addressees(receivers).forEach(message::expect);
+            fanOut(original, receivers);
+            if (original.state == State.UNCLAIMED) {
+                fanOut(original, groups.consumers());
+            }
+        }
+    }
+
+    private void fanOut(Copy original, List<ConsumerState> attached) {
         FanOutState message = original.fanOut();
-        List<ConsumerState> attached = groups.consumers();
         Map<ConsumerName, Addressee> away = new LinkedHashMap<>(message.expected);
         attached.forEach(consumer -> away.remove(consumer.name));
         away.values().forEach(addressee -> await(original, addressee, (short) 0));
@@ -113,7 +144,7 @@ final class FanOutRules {
             // All addressees were done before a restart.
             copies.fire(original, Event.FAN_OUT);
             copies.fire(original, Event.ACK);
-        } else {
+        } else if (original.state != State.UNCLAIMED) {
             copies.fire(original, Event.NO_CONSUMER);
         }
     }
@@ -123,6 +154,9 @@ final class FanOutRules {
         for (Copy.Awaited copy : copies.away.of(consumer.name)) {
             handOver(copy, consumer);
             copies.fire(copy, Event.DISCARD);
+        }
+        if (groups.isCallingRoll()) {
+            return;
         }
         for (Copy original : List.copyOf(copies.unclaimed)) {
             if (!original.fanOut().isDone(consumer)) {
@@ -152,14 +186,19 @@ final class FanOutRules {
         // A closed consumer also stops being an addressee of the messages that have not fanned out
         // yet.
         pending.forEach(addressees -> addressees.close(consumer.name));
+        copies.unclaimed.forEach(original -> leave(original, consumer.name));
         copies.schedule.forEachDelayed(
                 copy -> {
-                    if (copy.state == State.SCHEDULED
-                            && copy.terms.isDirected()
-                            && copy.fanOut().expected.remove(consumer.name) != null) {
-                        step.effects().left(copy.ref, consumer.name);
+                    if (copy.state == State.SCHEDULED && copy.terms.isDirected()) {
+                        leave(copy, consumer.name);
                     }
                 });
+    }
+
+    private void leave(Copy original, ConsumerName name) {
+        if (original.fanOut().expected.remove(name) != null) {
+            step.effects().left(original.ref, name);
+        }
     }
 
     /** Ends an orphaned copy. Its addressee gets a new one if it is back or may come back. */
@@ -277,6 +316,9 @@ final class FanOutRules {
         Copy.Directed copy = new Copy.Directed(original, consumer, addressee);
         Failures before = original.fanOut().failuresOf(consumer.name);
         copy.failed = (short) Math.max(failed, before.count());
+        if (addressee == null) {
+            copy.failed = (short) Math.max(copy.failed, original.fanOut().inherited);
+        }
         original.fanOut().add(copy);
         consumer.copies.add(copy);
         copies.load(copy, original.cached);
@@ -291,12 +333,15 @@ final class FanOutRules {
         copies.expireAt(copy, waitsUntil(copy, addressee));
     }
 
+    private long dueTime(Copy copy) {
+        return step.toMonotonic(copy, Math.max(copy.sentAt, copy.terms.notBefore()));
+    }
+
     /* Returns the monotonic time until which a message waits for an addressee. */
     private long waitsUntil(Copy copy, Addressee addressee) {
         long end = step.now() + RECONNECT_TIMEOUT_MS;
         if (addressee.named()) {
-            long from = step.toMonotonic(copy, Math.max(copy.sentAt, copy.terms.notBefore()));
-            end = Deadlines.after(from, groupTimeout);
+            end = Deadlines.after(dueTime(copy), groupTimeout);
         }
         return copy.expires() ? Math.min(end, step.toMonotonic(copy, copy.terms.expiresAt())) : end;
     }

@@ -48,6 +48,9 @@ final class FanOutState extends Copy.Siblings {
     private final Set<ConsumerName> acknowledged = new HashSet<>(0);
     private int acknowledgements;
 
+    /** The failures that a crashed consumer passes on, because it may return under a new name. */
+    short inherited;
+
     FanOutState(Copy original, List<Addressee> addressees, StoredCopies stored) {
         this.original = original;
         this.addressed = !addressees.isEmpty();
@@ -133,8 +136,19 @@ final class FanOutState extends Copy.Siblings {
         return fits;
     }
 
+    void crashed(Copy.Directed copy) {
+        inherited = (short) Math.max(inherited, copy.failed);
+    }
+
     Failures failuresOf(ConsumerName name) {
         return failures.getOrDefault(name, Failures.NONE);
+    }
+
+    /** Waits for a further addressee, up to the limit. */
+    void expect(Addressee addressee) {
+        if (expected.size() < MAX_NAMES) {
+            expected.putIfAbsent(addressee.name(), addressee);
+        }
     }
 
     /** Stops waiting for an addressee. */

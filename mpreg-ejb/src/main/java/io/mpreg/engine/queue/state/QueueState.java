@@ -16,11 +16,13 @@ import io.mpreg.engine.queue.spi.StoredCopies;
 import io.mpreg.engine.queue.spi.StoredHead;
 import io.mpreg.engine.queue.spi.StoredMessage;
 import io.mpreg.engine.queue.spi.StoredQueue;
+import io.mpreg.engine.queue.state.ConsumerState.Seat;
 import io.mpreg.engine.queue.state.Copy.Event;
 import io.mpreg.engine.queue.state.Copy.State;
 import io.mpreg.engine.time.Deadlines;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -262,11 +264,41 @@ public final class QueueState {
 
     // Consuming
 
-    /** Adds a consumer to its group and wakes it. */
-    public void attach(ConsumerState consumer) {
+    /**
+     * Adds a consumer to its group and wakes it.
+     *
+     * @return the consumer's own earlier stay, if that was still attached and has ended now
+     */
+    public Optional<ConsumerState> attach(ConsumerState consumer, Seat seat) {
+        Optional<ConsumerState> earlier =
+                seat.key().isEmpty()
+                        ? Optional.empty()
+                        : consumer.group.consumers.stream()
+                                .filter(other -> other.key.equals(seat.key()))
+                                .findAny();
+        consumer.key = seat.key();
+        if (earlier.isPresent()) {
+            consumer.succeed(earlier.get());
+            detach(earlier.get(), ConsumerEnd.LOST);
+        } else {
+            groups.seat(consumer, seat);
+        }
         groups.attach(consumer);
         fanOut.attached(consumer);
         step.effects().wake(consumer);
+        return earlier;
+    }
+
+    /** Begins to wait for the consumers of a former owner; see {@link ConsumerGroups}. */
+    public void beginRollCall() {
+        groups.beginRollCall();
+    }
+
+    /** Ends the wait that {@link #beginRollCall} has begun. */
+    public void endRollCall() {
+        if (groups.endRollCall()) {
+            fanOut.rollCalled();
+        }
     }
 
     /** Ends a consumer. For a consumer that has already ended, only takes back its deliveries. */
@@ -276,6 +308,9 @@ public final class QueueState {
                 giveBackAll(consumer, any -> true);
             }
             return;
+        }
+        if (end == ConsumerEnd.CRASHED) {
+            blameOldest(consumer);
         }
         consumer.gone = true;
         consumer.mayReturn = end.mayReturn;
@@ -289,6 +324,23 @@ public final class QueueState {
             step.tickBy(groups.nextEnd(groupTimeout));
         }
         groups.wakeAll(consumer.group);
+    }
+
+    /* The later deliveries may only have been prefetched, and would die with the culprit. */
+    private void blameOldest(ConsumerState consumer) {
+        Optional<DeliveryState> oldest =
+                inFlight.select(d -> d.holder == consumer && d.handedAt() >= 0).stream()
+                        .min(Comparator.comparingLong(d -> d.number));
+        if (oldest.isPresent()) {
+            fail(
+                    oldest.get(),
+                    "consumer '" + consumer.name.plainId() + "' was lost while it held the message",
+                    0,
+                    null);
+            if (oldest.get().copy() instanceof Copy.Directed copy) {
+                copy.fanOut().crashed(copy);
+            }
+        }
     }
 
     /**
@@ -582,6 +634,16 @@ public final class QueueState {
         long before = copies.depth();
         waiting().forEach(copy -> discard(copy, Event.DISCARD));
         return before - copies.depth();
+    }
+
+    /** Discards all dead letters and returns their number. */
+    public long purgeDead() {
+        List<DeadLetters.Dead> all = copies.dead.select(any -> true, Integer.MAX_VALUE);
+        for (DeadLetters.Dead dead : all) {
+            copies.dead.remove(dead);
+            discardDead(dead.copy());
+        }
+        return all.size();
     }
 
     /** Ends a dead letter that the caller has removed from {@link #deadLetters}. */

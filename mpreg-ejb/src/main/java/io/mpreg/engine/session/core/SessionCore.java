@@ -65,6 +65,8 @@ public final class SessionCore {
     private volatile Set<String> features = Set.of();
     private volatile String name = "";
     private final AtomicBoolean closed = new AtomicBoolean();
+    private volatile boolean endExpected;
+    private volatile boolean broken;
     private final AtomicInteger malformed = new AtomicInteger();
 
     /**
@@ -316,7 +318,7 @@ public final class SessionCore {
                         "MPREG-1500: session " + id + " is closed after an internal error",
                         LogText.of(failure));
             }
-            closed("the node failed: " + failure);
+            closed("the node failed: " + failure, true);
         }
     }
 
@@ -416,15 +418,23 @@ public final class SessionCore {
 
     /** Ends the session from the node's side. */
     public void close(int code, String reason) {
-        if (markClosed(reason)) {
+        if (markClosed(reason, false)) {
             channel.close(code, reason);
+            cleanUpLater();
+        }
+    }
+
+    /** Ends the session because its client has stopped answering. */
+    void closeSilent(String reason) {
+        if (markClosed(reason, true)) {
+            channel.close(CloseCode.GOING_AWAY, reason);
             cleanUpLater();
         }
     }
 
     /** Ends the session from the node's side and cleans up on the calling thread. */
     public void stop(int code, String reason) {
-        if (markClosed(reason)) {
+        if (markClosed(reason, false)) {
             channel.close(code, reason);
             cleanUp();
         }
@@ -433,17 +443,30 @@ public final class SessionCore {
     /**
      * Handles the end of the connection. Subscriptions, consumers and functions are removed,
      * running invocations count as lost, and open requests are abandoned.
+     *
+     * @param orderly true if the client or the node has ended it on purpose
      */
-    public void closed(String reason) {
-        if (markClosed(reason)) {
+    public void closed(String reason, boolean orderly) {
+        if (markClosed(reason, !orderly && !endExpected)) {
             cleanUpLater();
         }
     }
 
-    private boolean markClosed(String reason) {
+    /** Sets whether the node is leaving, so that its server may cut the connection. */
+    public void expectEnd(boolean expected) {
+        endExpected = expected;
+    }
+
+    /** Returns whether the session has ended although neither side has asked for that. */
+    public boolean isBroken() {
+        return broken;
+    }
+
+    private boolean markClosed(String reason, boolean unasked) {
         if (!closed.compareAndSet(false, true)) {
             return false;
         }
+        broken = unasked;
         // Flush the replies to earlier frames first.
         host.cork().release();
         outbox.close();

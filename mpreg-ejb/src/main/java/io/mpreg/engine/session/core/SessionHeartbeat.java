@@ -1,7 +1,6 @@
 package io.mpreg.engine.session.core;
 
 import io.mpreg.engine.time.Timers;
-import io.mpreg.wire.ws.CloseCode;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.util.concurrent.RejectedExecutionException;
@@ -64,9 +63,7 @@ final class SessionHeartbeat {
         heard = false;
         Runnable next =
                 missed >= session.host().settings().missedBeats()
-                        ? () ->
-                                session.close(
-                                        CloseCode.GOING_AWAY, missed + " pings were not answered")
+                        ? () -> session.closeSilent(missed + " pings were not answered")
                         : session.outbox()::ping;
         try {
             session.host().platform().workers().execute(next);

@@ -209,7 +209,7 @@ final class ConsumerFeed implements DeliveryListener<Payload> {
 
     /** Ends the consumer and gives up its deliveries, after a disconnect or a replacement. */
     void abort() {
-        end(SessionConsumers::lost);
+        end(session.isBroken() && !autoAck ? SessionConsumers::crashed : SessionConsumers::lost);
         forget();
     }
 

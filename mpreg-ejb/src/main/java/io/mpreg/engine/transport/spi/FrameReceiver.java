@@ -38,4 +38,9 @@ public interface FrameReceiver {
 
     /** Reports that the connection has ended. Everything registered through it is removed. */
     void closed(String reason);
+
+    /** Reports that the connection has ended with a close code, which tells an orderly end. */
+    default void closed(String reason, int code) {
+        closed(reason);
+    }
 }

@@ -22,6 +22,7 @@ import io.mpreg.engine.queue.spi.QueueStore;
 import io.mpreg.engine.queue.spi.StoredHead;
 import io.mpreg.engine.queue.spi.StoredMessage;
 import io.mpreg.engine.queue.spi.StoredQueue;
+import io.mpreg.engine.queue.state.ConsumerState.Seat;
 import io.mpreg.engine.time.Deadlines;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
@@ -44,6 +45,9 @@ final class RandomHistory {
                     Guarantee.EXACTLY_ONCE,
                     Guarantee.BROADCAST,
                     Guarantee.QUORUM);
+
+    private static final List<ConsumerEnd> ENDS =
+            List.of(ConsumerEnd.CLOSED, ConsumerEnd.LOST, ConsumerEnd.CRASHED);
 
     final QueueState state;
     private final Random random;
@@ -129,7 +133,7 @@ final class RandomHistory {
     }
 
     private void command() {
-        switch (random.nextInt(16)) {
+        switch (random.nextInt(17)) {
             case 0, 1, 2 -> send();
             case 3 -> attach();
             case 4 ->
@@ -137,10 +141,7 @@ final class RandomHistory {
                             .ifPresent(
                                     member ->
                                             state.detach(
-                                                    member,
-                                                    random.nextBoolean()
-                                                            ? ConsumerEnd.CLOSED
-                                                            : ConsumerEnd.LOST));
+                                                    member, ENDS.get(random.nextInt(ENDS.size()))));
             case 5, 6 ->
                     removeAny(open)
                             .ifPresent(delivery -> state.acknowledge(delivery, now * 1_000_000));
@@ -163,7 +164,16 @@ final class RandomHistory {
                     state.groups().pause(random.nextInt(5) == 0);
                 }
             }
+            case 11 -> rollCall();
             default -> removeAny(awake).ifPresent(this::take);
+        }
+    }
+
+    private void rollCall() {
+        if (state.groups.isCallingRoll()) {
+            state.endRollCall();
+        } else if (random.nextInt(3) == 0) {
+            state.beginRollCall();
         }
     }
 
@@ -213,7 +223,9 @@ final class RandomHistory {
         Member member =
                 new Member(new ConsumerName(random.nextInt(3) + salt, random.nextInt(3) + salt));
         members.add(member);
-        state.attach(member);
+        state.attach(
+                member,
+                new Seat(random.nextInt(8) + salt, 1 + random.nextInt(5), random.nextInt(5_000)));
     }
 
     private void take(Member member) {

@@ -34,6 +34,7 @@ final class ConsumerChannel {
     static final int ANSWER = 10;
     static final int FAILURE = 11;
     static final int RESET = 12;
+    static final int RANK = 13;
 
     private static final int FRAME_BYTES = 56 << 10;
     private static final int CONGESTED_FRAMES = 64;

@@ -12,6 +12,9 @@ interface OwnerAttachment {
     /** Returns whether the owner has accepted the consumer. */
     boolean isAccepted();
 
+    /** Returns the rank that the owner has given the consumer; 0 if it has not. */
+    long rank();
+
     /** Returns a future that fails if the owner refuses or ends the consumer. */
     CompletableFuture<Void> ended();
 
@@ -25,6 +28,11 @@ interface OwnerAttachment {
         @Override
         public boolean isAccepted() {
             return true;
+        }
+
+        @Override
+        public long rank() {
+            return consumer.rank();
         }
 
         @Override

@@ -64,6 +64,9 @@ final class OwnerLink {
                 case ConsumerChannel.DELIVERY ->
                         Optional.ofNullable(attachments.get(subject))
                                 .ifPresent(to -> to.delivered(in));
+                case ConsumerChannel.RANK ->
+                        Optional.ofNullable(attachments.get(subject))
+                                .ifPresent(to -> to.ranked(in.number()));
                 case ConsumerChannel.ENDED ->
                         Optional.ofNullable(attachments.get(subject))
                                 .ifPresent(to -> to.fail(OwnerFrames.failure(in)));

@@ -7,6 +7,7 @@ import io.mpreg.engine.queue.cluster.directory.OwnerContext;
 import io.mpreg.engine.queue.cluster.protocol.ArgumentForm;
 import io.mpreg.engine.queue.cluster.protocol.OwnerFrames;
 import io.mpreg.engine.queue.state.ConsumerEnd;
+import io.mpreg.engine.queue.state.ConsumerState.Seat;
 import io.mpreg.engine.time.Timers;
 import io.mpreg.wire.bin.BinaryReader;
 import java.time.Duration;
@@ -41,6 +42,7 @@ final class RemoteAttachment implements OwnerAttachment, CooperativeTask {
     private final LongAdder dropped;
     private final CompletableFuture<Void> ended = new CompletableFuture<>();
     private volatile boolean accepted;
+    private volatile long rank;
     private volatile boolean abandoned;
 
     // Guarded by this.
@@ -69,7 +71,7 @@ final class RemoteAttachment implements OwnerAttachment, CooperativeTask {
     }
 
     /** Asks the owner, and returns a future of its answer. */
-    CompletableFuture<Boolean> attach() {
+    CompletableFuture<Boolean> attach(Seat seat) {
         link.attachments.put(number, this);
         CompletableFuture<Boolean> answer =
                 link.ask(
@@ -78,6 +80,7 @@ final class RemoteAttachment implements OwnerAttachment, CooperativeTask {
                         out -> {
                             ArgumentForm.put(out.text(request.id()), request.spec().autoAck(false));
                             ArgumentForm.put(out, request.client().context().caller());
+                            out.text(seat.key()).number(seat.rank()).number(seat.heldMillis());
                         });
         Timers.Timer timer =
                 context.schedule(context.settings().ownerWait(), () -> answer.complete(false));
@@ -102,6 +105,15 @@ final class RemoteAttachment implements OwnerAttachment, CooperativeTask {
     }
 
     @Override
+    public long rank() {
+        return rank;
+    }
+
+    void ranked(long given) {
+        rank = given;
+    }
+
+    @Override
     public CompletableFuture<Void> ended() {
         return ended;
     }
@@ -113,16 +125,17 @@ final class RemoteAttachment implements OwnerAttachment, CooperativeTask {
 
     @Override
     public CompletableFuture<?> end(ConsumerEnd how) {
+        boolean lost = how == ConsumerEnd.LOST || how == ConsumerEnd.CRASHED;
         long last;
         synchronized (this) {
             detached = true;
-            abandoned = abandoned || how == ConsumerEnd.LOST;
+            abandoned = abandoned || lost;
             last = lastHanded;
             waiting.forEach(delivery -> context.memory().release(delivery.bytes()));
             waiting.clear();
         }
         link.attachments.remove(number);
-        if (how != ConsumerEnd.LOST) {
+        if (!lost) {
             return link.ask(
                     ConsumerChannel.DETACH, number, out -> out.text(how.name()).number(last));
         }

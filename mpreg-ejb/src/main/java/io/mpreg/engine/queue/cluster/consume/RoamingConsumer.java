@@ -12,8 +12,10 @@ import io.mpreg.engine.queue.cluster.directory.StepLoop;
 import io.mpreg.engine.queue.cluster.protocol.OwnerFrames;
 import io.mpreg.engine.queue.live.LiveQueue;
 import io.mpreg.engine.queue.state.ConsumerEnd;
+import io.mpreg.engine.queue.state.ConsumerState.Seat;
 import io.mpreg.engine.time.Deadlines;
 import java.time.Duration;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
@@ -22,14 +24,18 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A consumer that attaches to the owner of its queue, and again whenever the owner changes or
- * returns. It ends when it is closed, when the queue is deleted, or when an owner or an operator
- * sends it away.
+ * returns. It brings its {@link Seat} along. It ends when it is closed, when the queue is deleted,
+ * when another consumer has displaced it, or when an owner or an operator sends it away.
  *
  * <p><b>Threads.</b> Thread-safe. One loop attaches.
  */
 public final class RoamingConsumer implements Consumer {
     private static final Duration POLL = Duration.ofMillis(100);
     private static final Duration GOODBYE = Duration.ofSeconds(2);
+
+    /** The consumer's identity in the cluster. */
+    final String key;
+
     private final RoamingConsumers all;
     private final OwnerContext context;
     private final ConsumerRequest request;
@@ -43,13 +49,20 @@ public final class RoamingConsumer implements Consumer {
     private final long since;
     private long existedAt;
 
+    /** The time of the request that an owner has first accepted, or else of the last request. */
+    private long seatedAt;
+
     // Guarded by this.
     private @Nullable OwnerAttachment current;
+    private @Nullable Member approached;
+    private long rank;
     private int extraCredit;
     private boolean suspended;
     private boolean gone;
 
-    RoamingConsumer(RoamingConsumers all, OwnerContext context, ConsumerRequest request) {
+    RoamingConsumer(
+            RoamingConsumers all, OwnerContext context, ConsumerRequest request, String key) {
+        this.key = key;
         this.all = all;
         this.context = context;
         this.request = request;
@@ -88,6 +101,16 @@ public final class RoamingConsumer implements Consumer {
 
     public synchronized boolean isGone() {
         return gone;
+    }
+
+    /**
+     * Returns whether a new owner has to wait for this consumer: an owner has accepted it, or
+     * another one may be doing so.
+     */
+    synchronized boolean isExpectedAt(Member owner) {
+        return !gone
+                && !suspended
+                && (rank > 0 || (approached != null && !approached.equals(owner)));
     }
 
     @Override
@@ -182,6 +205,7 @@ public final class RoamingConsumer implements Consumer {
     }
 
     private void supervise(OwnerAttachment at, QueueLocation location) {
+        noteRank(at);
         if (at.isAccepted()) {
             started.complete(true);
         }
@@ -225,9 +249,23 @@ public final class RoamingConsumer implements Consumer {
             attachHere(owner);
         } else {
             RemoteAttachment remote = all.attachment(owner, request, listening);
-            CompletableFuture<Boolean> answer = remote.attach();
+            CompletableFuture<Boolean> answer = remote.attach(approach(owner));
             adopt(remote);
             loop.wakeWhen(answer);
+        }
+    }
+
+    private synchronized Seat approach(Member owner) {
+        approached = owner;
+        if (rank == 0) {
+            seatedAt = context.now();
+        }
+        return new Seat(key, rank, context.now() - seatedAt);
+    }
+
+    private synchronized void noteRank(OwnerAttachment at) {
+        if (at.rank() > 0) {
+            rank = at.rank();
         }
     }
 
@@ -244,7 +282,7 @@ public final class RoamingConsumer implements Consumer {
                             queue.attach(
                                     request.spec(),
                                     id(),
-                                    request.client(),
+                                    request.client().at(approach(self)),
                                     request.type(),
                                     this::deliver)));
         } finally {
@@ -263,6 +301,7 @@ public final class RoamingConsumer implements Consumer {
     }
 
     private void adopt(OwnerAttachment at) {
+        noteRank(at);
         boolean wanted;
         int credit;
         synchronized (this) {
@@ -278,8 +317,11 @@ public final class RoamingConsumer implements Consumer {
         loop.wakeWhen(at.ended());
     }
 
-    /* A running consumer outlasts a conflict, which may be with its own earlier stay. */
     private void refused(MpregException why) {
+        if (started.isDone() && why.code() == ErrorCode.CONFLICT) {
+            fail(displaced(why));
+            return;
+        }
         boolean passing =
                 why.code() == ErrorCode.UNAVAILABLE
                         || why.code() == ErrorCode.NOT_FOUND
@@ -289,6 +331,16 @@ public final class RoamingConsumer implements Consumer {
         } else {
             fail(why);
         }
+    }
+
+    private MpregException displaced(MpregException conflict) {
+        return MpregException.of(
+                ErrorCode.CONFLICT,
+                "consumer '"
+                        + id()
+                        + "' was displaced while it could not reach its queue: "
+                        + conflict.getMessage(),
+                Map.of("queue", queue(), "consumer", id()));
     }
 
     private void fail(MpregException why) {

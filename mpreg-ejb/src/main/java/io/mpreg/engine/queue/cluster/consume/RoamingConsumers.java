@@ -41,12 +41,14 @@ public final class RoamingConsumers {
     private final AtomicLong numbers;
 
     private final LongAdder dropped = new LongAdder();
+    private final RollCalls rollCalls;
 
     public RoamingConsumers(OwnerContext context, QueueDirectory directory) {
         this.context = context;
         this.directory = directory;
         Cluster cluster = context.cluster();
         this.numbers = new AtomicLong(cluster.self().incarnation() >>> 24);
+        this.rollCalls = new RollCalls(context, directory, this::seats);
         cluster.onFrame(
                 OwnerFrames.TO_OWNER,
                 (from, bytes, at, length) ->
@@ -72,18 +74,23 @@ public final class RoamingConsumers {
         cluster.onLost(
                 member -> {
                     lose(member);
-                    Optional.ofNullable(
-                                    cluster.members().contains(member)
-                                            ? served.get(member)
-                                            : served.remove(member))
-                            .ifPresent(ServedMember::reset);
+                    // A node that stops in order has detached its consumers before it leaves.
+                    boolean present = cluster.members().contains(member);
+                    Optional.ofNullable(present ? served.get(member) : served.remove(member))
+                            .ifPresent(
+                                    one ->
+                                            one.reset(
+                                                    present
+                                                            ? ConsumerEnd.LOST
+                                                            : ConsumerEnd.CRASHED));
                 });
         directory.watch(name -> of(name).forEach(RoamingConsumer::wake));
     }
 
     /** Starts a consumer. The one that it replaces ends only if it is accepted. */
     public RoamingConsumer start(ConsumerRequest request, @Nullable RoamingConsumer replaced) {
-        RoamingConsumer consumer = new RoamingConsumer(this, context, request);
+        String key = context.cluster().self().node() + '/' + numbers.incrementAndGet();
+        RoamingConsumer consumer = new RoamingConsumer(this, context, request, key);
         synchronized (this) {
             byQueue.computeIfAbsent(consumer.queue(), name -> new LinkedHashSet<>()).add(consumer);
         }
@@ -107,8 +114,14 @@ public final class RoamingConsumers {
         return dropped.sum();
     }
 
+    /** Returns the number of moves after which a queue has given up waiting for its consumers. */
+    public long unanswered() {
+        return rollCalls.unanswered();
+    }
+
     /** Frees the state of consumers that have ended. */
     public void tidy() {
+        rollCalls.tidy();
         served.values().forEach(ServedMember::tidy);
     }
 
@@ -132,6 +145,13 @@ public final class RoamingConsumers {
 
     private void lose(Member owner) {
         Optional.ofNullable(owners.remove(owner)).ifPresent(OwnerLink::lose);
+    }
+
+    private List<String> seats(String queue, Member owner) {
+        return of(queue).stream()
+                .filter(one -> one.isExpectedAt(owner))
+                .map(one -> one.key)
+                .toList();
     }
 
     private synchronized List<RoamingConsumer> of(String queue) {

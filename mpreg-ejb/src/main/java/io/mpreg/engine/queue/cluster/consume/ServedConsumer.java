@@ -11,6 +11,7 @@ import io.mpreg.engine.queue.live.LocalConsumer;
 import io.mpreg.engine.queue.live.LocalDelivery;
 import io.mpreg.engine.queue.live.QueueContext;
 import io.mpreg.engine.queue.state.ConsumerEnd;
+import io.mpreg.engine.queue.state.ConsumerState.Seat;
 import io.mpreg.engine.time.Deadlines;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -46,7 +47,7 @@ final class ServedConsumer {
         this.dropped = dropped;
     }
 
-    void attach(LiveQueue queue, ConsumerSpec spec, String id, ClientContext client) {
+    void attach(LiveQueue queue, ConsumerSpec spec, String id, ClientContext client, Seat seat) {
         QueueContext shared = queue.shared();
         consumer =
                 queue.attach(
@@ -56,9 +57,12 @@ final class ServedConsumer {
                                 client,
                                 new Completions(Runnable::run, shared.batches),
                                 Math.min(MAX_UNSETTLED_BYTES, shared.memory.limit() / MEMORY_PART),
-                                Optional.of(channel.node())),
+                                Optional.of(channel.node()),
+                                seat),
                         Payload.class,
                         delivery -> pass((LocalDelivery) delivery));
+        long rank = consumer.rank();
+        channel.write(ConsumerChannel.RANK, attachment, out -> out.number(rank));
         consumer.ended()
                 .whenComplete(
                         (none, failure) ->
@@ -124,7 +128,8 @@ final class ServedConsumer {
      * got.
      */
     void end(ConsumerEnd how, long lastHanded) {
-        consumer().end(how);
+        boolean blameless = how == ConsumerEnd.CRASHED && !holdsAny(lastHanded);
+        consumer().end(blameless ? ConsumerEnd.LOST : how);
         List<LocalDelivery> unseen;
         synchronized (this) {
             unseen =
@@ -134,5 +139,9 @@ final class ServedConsumer {
                             .toList();
         }
         consumer().live.run(state -> unseen.forEach(state::giveBack));
+    }
+
+    private synchronized boolean holdsAny(long lastHanded) {
+        return !sweep() && unsettled.keySet().iterator().next() <= lastHanded;
     }
 }

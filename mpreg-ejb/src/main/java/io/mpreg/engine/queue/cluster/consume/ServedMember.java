@@ -15,6 +15,7 @@ import io.mpreg.engine.queue.cluster.protocol.OwnerFrames;
 import io.mpreg.engine.queue.live.LiveQueue;
 import io.mpreg.engine.queue.live.LocalDelivery;
 import io.mpreg.engine.queue.state.ConsumerEnd;
+import io.mpreg.engine.queue.state.ConsumerState.Seat;
 import io.mpreg.wire.bin.BinaryReader;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -60,10 +61,10 @@ final class ServedMember {
     }
 
     /** Ends all consumers after a loss of frames, of which the member may not know. */
-    void reset() {
+    void reset(ConsumerEnd how) {
         serial.offer(
                 () -> {
-                    consumers.values().forEach(served -> served.consumer().end(ConsumerEnd.LOST));
+                    consumers.values().forEach(served -> served.end(how, Long.MAX_VALUE));
                     consumers.clear();
                     channel.write(ConsumerChannel.RESET, 0, out -> {});
                 });
@@ -110,6 +111,7 @@ final class ServedMember {
                         Codecs.plain(),
                         context.gate(),
                         context.cluster().workers());
+        Seat seat = new Seat(in.text(), in.number(), in.number());
         client.permissions().authorizeRead(Action.CONSUME, spec.queue());
         LiveQueue queue = directory.pin(spec.queue());
         if (queue == null) {
@@ -118,7 +120,7 @@ final class ServedMember {
         return queue.unpinAfter(
                 () -> {
                     ServedConsumer served = new ServedConsumer(channel, attachment, dropped);
-                    served.attach(queue, spec, id, client);
+                    served.attach(queue, spec, id, client, seat);
                     consumers.put(attachment, served);
                     return YES;
                 });

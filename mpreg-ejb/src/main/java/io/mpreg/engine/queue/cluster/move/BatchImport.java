@@ -60,6 +60,9 @@ final class BatchImport {
      * @param known the messages that an earlier attempt has stored
      */
     CompletableFuture<Void> run(Set<Ulid> known, Executor workers) {
+        if (batch.handOver() && batch.first()) {
+            queue.shared().tookOver(queue);
+        }
         adoptDefinition();
         Map<Ulid, Long> present = present();
         List<StoredMark> marks =

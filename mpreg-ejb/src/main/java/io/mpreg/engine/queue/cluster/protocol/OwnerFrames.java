@@ -26,6 +26,7 @@ public final class OwnerFrames {
     public static final FrameType TO_OWNER = new FrameType(61, "requests of consumers");
     public static final FrameType TO_CONSUMERS = new FrameType(62, "deliveries");
     public static final FrameType TRANSFER = new FrameType(63, "move a queue");
+    public static final FrameType ROLL_CALL = new FrameType(129, "consumers of queues");
 
     private OwnerFrames() {}
 

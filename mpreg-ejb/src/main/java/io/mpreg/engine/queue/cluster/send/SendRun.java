@@ -28,14 +28,19 @@ record SendRun(String queue, long epoch, long sequence, boolean parked, List<Ite
         private static final int OWN_LIFE = 1;
         private static final int RESENT = 2;
         private static final int REPEAT = 4;
+        private static final int REDRIVE_KEY = 8;
 
         /* Parked messages are stored in this form. */
         void write(BinaryWriter out) {
             out.octet(
                             (send.ownLife() ? OWN_LIFE : 0)
                                     | (send.resent() ? RESENT : 0)
-                                    | (repeat ? REPEAT : 0))
+                                    | (repeat ? REPEAT : 0)
+                                    | (send.redriveKey().isEmpty() ? 0 : REDRIVE_KEY))
                     .text(send.deadReason());
+            if (!send.redriveKey().isEmpty()) {
+                out.text(send.redriveKey());
+            }
             OwnerFrames.putMessage(
                     out,
                     new StoredMessage(
@@ -45,6 +50,7 @@ record SendRun(String queue, long epoch, long sequence, boolean parked, List<Ite
         static Item read(BinaryReader in, long ahead) {
             int flags = in.octet();
             String deadReason = in.text();
+            String redriveKey = (flags & REDRIVE_KEY) == 0 ? "" : in.text();
             StoredMessage message = OwnerFrames.message(in, ahead);
             return new Item(
                     new QueueSend(
@@ -53,7 +59,8 @@ record SendRun(String queue, long epoch, long sequence, boolean parked, List<Ite
                             message.head().terms(),
                             (flags & OWN_LIFE) != 0,
                             (flags & RESENT) != 0,
-                            deadReason),
+                            deadReason,
+                            redriveKey),
                     (flags & REPEAT) != 0);
         }
     }
