@@ -38,7 +38,8 @@ final class ClusterKeys {
                         SHORTEST,
                         HOUR),
                 keys.size("mpreg.cluster.lane-bytes", preset.laneBytes(), 1 << 16, 1 << 30),
-                keys.number("mpreg.cluster.max-interests", preset.maxInterests(), 1, 10_000_000));
+                keys.number("mpreg.cluster.max-interests", preset.maxInterests(), 1, 10_000_000),
+                keys.choice("mpreg.cluster.without-majority", preset.withoutMajority()));
     }
 
     FabricSettings fabric() {

@@ -6,6 +6,7 @@ import io.mpreg.engine.cluster.link.MemberLinks;
 import io.mpreg.engine.cluster.link.MemberRequests;
 import io.mpreg.engine.cluster.spi.Catalog;
 import io.mpreg.engine.cluster.spi.ClusterSettings;
+import io.mpreg.engine.cluster.spi.Discovery;
 import io.mpreg.engine.cluster.spi.FrameHandler;
 import io.mpreg.engine.cluster.spi.FrameType;
 import io.mpreg.engine.cluster.spi.Group;
@@ -148,6 +149,18 @@ public final class Cluster implements AutoCloseable {
 
     private static String text(byte @Nullable [] value) {
         return value == null ? "" : new String(value, StandardCharsets.UTF_8);
+    }
+
+    /**
+     * Returns the version of a member's catalog entries that this node has. It takes no lock for
+     * another member.
+     */
+    public long catalogVersion(Member member) {
+        return catalog.version(member);
+    }
+
+    public Discovery discovery() {
+        return group.discovery();
     }
 
     /** Returns the protocol version of another member; 0 before its first frame. */

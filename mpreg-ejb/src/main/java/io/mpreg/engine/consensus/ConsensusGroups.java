@@ -68,10 +68,11 @@ public final class ConsensusGroups implements AutoCloseable {
             Function<ReplicaIdentity, ReplicatedMachine> machines) {
         this.cluster = cluster;
         this.random = new SplittableRandom(cluster.self().incarnation());
-        this.directory = new GroupDirectory(cluster);
+        this.directory = new GroupDirectory(cluster, ConsensusFrames.QUEUES.catalogKind());
         this.host =
                 new ReplicaHost(
                         cluster,
+                        ConsensusFrames.QUEUES,
                         platform,
                         memory,
                         replaceAfter,
@@ -85,7 +86,7 @@ public final class ConsensusGroups implements AutoCloseable {
     /** Restores this node's replicas. */
     public void start() {
         onRequest(
-                ConsensusFrames.JOIN,
+                host.frames().join(),
                 (from, request) ->
                         replicas.join(ReplicaIdentity.of(request)).thenApply(any -> DONE));
         onRequest(
@@ -100,6 +101,8 @@ public final class ConsensusGroups implements AutoCloseable {
                     BinaryReader in = ReplicaCodec.read(request);
                     return placeHere(in.text(), Placement.read(in));
                 });
+        onRequest(ConsensusFrames.SURVEY, (from, request) -> recovery().survey(request));
+        onRequest(ConsensusFrames.SECEDE, (from, request) -> recovery().secede(request));
         replicas.start();
         directory.announceHost(true);
     }
@@ -113,14 +116,19 @@ public final class ConsensusGroups implements AutoCloseable {
         return new GroupPlacements(directory, this::place);
     }
 
+    /** Returns the command for groups whose majority is gone for good. */
+    public GroupRecovery recovery() {
+        return new GroupRecovery(this, replicas, this::token);
+    }
+
     /** Registers the handler of a request that this node may also {@link #ask} itself. */
-    public void onRequest(FrameType type, RequestHandler handler) {
+    private void onRequest(FrameType type, RequestHandler handler) {
         handlers.put(type, handler);
         cluster.onRequest(type, handler);
     }
 
     /** Sends a request to any member, this one included. */
-    public CompletableFuture<byte[]> ask(Member to, FrameType type, byte[] request) {
+    CompletableFuture<byte[]> ask(Member to, FrameType type, byte[] request) {
         if (!to.equals(cluster.self())) {
             return cluster.ask(to, Lane.REPLICATION, type, request, ConsensusFrames.TIMEOUT);
         }
@@ -207,7 +215,7 @@ public final class ConsensusGroups implements AutoCloseable {
                             + size
                             + " nodes take replicas, as the others are stopping or need an upgrade");
         }
-        String id = slot + Long.toString(token() >>> 24, Character.MAX_RADIX);
+        String id = groupId(slot, token());
         CompletableFuture<Boolean> begin = new CompletableFuture<>();
         // The first leader starts last, so that its first campaign finds the others.
         CompletableFuture<byte[]> founding =
@@ -239,7 +247,7 @@ public final class ConsensusGroups implements AutoCloseable {
                         member ->
                                 ask(
                                         member,
-                                        ConsensusFrames.JOIN,
+                                        host.frames().join(),
                                         new ReplicaIdentity(group, founder, 0, founders).toBytes()))
                 .orElseGet(() -> CompletableFuture.completedFuture(DONE));
     }
@@ -261,6 +269,10 @@ public final class ConsensusGroups implements AutoCloseable {
                                 stored
                                         ? cluster.catalog().propagated().thenApply(any -> DONE)
                                         : CompletableFuture.failedFuture(leaderless(group)));
+    }
+
+    static String groupId(String slot, long token) {
+        return slot + Long.toString(token >>> 24, Character.MAX_RADIX);
     }
 
     static MpregException leaderless(String group) {

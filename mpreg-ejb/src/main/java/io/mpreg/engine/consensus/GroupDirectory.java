@@ -7,9 +7,11 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -22,7 +24,6 @@ import org.jspecify.annotations.Nullable;
  * <p><b>Threads.</b> Thread-safe. Listeners run without its lock.
  */
 public final class GroupDirectory {
-    private static final String KIND = "replica-group";
 
     /**
      * The entry of a node that takes replicas: it is not of an earlier version, and not stopping.
@@ -35,6 +36,7 @@ public final class GroupDirectory {
                     .thenComparingLong(group -> group.status.membersIndex());
 
     private final Cluster cluster;
+    private final String kind;
     private final Map<String, Map<Member, KnownGroup>> announcements = new HashMap<>();
     private final Map<String, KnownGroup> groups = new ConcurrentHashMap<>();
     private final List<Consumer<String>> leaderListeners = new CopyOnWriteArrayList<>();
@@ -42,7 +44,8 @@ public final class GroupDirectory {
     /** A group as its leader announces it, or else its best-informed replica. */
     public record KnownGroup(GroupStatus status, Optional<Member> leader) {}
 
-    GroupDirectory(Cluster cluster) {
+    GroupDirectory(Cluster cluster, String kind) {
+        this.kind = kind;
         this.cluster = cluster;
     }
 
@@ -50,7 +53,7 @@ public final class GroupDirectory {
     void start(Consumer<GroupStatus> observer) {
         cluster.catalog()
                 .watch(
-                        KIND,
+                        kind,
                         (member, id, value) -> {
                             GroupStatus status = value == null ? null : GroupStatus.of(id, value);
                             update(member, id, status);
@@ -72,12 +75,12 @@ public final class GroupDirectory {
     }
 
     void announce(GroupStatus status) {
-        cluster.catalog().put(KIND, status.id(), status.toBytes());
+        cluster.catalog().put(kind, status.id(), status.toBytes());
         update(cluster.self(), status.id(), status);
     }
 
     void withdraw(String id) {
-        cluster.catalog().remove(KIND, id);
+        cluster.catalog().remove(kind, id);
         update(cluster.self(), id, null);
     }
 
@@ -116,6 +119,11 @@ public final class GroupDirectory {
     public Optional<Member> leader(String id) {
         KnownGroup group = groups.get(id);
         return group == null ? Optional.empty() : group.leader;
+    }
+
+    /** Returns the members that announce a replica of a group. */
+    public synchronized Set<Member> holders(String id) {
+        return new LinkedHashSet<>(announcements.getOrDefault(id, Map.of()).keySet());
     }
 
     /** Returns all groups, sorted by id. */

@@ -64,11 +64,16 @@ public final class GroupPlacements {
      * number.
      */
     public int replace(String node) {
+        return replace(node, any -> true);
+    }
+
+    /** Works like {@link #replace(String)} for some groups. */
+    public int replace(String node, Predicate<String> chosen) {
         Map<String, Integer> load = directory.load();
         Map<String, Placement> moves = new TreeMap<>();
         for (GroupDirectory.KnownGroup known : directory.all()) {
             GroupStatus group = known.status();
-            if (group.target().contains(node)) {
+            if (group.target().contains(node) && chosen.test(group.id())) {
                 List<String> nodes =
                         new ArrayList<>(
                                 group.target().stream()

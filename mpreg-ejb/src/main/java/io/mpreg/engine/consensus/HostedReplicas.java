@@ -2,16 +2,18 @@ package io.mpreg.engine.consensus;
 
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
+import io.mpreg.api.MpregRequestException;
 import io.mpreg.concurrent.Futures;
 import io.mpreg.engine.cluster.Cluster;
 import io.mpreg.engine.cluster.spi.Lane;
 import io.mpreg.engine.cluster.spi.Member;
 import io.mpreg.engine.consensus.log.LogRecovery;
 import io.mpreg.engine.consensus.log.ReplicaLog;
-import io.mpreg.engine.consensus.raft.ConsensusFrames;
 import io.mpreg.engine.consensus.raft.RaftReplica;
 import io.mpreg.engine.consensus.raft.ReplicaHost;
+import io.mpreg.engine.consensus.raft.SoleVoter;
 import io.mpreg.engine.consensus.spi.GroupStatus;
+import io.mpreg.engine.consensus.spi.MachineImage;
 import io.mpreg.engine.consensus.spi.ReplicaCodec;
 import io.mpreg.engine.consensus.spi.ReplicaDisk;
 import io.mpreg.engine.consensus.spi.ReplicaId;
@@ -66,9 +68,9 @@ final class HostedReplicas {
     }
 
     void start() {
-        cluster.onFrame(ConsensusFrames.RAFT, this::receive);
+        cluster.onFrame(host.frames().raft(), this::receive);
         cluster.onFrame(
-                ConsensusFrames.UNKNOWN,
+                host.frames().unknown(),
                 (from, bytes, offset, length) -> {
                     BinaryReader in = ReplicaCodec.read(bytes, offset, length);
                     RaftReplica replica = byToken.get(in.number());
@@ -77,7 +79,7 @@ final class HostedReplicas {
                     }
                 });
         cluster.onRequest(
-                ConsensusFrames.FETCH,
+                host.frames().fetch(),
                 (from, request) -> {
                     BinaryReader in = ReplicaCodec.read(request);
                     RaftReplica replica =
@@ -118,14 +120,15 @@ final class HostedReplicas {
         BinaryReader in = ReplicaCodec.read(bytes, offset, length);
         long token = in.number();
         long sender = in.number();
+        long group = in.number();
         RaftReplica replica = byToken.get(token);
-        if (replica != null) {
+        if (replica != null && replica.identity().groupHash() == group) {
             replica.receive(new ReplicaId(from.node(), sender), in, length);
         } else if (Objects.requireNonNull(lastChange.get()).isDone()) {
             cluster.send(
                     from,
                     Lane.REPLICATION,
-                    ConsensusFrames.UNKNOWN,
+                    host.frames().unknown(),
                     ReplicaCodec.write(out -> out.number(sender).number(token)));
         }
     }
@@ -141,10 +144,57 @@ final class HostedReplicas {
         return inTurn(
                 () ->
                         removeIf(identity.group(), old -> old.since() < identity.since())
-                                .thenRunAsync(() -> create(identity), cluster.workers()));
+                                .thenRunAsync(
+                                        () ->
+                                                create(
+                                                        identity.group(),
+                                                        () -> ReplicaLog.create(disk, identity)),
+                                        cluster.workers()));
     }
 
-    private synchronized void create(ReplicaIdentity identity) {
+    /** Creates the only replica of a new group, which begins with an image at a log index. */
+    CompletableFuture<?> found(String group, long index, MachineImage image) {
+        ReplicaId self = new ReplicaId(cluster.self().node(), host.tokens().getAsLong());
+        return inTurn(
+                () ->
+                        CompletableFuture.runAsync(
+                                () ->
+                                        create(
+                                                group,
+                                                () ->
+                                                        SoleVoter.found(
+                                                                disk, group, self, index, image)),
+                                cluster.workers()));
+    }
+
+    /** Turns this node's replica of a group into the only one of a new group. */
+    CompletableFuture<?> secede(String group, String successor) {
+        return inTurn(
+                () ->
+                        of(group)
+                                .orElseThrow(
+                                        () ->
+                                                MpregRequestException.notFound(
+                                                        "replica of group", group))
+                                .secede(successor)
+                                .thenAccept(
+                                        log -> {
+                                            directory.withdraw(group);
+                                            run(log);
+                                        }));
+    }
+
+    /** Returns the groups that have a replica here. */
+    List<String> groups() {
+        return byToken.values().stream().map(replica -> replica.identity().group()).toList();
+    }
+
+    /** Deletes this node's replica of a group. */
+    CompletableFuture<?> discard(String group) {
+        return inTurn(() -> removeIf(group, any -> true));
+    }
+
+    private synchronized void create(String group, Supplier<ReplicaLog> stored) {
         if (closed) {
             throw MpregException.of(
                     ErrorCode.UNAVAILABLE, "node '" + cluster.self().node() + "' is stopping");
@@ -152,8 +202,8 @@ final class HostedReplicas {
         if (!opened) {
             open();
         }
-        if (of(identity.group()).isEmpty()) {
-            run(ReplicaLog.create(disk, identity));
+        if (of(group).isEmpty()) {
+            run(stored.get());
         }
     }
 

@@ -19,6 +19,7 @@ import io.mpreg.engine.metric.Metrics;
 import io.mpreg.engine.monitor.NodeMonitor;
 import io.mpreg.engine.pubsub.Exchange;
 import io.mpreg.engine.queue.QueueEngine;
+import io.mpreg.engine.registry.ClusterRegistry;
 import io.mpreg.engine.route.Router;
 import io.mpreg.engine.rpc.RpcEngine;
 import io.mpreg.engine.session.PayloadCodec;
@@ -69,7 +70,7 @@ public final class LocalNode implements MpregNode, AutoCloseable {
                         this::sessionClient);
         SystemMetrics.register(systems, sessions);
         systems.cluster().ifPresent(sessions::join);
-        systems.queues().joining().ifPresent(systems.exchange()::awaitBindingsAt);
+
         systems.queries().findRequestsIn(sessions::requests);
         systems.federation().ifPresent(links -> links.receiveIn(sessions.gathering(Runnable::run)));
         systems.exchange().receiveIn(sessions.gathering(Runnable::run));
@@ -164,6 +165,19 @@ public final class LocalNode implements MpregNode, AutoCloseable {
         return systems.cluster();
     }
 
+    /** Returns the registry of the cluster; empty for a node that is configured to be alone. */
+    public Optional<ClusterRegistry> registry() {
+        return systems.sharedRegistry();
+    }
+
+    /**
+     * Returns an operator's commands for nodes that are gone for good; empty for a node that is
+     * configured to be alone.
+     */
+    public Optional<ClusterRepair> repair() {
+        return ClusterRepair.of(systems);
+    }
+
     /** Returns the federation; empty unless it is configured. */
     public Optional<FederationPort> federation() {
         return systems.federation();
@@ -246,6 +260,7 @@ public final class LocalNode implements MpregNode, AutoCloseable {
     public void stay() {
         systems.federation().ifPresent(links -> links.leaving(false));
         systems.queries().announce(false);
+        systems.sharedRegistry().ifPresent(ClusterRegistry::stay);
         systems.replicas().stay();
         systems.queues().stay();
         systems.exchange().stay();
@@ -260,6 +275,7 @@ public final class LocalNode implements MpregNode, AutoCloseable {
         systems.replicas().leave();
         systems.queues().handOver();
         systems.exchange().leave();
+        systems.sharedRegistry().ifPresent(ClusterRegistry::leave);
     }
 
     private SessionClient sessionClient(Caller caller) {

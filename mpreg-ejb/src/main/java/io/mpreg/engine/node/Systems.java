@@ -29,6 +29,8 @@ import io.mpreg.engine.queue.QueueLeaders;
 import io.mpreg.engine.queue.QueueReplicas;
 import io.mpreg.engine.queue.spi.QueueStore;
 import io.mpreg.engine.queue.store.JournalStore;
+import io.mpreg.engine.registry.ClusterRegistry;
+import io.mpreg.engine.registry.spi.Registry;
 import io.mpreg.engine.route.PolicyBook;
 import io.mpreg.engine.route.UnifiedRouter;
 import io.mpreg.engine.rpc.RpcEngine;
@@ -60,6 +62,8 @@ final class Systems implements AutoCloseable {
     private final MonitorQueries queries;
     private final Metrics metrics;
     private final Optional<Cluster> cluster;
+    private final Optional<ClusterRegistry> sharedRegistry;
+    private final Registry registry;
     private final UnifiedRouter router;
     private final Policies policies;
     private final RpcEngine rpc;
@@ -106,6 +110,17 @@ final class Systems implements AutoCloseable {
                                                     peers,
                                                     platform,
                                                     memory)));
+            sharedRegistry =
+                    cluster.map(
+                            members ->
+                                    track(
+                                            NodeRegistries.shared(
+                                                    settings, members, platform, ulids, stores,
+                                                    memory)));
+            registry =
+                    sharedRegistry.isPresent()
+                            ? sharedRegistry.get()
+                            : track(NodeRegistries.lone(settings, platform, ulids, stores, memory));
             queries =
                     track(
                             new MonitorQueries(
@@ -163,7 +178,12 @@ final class Systems implements AutoCloseable {
                                             platform));
             replicas = track(new QueueReplicas());
             if (cluster.isPresent()) {
-                replicas.start(queues, cluster.get(), replicaDisk, monitor::gauge);
+                replicas.start(
+                        queues,
+                        cluster.get(),
+                        sharedRegistry.orElseThrow(),
+                        replicaDisk,
+                        monitor::gauge);
                 queues.join(cluster.get(), gate, monitor::gauge);
             }
             durables = stores.isPresent() ? stores.get().durables() : durables(settings);
@@ -260,6 +280,8 @@ final class Systems implements AutoCloseable {
         members.metrics(monitor::gauge);
         exchange.join(
                         members,
+                        sharedRegistry.orElseThrow(),
+                        queues.gate().orElseThrow(),
                         router,
                         new ClientContext(Caller.NODE, Codecs.plain(), gate, members.workers()),
                         memory)
@@ -269,6 +291,7 @@ final class Systems implements AutoCloseable {
 
         cache.watchNames(members.catalog().names("region"));
         MembershipEvents.register(this, members);
+        sharedRegistry.orElseThrow().start();
         members.start();
     }
 
@@ -326,6 +349,15 @@ final class Systems implements AutoCloseable {
         return cluster;
     }
 
+    Registry registry() {
+        return registry;
+    }
+
+    /** Returns the registry of the cluster; empty for a node that is alone. */
+    Optional<ClusterRegistry> sharedRegistry() {
+        return sharedRegistry;
+    }
+
     UnifiedRouter router() {
         return router;
     }
@@ -367,7 +399,8 @@ final class Systems implements AutoCloseable {
         return Stream.of(
                         journal().flatMap(JournalStore::status),
                         LazyDurables.status(durables),
-                        replicaDisk.status())
+                        replicaDisk.status(),
+                        sharedRegistry.flatMap(ClusterRegistry::storage))
                 .flatMap(Optional::stream);
     }
 

@@ -1,13 +1,15 @@
 package io.mpreg.engine.pubsub;
 
 import io.mpreg.api.ErrorCode;
+import io.mpreg.api.MpregException;
 import io.mpreg.api.NodeInfo;
 import io.mpreg.api.queue.QueueClient;
 import io.mpreg.api.topic.MessageListener;
 import io.mpreg.api.topic.SubscriptionSpec;
 import io.mpreg.api.topic.TopicClient;
+import io.mpreg.concurrent.Futures;
 import io.mpreg.engine.cluster.Cluster;
-import io.mpreg.engine.cluster.spi.JoinGate;
+import io.mpreg.engine.cluster.spi.DefinitionGate;
 import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.memory.MemoryBudget;
@@ -34,6 +36,7 @@ import io.mpreg.engine.pubsub.spi.PubSubSettings;
 import io.mpreg.engine.pubsub.spi.PublicationExport;
 import io.mpreg.engine.pubsub.spi.SubscriptionTerms;
 import io.mpreg.engine.pubsub.spi.SubscriptionView;
+import io.mpreg.engine.registry.spi.SharedRegistry;
 import io.mpreg.engine.route.Router;
 import io.mpreg.engine.route.UnifiedMessage;
 import io.mpreg.engine.route.UnifiedRouter;
@@ -139,19 +142,27 @@ public final class Exchange implements AutoCloseable {
      * Extends pub/sub to the other nodes. Call it once, after {@link #keepPublicationsIn} and
      * before the cluster starts.
      *
+     * @param gate the gate at which guaranteed publications wait while the node is not current
      * @param own the node's own context
      * @return the metrics of the traffic between nodes, by name
      */
     public Map<String, LongSupplier> join(
-            Cluster cluster, UnifiedRouter router, ClientContext own, MemoryBudget memory) {
+            Cluster cluster,
+            SharedRegistry registry,
+            DefinitionGate gate,
+            UnifiedRouter router,
+            ClientContext own,
+            MemoryBudget memory) {
         ClusterTopics joined =
                 new ClusterTopics(
                         cluster,
+                        registry,
                         router,
                         new LocalExchange(shared, backlog, pressure, guaranteed, queues(own)),
                         durables,
                         memory);
         publisher.join(joined.forwarder());
+        guaranteed.awaitReceiversAt(gate, joined.forwarder());
         shared.join(joined);
         router.join(joined);
         subscriptions.stream().forEach(joined::changed);
@@ -168,14 +179,6 @@ public final class Exchange implements AutoCloseable {
         if (joined != null) {
             joined.receiveIn(context);
         }
-    }
-
-    /**
-     * Makes guaranteed publications wait for the other nodes' bindings. Call it before there are
-     * clients.
-     */
-    public void awaitBindingsAt(JoinGate gate) {
-        guaranteed.awaitBindingsAt(gate);
     }
 
     /** Extends pub/sub to other clusters. Call it once, before there are clients. */
@@ -335,14 +338,42 @@ public final class Exchange implements AutoCloseable {
                                 handle.pending().orElseThrow(),
                                 joined.names().gather(name).thenAccept(handle::replays)));
             }
+            Optional.ofNullable(joined)
+                    .flatMap(cluster -> cluster.names().define(name))
+                    .ifPresent(
+                            defined ->
+                                    handle.readyAfter(
+                                            CompletableFuture.allOf(
+                                                            handle.pending().orElseThrow(), defined)
+                                                    .whenComplete(
+                                                            (known, failure) -> {
+                                                                if (failure != null) {
+                                                                    handle.unsubscribe();
+                                                                }
+                                                            })));
             if (!adapter.isBatched()) {
-                handle.pending().ifPresent(publisher::awaitOthers);
+                handle.pending().ifPresent(this::await);
             }
         }
         if (context.caller().origin() != Caller.Origin.NODE) {
             shared.router.otherClusters().ifPresent(clusters -> announce(clusters, terms, handle));
         }
         return handle;
+    }
+
+    private void await(CompletableFuture<Void> ready) {
+        publisher.awaitOthers(ready);
+        if (ready.isCompletedExceptionally()
+                && Futures.unwrap(ready.handle((done, failure) -> failure).join())
+                        instanceof MpregException refusal) {
+            throw refusal;
+        }
+    }
+
+    /** Returns whether a caller's persistent name is known to this node alone. */
+    public boolean isProvisional(Caller caller, String durable) {
+        ClusterTopics joined = others;
+        return joined != null && joined.names().isProvisional(caller.owner() + '\n' + durable);
     }
 
     private static void announce(

@@ -103,7 +103,7 @@ final class ClientSends {
     }
 
     RoutedReceipt sendVia(String topic, QueueMessage message, SendStrategy strategy) {
-        topicSending.awaitBindings(topic);
+        topicSending.awaitBindings();
         CompletableFuture<RoutedReceipt> outcome = route(topic, message, strategy);
         if (!outcome.isDone()) {
             shared.store.drive();

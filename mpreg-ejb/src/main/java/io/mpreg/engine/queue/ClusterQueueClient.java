@@ -17,10 +17,10 @@ import io.mpreg.engine.queue.cluster.ClusterQueues;
 import io.mpreg.engine.queue.cluster.OwnerRequests;
 import io.mpreg.engine.queue.cluster.consume.ConsumerRequest;
 import io.mpreg.engine.queue.cluster.consume.RoamingConsumer;
+import io.mpreg.engine.queue.cluster.directory.SharedQueueEditor;
 import io.mpreg.engine.queue.live.LocalConsumer;
 import io.mpreg.engine.queue.live.QueueArguments;
 import io.mpreg.engine.queue.state.ConsumerEnd;
-import io.mpreg.engine.topic.TopicPattern;
 import java.lang.reflect.Type;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -34,8 +34,8 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
- * The queue API for one client of a node in a cluster. It runs each operation at the queue's owner;
- * creations and sends find the owner through the engine.
+ * The queue API for one client of a node in a cluster. Operations on messages run at the queue's
+ * owner; sends find it through the engine, and definitions change in the registry.
  *
  * <p><b>Threads.</b> Thread-safe.
  */
@@ -53,12 +53,14 @@ final class ClusterQueueClient extends LocalQueues {
 
     @Override
     public QueueSettings configure(QueueSpec spec) {
-        return run(OwnerOperation.CONFIGURE, spec.name(), spec);
+        cluster.sends.awaitCreation(spec.name());
+        return super.configure(spec);
     }
 
     @Override
     public boolean delete(String queue) {
-        return run(OwnerOperation.DELETE, queue, "");
+        cluster.sends.awaitCreation(queue);
+        return super.delete(queue);
     }
 
     @Override
@@ -88,15 +90,14 @@ final class ClusterQueueClient extends LocalQueues {
 
     @Override
     public void bind(QueueBinding binding) {
-        binding.patterns().stream()
-                .map(TopicPattern::of)
-                .forEach(context.permissions()::authorizeSubscription);
-        run(OwnerOperation.BIND, binding.queue(), binding);
+        cluster.sends.awaitCreation(binding.queue());
+        super.bind(binding);
     }
 
     @Override
     public int unbind(String queue, List<String> patterns) {
-        return run(OwnerOperation.UNBIND, queue, new OwnerOperation.Patterns(patterns));
+        cluster.sends.awaitCreation(queue);
+        return super.unbind(queue, patterns);
     }
 
     @Override
@@ -201,6 +202,12 @@ final class ClusterQueueClient extends LocalQueues {
         }
         QueueArguments.check(spec.queue());
         cluster.sends.awaitCreation(spec.queue());
+        cluster.creation
+                .awaitKnown(spec.queue())
+                .ifPresent(
+                        queue ->
+                                new SharedQueueEditor(cluster.context, queue)
+                                        .join(spec.group().orElse("")));
         RoamingConsumer consumer =
                 cluster.consumers.start(
                         new ConsumerRequest(
@@ -228,8 +235,7 @@ final class ClusterQueueClient extends LocalQueues {
     /* A caller who may not know of the queue is denied here, and learns nothing of its owner. */
     private <A, R> CompletableFuture<R> begin(
             OwnerOperation<A, R> operation, String queue, A argument) {
-        OwnerRequests.Call<R> call =
-                operation.call(local, cluster.context.cluster().catalog(), queue, argument);
+        OwnerRequests.Call<R> call = operation.call(local, queue, argument);
         return engine.clusterOf(queue) != null && context.permissions().seesQueue(queue)
                 ? cluster.requests.run(call)
                 : call.here().get();

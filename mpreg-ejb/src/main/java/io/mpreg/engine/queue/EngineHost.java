@@ -1,7 +1,9 @@
 package io.mpreg.engine.queue;
 
 import io.mpreg.api.MpregRequestException;
+import io.mpreg.api.queue.QueueSettings;
 import io.mpreg.engine.gate.Permissions;
+import io.mpreg.engine.queue.cluster.directory.HeldQueue;
 import io.mpreg.engine.queue.cluster.directory.QueueHost;
 import io.mpreg.engine.queue.live.LiveQueue;
 import io.mpreg.engine.queue.live.QueueReplication;
@@ -28,8 +30,13 @@ record EngineHost(QueueEngine engine, OwnQueues queues) implements QueueHost {
     }
 
     @Override
-    public void create(String name, @Nullable Permissions sender) {
-        engine.createHere(name, engine.settings(engine.implicit(name), sender), sender);
+    public QueueSettings implicitSettings(String name, @Nullable Permissions sender) {
+        return engine.settings(engine.implicit(name), sender);
+    }
+
+    @Override
+    public void admit(String name, @Nullable Permissions by) {
+        queues.admit(name, by);
     }
 
     @Override
@@ -40,27 +47,22 @@ record EngineHost(QueueEngine engine, OwnQueues queues) implements QueueHost {
     }
 
     @Override
-    public void reopen(LiveQueue rebuilt) {
-        queues.reopen(rebuilt);
+    public void reopen(HeldQueue rebuilt) {
+        if (rebuilt.home().replicated()) {
+            replication().reopen(rebuilt.home().id(), rebuilt.queue());
+        } else {
+            queues.reopen(rebuilt.queue());
+        }
     }
 
     @Override
-    public void remove(LiveQueue queue, String movedTo) {
-        queues.remove(queue, movedTo);
-    }
-
-    @Override
-    public Collection<StoredQueue> forwardingAddresses() {
-        return queues.forwardingAddresses();
-    }
-
-    @Override
-    public void dropForwardingAddress(String name) {
-        queues.dropForwardingAddress(name);
-    }
-
-    @Override
-    public void keepForwardingAddress(StoredQueue definition, String node) {
-        queues.keepForwardingAddress(definition, node);
+    public void remove(HeldQueue held) {
+        if (held.home().replicated()) {
+            replication().remove(held.home().id(), held.queue());
+        } else if (held.queue().isClosed()) {
+            queues.remove(held.queue());
+        } else {
+            queues.delete(held.queue());
+        }
     }
 }

@@ -28,10 +28,10 @@ import io.mpreg.engine.queue.live.LiveQueue;
 import io.mpreg.engine.queue.live.LocalConsumer;
 import io.mpreg.engine.queue.live.QueueArguments;
 import io.mpreg.engine.queue.live.QueueContext;
+import io.mpreg.engine.queue.live.QueueEditor;
 import io.mpreg.engine.queue.live.SendTerms;
 import io.mpreg.engine.queue.spi.BrowsePosition;
 import io.mpreg.engine.queue.spi.DeadLetterCause;
-import io.mpreg.engine.queue.spi.StoredQueue;
 import io.mpreg.engine.queue.state.ConsumerEnd;
 import io.mpreg.engine.queue.state.QueueState;
 import io.mpreg.engine.topic.TopicPattern;
@@ -109,20 +109,17 @@ sealed class LocalQueues implements QueueClient permits ClusterQueueClient {
     @Override
     public QueueSettings configure(QueueSpec spec) {
         admit(spec.name());
-        return own(spec.name()).configure(spec);
+        return edit(spec.name()).configure(spec);
     }
 
     private void warn(QueueSpec spec) {
         ClusterQueues members = engine.clusterOf(spec.name());
-        Optional<StoredQueue> known =
+        Optional<QueueSettings> known =
                 members == null
-                        ? Optional.ofNullable(engine.find(spec.name())).map(LiveQueue::definition)
-                        : members.directory.definition(spec.name());
-        // A definition does not tell the number of replicas.
-        int replicas = engine.replication().exists(spec.name()) ? spec.replicas().orElse(1) : 1;
-        Map<String, QueueSpec.Difference> other =
-                known.map(queue -> spec.differences(queue.settings().withReplicas(replicas)))
-                        .orElse(Map.of());
+                        ? Optional.ofNullable(engine.find(spec.name())).map(LiveQueue::settings)
+                        : Optional.ofNullable(members.context.definitions().find(spec.name()))
+                                .map(queue -> queue.definition().settings());
+        Map<String, QueueSpec.Difference> other = known.map(spec::differences).orElse(Map.of());
         if (!other.isEmpty()) {
             LOG.log(
                     Logger.Level.WARNING,
@@ -135,8 +132,7 @@ sealed class LocalQueues implements QueueClient permits ClusterQueueClient {
     @Override
     public boolean delete(String queue) {
         QueueArguments.check(queue);
-        authorizeChange(queue);
-        return engine.delete(queue);
+        return authorizeChange(queue).map(QueueEditor::delete).orElse(false);
     }
 
     @Override
@@ -186,17 +182,17 @@ sealed class LocalQueues implements QueueClient permits ClusterQueueClient {
                 .forEach(permissions::authorizeSubscription);
         // Every subscriber of a topic queue repeats its binding, which needs no ownership.
         admit(binding.queue());
-        LiveQueue known = engine.find(binding.queue());
-        LiveQueue queue =
-                known != null
-                                && permissions.usesQueue(binding.queue())
-                                && known.bindings().has(binding)
-                        ? known
-                        : own(binding.queue());
-        boolean changes = !queue.bindings().has(binding);
-        queue.bindings().bind(binding);
-        queue.save();
-        shared.router.awaitAnnounced();
+        boolean changes =
+                engine.editor(binding.queue())
+                        .filter(
+                                known ->
+                                        permissions.usesQueue(binding.queue())
+                                                && known.has(binding))
+                        .orElseGet(() -> edit(binding.queue()))
+                        .bind(binding);
+        if (engine.clusterOf(binding.queue()) == null) {
+            shared.router.awaitAnnounced();
+        }
         if (changes) {
             engine.announce(context.caller());
             shared.events.bound(binding, context.caller());
@@ -205,11 +201,9 @@ sealed class LocalQueues implements QueueClient permits ClusterQueueClient {
 
     @Override
     public int unbind(String queue, List<String> patterns) {
-        LiveQueue bound = own(queue);
-        List<String> removed =
-                bound.bindings().unbind(patterns.stream().map(TopicPattern::of).toList());
+        List<String> removed = edit(queue).unbind(patterns.stream().map(TopicPattern::of).toList());
         if (!removed.isEmpty()) {
-            bound.save();
+
             shared.events.unbound(queue, removed, context.caller());
         }
         return removed.size();
@@ -356,19 +350,29 @@ sealed class LocalQueues implements QueueClient permits ClusterQueueClient {
         return engine.get(queue);
     }
 
-    private void authorizeChange(String queue) {
+    private QueueEditor edit(String queue) {
+        return authorizeChange(queue)
+                .orElseThrow(
+                        () -> {
+                            QueueArguments.check(queue);
+                            return MpregRequestException.notFound("queue", queue);
+                        });
+    }
+
+    private Optional<QueueEditor> authorizeChange(String queue) {
         if (queue.startsWith(QueueExport.LINK_QUEUES)) {
             // Operators may pause, purge, redrive and delete these queues of the node.
             permissions.authorize(Action.ADMINISTER, queue);
-            return;
+            return engine.editor(queue);
         }
         admit(queue);
-        LiveQueue known = engine.find(queue);
+        Optional<QueueEditor> known = engine.editor(queue);
         permissions.authorizeOwned(
                 Action.ADMINISTER,
                 queue,
-                known == null ? "" : known.owner(),
+                known.map(QueueEditor::maker).orElse(""),
                 permissions.usesQueue(queue));
+        return known;
     }
 
     LiveQueue readable(String queue) {

@@ -14,7 +14,10 @@ import io.mpreg.engine.queue.spi.StoredQueue;
 import io.mpreg.engine.queue.state.ConsumerEnd;
 import io.mpreg.engine.queue.state.QueueContents;
 import io.mpreg.engine.queue.state.QueueState;
+import io.mpreg.engine.topic.TopicName;
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
@@ -29,12 +32,6 @@ final class OwnQueues {
     private final QueueContext shared;
     private final Map<String, LiveQueue> queues = new ConcurrentHashMap<>();
 
-    /**
-     * The stored definitions of queues on other nodes, by which a restarted node knows them before
-     * it has joined.
-     */
-    private final Map<String, StoredQueue> forwarding = new ConcurrentHashMap<>();
-
     private BiConsumer<String, Boolean> nameWatcher = (name, exists) -> {};
     private int numbers;
     private volatile boolean closed;
@@ -47,19 +44,27 @@ final class OwnQueues {
     }
 
     /**
-     * Sets the forwarding addresses apart, and from now on reports each present and new name with
+     * Leaves the bindings to the cluster, and from now on reports each present and new name with
      * true and each removed one with false.
+     *
+     * @return the numbers of the definitions that a release without a registry has kept of other
+     *     nodes' queues
      */
-    synchronized void join(BiConsumer<String, Boolean> watcher) {
+    synchronized List<Integer> join(BiConsumer<String, Boolean> watcher) {
+        shared.joinCluster();
+        List<Integer> foreign = new ArrayList<>();
         for (LiveQueue queue : all()) {
             // A node that has run alone meanwhile may have used the queue.
             if (!queue.definition().movedTo().isEmpty() && queue.call(QueueContents::isEmpty)) {
-                forwarding.put(queue.name(), queue.definition());
+                foreign.add(queue.number());
                 unlist(queue);
+            } else if (!queue.name().startsWith(TopicName.CONTROL_PREFIX)) {
+                queue.bindings().withdraw();
             }
         }
         nameWatcher = watcher;
         queues.keySet().forEach(name -> watcher.accept(name, true));
+        return foreign;
     }
 
     @Nullable LiveQueue find(String name) {
@@ -79,6 +84,22 @@ final class OwnQueues {
         if (queues.containsKey(name)) {
             return false;
         }
+        admit(name, by);
+        shared.account.add(LiveQueue.BYTES);
+        try {
+            queues.put(name, LiveQueue.create(shared, wanted.numbered(numbers + 1)));
+        } catch (MpregException e) {
+            shared.account.release(LiveQueue.BYTES);
+            throw e;
+        }
+        numbers++;
+        nameWatcher.accept(name, true);
+        shared.definitionChanged(name);
+        return true;
+    }
+
+    /** Throws if a client, which is null if it is the node, may not create a further queue. */
+    void admit(String name, @Nullable Permissions by) {
         int limit = shared.settings.maxQueues();
         if (queues.size() >= limit) {
             throw MpregLimitException.of(
@@ -91,30 +112,17 @@ final class OwnQueues {
             by.authorizeUnlessDenied(Action.ADMINISTER, name);
             by.limits().checkShare(UserLimits.Resource.QUEUES, limit, all(), LiveQueue::owner);
         }
-        dropForwardingAddress(name);
+
         if (!shared.account.reserve(LiveQueue.BYTES)) {
             throw shared.memory.refusal("queue '" + name + "'");
         }
-        try {
-            queues.put(
-                    name,
-                    LiveQueue.create(shared, wanted.placed(numbers + 1, wanted.created(), "")));
-        } catch (MpregException e) {
-            shared.account.release(LiveQueue.BYTES);
-            throw e;
-        }
-        numbers++;
-        nameWatcher.accept(name, true);
-        shared.definitionChanged(name);
-        return true;
+        shared.account.release(LiveQueue.BYTES);
     }
 
-    boolean delete(String name) {
-        LiveQueue queue;
+    boolean delete(LiveQueue queue) {
         synchronized (this) {
             checkOpen();
-            queue = queues.get(name);
-            if (queue == null) {
+            if (find(queue.name()) != queue) {
                 return false;
             }
             unlist(queue);
@@ -124,22 +132,13 @@ final class OwnQueues {
         return true;
     }
 
-    /**
-     * Removes a queue whose messages have left, and keeps its forwarding address unless that is
-     * empty.
-     */
-    synchronized void remove(LiveQueue queue, String movedTo) {
+    /** Removes a closed queue whose messages have left. */
+    synchronized void remove(LiveQueue queue) {
         checkOpen();
-        if (movedTo.isEmpty()) {
+        if (find(queue.name()) == queue) {
             shared.store.drop(queue.number(), new long[0]);
-        } else {
-            StoredQueue address =
-                    queue.definition()
-                            .placed(queue.number(), queue.definition().created(), movedTo);
-            shared.store.save(address);
-            forwarding.put(queue.name(), address);
+            unlist(queue);
         }
-        unlist(queue);
     }
 
     synchronized void reopen(LiveQueue rebuilt) {
@@ -148,32 +147,6 @@ final class OwnQueues {
             rebuilt.close();
         }
         shared.definitionChanged(rebuilt.name());
-    }
-
-    Collection<StoredQueue> forwardingAddresses() {
-        return forwarding.values();
-    }
-
-    synchronized void keepForwardingAddress(StoredQueue definition, String node) {
-        checkOpen();
-        if (!queues.containsKey(definition.name())) {
-            StoredQueue before = forwarding.get(definition.name());
-            StoredQueue address =
-                    definition.placed(
-                            before == null ? ++numbers : before.number(),
-                            definition.created(),
-                            node);
-            shared.store.save(address);
-            forwarding.put(address.name(), address);
-        }
-    }
-
-    synchronized void dropForwardingAddress(String name) {
-        StoredQueue address = forwarding.get(name);
-        if (address != null) {
-            shared.store.drop(address.number(), new long[0]);
-            forwarding.remove(name);
-        }
     }
 
     private void unlist(LiveQueue queue) {

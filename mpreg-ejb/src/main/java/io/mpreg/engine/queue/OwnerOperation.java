@@ -6,13 +6,9 @@ import io.mpreg.api.MpregException;
 import io.mpreg.api.Payload;
 import io.mpreg.api.Ulid;
 import io.mpreg.api.queue.DeadLetter;
-import io.mpreg.api.queue.QueueBinding;
 import io.mpreg.api.queue.QueueInfo;
-import io.mpreg.api.queue.QueueSettings;
-import io.mpreg.api.queue.QueueSpec;
 import io.mpreg.api.queue.RedriveSpec;
 import io.mpreg.api.queue.WaitingMessage;
-import io.mpreg.engine.cluster.spi.Catalog;
 import io.mpreg.engine.queue.cluster.OwnerRequests;
 import io.mpreg.engine.queue.cluster.protocol.ArgumentForm;
 import io.mpreg.engine.queue.spi.MessageContent;
@@ -35,20 +31,6 @@ public final class OwnerOperation<A, R> {
     /** The size at which a page between nodes ends. */
     private static final int PAGE_BYTES = 1 << 20;
 
-    static final OwnerOperation<QueueSpec, QueueSettings> CONFIGURE =
-            of(
-                    "configure",
-                    QueueSpec.class,
-                    QueueSettings.class,
-                    Effect.SETS,
-                    (at, queue, spec) -> at.configure(spec));
-    static final OwnerOperation<String, Boolean> DELETE =
-            of(
-                    "delete",
-                    String.class,
-                    Boolean.class,
-                    Effect.REMOVES,
-                    (at, queue, none) -> at.delete(queue));
     static final OwnerOperation<String, Long> PURGE =
             of(
                     "purge",
@@ -68,7 +50,7 @@ public final class OwnerOperation<A, R> {
                     "pause",
                     Boolean.class,
                     Boolean.class,
-                    Effect.SETS,
+                    Effect.REPEATABLE,
                     (at, queue, paused) -> {
                         at.own(queue).pause(paused);
                         return true;
@@ -78,31 +60,15 @@ public final class OwnerOperation<A, R> {
                     "info",
                     String.class,
                     Info.class,
-                    Effect.READS,
+                    Effect.REPEATABLE,
                     (at, queue, none) -> new Info(at.info(queue)));
-    static final OwnerOperation<QueueBinding, Boolean> BIND =
-            of(
-                    "bind",
-                    QueueBinding.class,
-                    Boolean.class,
-                    Effect.SETS,
-                    (at, queue, binding) -> {
-                        at.bind(binding);
-                        return true;
-                    });
-    static final OwnerOperation<Patterns, Integer> UNBIND =
-            of(
-                    "unbind",
-                    Patterns.class,
-                    Integer.class,
-                    Effect.REMOVES,
-                    (at, queue, which) -> at.unbind(queue, which.patterns()));
+
     static final OwnerOperation<Selection, Listing> LIST =
             of(
                     "list",
                     Selection.class,
                     Listing.class,
-                    Effect.READS,
+                    Effect.REPEATABLE,
                     (at, queue, selection) -> list(at, selection));
     static final OwnerOperation<RedriveSpec, Integer> REDRIVE =
             new OwnerOperation<>(
@@ -112,7 +78,7 @@ public final class OwnerOperation<A, R> {
                     Effect.REMOVES,
                     (at, queue, spec) -> at.redriving(queue, spec, any -> true).begin());
     private static final List<OwnerOperation<?, ?>> ALL =
-            List.of(CONFIGURE, DELETE, PURGE, PURGE_DEAD, PAUSE, INFO, BIND, UNBIND, LIST, REDRIVE);
+            List.of(PURGE, PURGE_DEAD, PAUSE, INFO, LIST, REDRIVE);
 
     private final String name;
     private final Class<A> argument;
@@ -122,9 +88,6 @@ public final class OwnerOperation<A, R> {
 
     /** The result of {@code info}. */
     public record Info(Optional<QueueInfo> queue) {}
-
-    /** The argument of {@code unbind}. */
-    public record Patterns(List<String> patterns) {}
 
     /** A request for waiting messages, or for the dead letters with some ids. */
     public record Selection(QueuePages.Page page, boolean dead, List<Ulid> ids) {}
@@ -138,8 +101,7 @@ public final class OwnerOperation<A, R> {
      * wrong.
      */
     private enum Effect {
-        READS,
-        SETS,
+        REPEATABLE,
         REMOVES
     }
 
@@ -185,11 +147,11 @@ public final class OwnerOperation<A, R> {
     }
 
     /** Runs the operation for another node. */
-    CompletableFuture<R> answer(LocalQueues at, Catalog catalog, String queue, BinaryReader in) {
-        return run(at, catalog, queue, ArgumentForm.read(in, argument));
+    CompletableFuture<R> answer(LocalQueues at, String queue, BinaryReader in) {
+        return body.run(at, queue, ArgumentForm.read(in, argument));
     }
 
-    OwnerRequests.Call<R> call(LocalQueues at, Catalog catalog, String queue, A given) {
+    OwnerRequests.Call<R> call(LocalQueues at, String queue, A given) {
         return new OwnerRequests.Call<>(
                 at.context.caller(),
                 name,
@@ -197,15 +159,7 @@ public final class OwnerOperation<A, R> {
                 given,
                 result,
                 effect != Effect.REMOVES,
-                () -> run(at, catalog, queue, given));
-    }
-
-    /* A change is complete when all members know it. */
-    private CompletableFuture<R> run(LocalQueues at, Catalog catalog, String queue, A given) {
-        CompletableFuture<R> done = body.run(at, queue, given);
-        return effect == Effect.READS
-                ? done
-                : done.thenCombine(catalog.propagated(), (value, known) -> value);
+                () -> body.run(at, queue, given));
     }
 
     private static Listing list(LocalQueues at, Selection selection) {

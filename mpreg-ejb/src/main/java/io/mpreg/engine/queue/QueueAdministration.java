@@ -4,7 +4,6 @@ import io.mpreg.api.MpregRequestException;
 import io.mpreg.api.Ulid;
 import io.mpreg.api.queue.RedriveSpec;
 import io.mpreg.engine.gate.Caller;
-import io.mpreg.engine.queue.cluster.ClusterQueues;
 import io.mpreg.engine.queue.live.LiveQueue;
 import io.mpreg.engine.queue.live.LocalConsumer;
 import io.mpreg.engine.queue.spi.ConsumerGauges;
@@ -140,12 +139,6 @@ public final class QueueAdministration {
 
     /** Returns the queues whose owner is away, or whose replicas have no leader. */
     public List<String> leaderless() {
-        ClusterQueues members = engine.cluster();
-        return members == null
-                ? List.of()
-                : members.directory.names().stream()
-                        .filter(name -> members.directory.locate(name).owner() == null)
-                        .sorted()
-                        .toList();
+        return engine.ownerless();
     }
 }

@@ -13,22 +13,25 @@ import io.mpreg.api.queue.SendReceipt;
 import io.mpreg.api.queue.SendStrategy;
 import io.mpreg.api.queue.WaitingMessage;
 import io.mpreg.engine.cluster.Cluster;
-import io.mpreg.engine.cluster.spi.JoinGate;
-import io.mpreg.engine.gate.Action;
+import io.mpreg.engine.cluster.spi.DefinitionGate;
 import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.gate.Gate;
 import io.mpreg.engine.gate.Permissions;
-import io.mpreg.engine.gate.UserLimits;
 import io.mpreg.engine.memory.MemoryBudget;
 import io.mpreg.engine.monitor.Activity;
 import io.mpreg.engine.monitor.Monitor;
 import io.mpreg.engine.queue.cluster.ClusterQueues;
 import io.mpreg.engine.queue.cluster.directory.OwnerContext;
+import io.mpreg.engine.queue.cluster.directory.SharedQueueEditor;
 import io.mpreg.engine.queue.cluster.send.SendOptions;
+import io.mpreg.engine.queue.definition.KnownQueue;
+import io.mpreg.engine.queue.definition.QueueDefinitions;
+import io.mpreg.engine.queue.definition.QueueHome;
 import io.mpreg.engine.queue.live.LiveQueue;
 import io.mpreg.engine.queue.live.QueueArguments;
 import io.mpreg.engine.queue.live.QueueContext;
+import io.mpreg.engine.queue.live.QueueEditor;
 import io.mpreg.engine.queue.live.QueueRecovery;
 import io.mpreg.engine.queue.live.QueueReplication;
 import io.mpreg.engine.queue.live.QueueSend;
@@ -40,18 +43,23 @@ import io.mpreg.engine.queue.spi.ReplicaSettings;
 import io.mpreg.engine.queue.spi.SendOrigin;
 import io.mpreg.engine.queue.spi.StoredQueue;
 import io.mpreg.engine.queue.state.QueueState;
+import io.mpreg.engine.registry.spi.Definition;
+import io.mpreg.engine.registry.spi.SharedRegistry;
 import io.mpreg.engine.route.Router;
 import io.mpreg.engine.time.Platform;
 import io.mpreg.engine.time.UlidSource;
+import java.lang.System.Logger;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.BiConsumer;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -66,6 +74,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class QueueEngine implements AutoCloseable {
 
+    private static final Logger LOG = System.getLogger(QueueEngine.class.getName());
+
     private final QueueContext shared;
     private final OwnQueues queues;
     private final TopicSender topicSending;
@@ -73,6 +83,7 @@ public final class QueueEngine implements AutoCloseable {
 
     private volatile QueueReplication replication = QueueReplication.NONE;
     private volatile @Nullable ClusterQueues cluster;
+    private volatile @Nullable QueueDefinitions definitions;
     private volatile @Nullable ExportedSends exported;
 
     /**
@@ -125,8 +136,12 @@ public final class QueueEngine implements AutoCloseable {
     }
 
     /** Adds the replicated queues of a cluster. */
-    public void replicateWith(Function<QueueContext, QueueReplication> factory) {
-        replication = factory.apply(shared);
+    void replicateWith(
+            SharedRegistry registry,
+            BiFunction<QueueContext, QueueDefinitions, QueueReplication> factory) {
+        QueueDefinitions defined = new QueueDefinitions(registry, shared.settings.queue());
+        definitions = defined;
+        replication = factory.apply(shared, defined);
     }
 
     /** Extends sends to other clusters. Call it once, before applications have clients. */
@@ -225,7 +240,6 @@ public final class QueueEngine implements AutoCloseable {
             }
         } finally {
             queues.close();
-            joining().ifPresent(JoinGate::abandon);
         }
     }
 
@@ -277,8 +291,7 @@ public final class QueueEngine implements AutoCloseable {
             create(implicit(name), by);
             return;
         }
-        awaitDirectory();
-        if (!exists(name)) {
+        if (editor(name).isEmpty()) {
             get(name);
         }
     }
@@ -289,13 +302,14 @@ public final class QueueEngine implements AutoCloseable {
      */
     public void join(
             Cluster members, Gate gate, BiConsumer<String, Supplier<? extends Number>> metrics) {
-        queues.join(members.catalog().names("queue"));
+        List<Integer> foreign = queues.join(members.catalog().names("queue"));
         ClusterQueues joined =
                 new ClusterQueues(
                         new OwnerContext(
                                 members,
                                 shared,
                                 new EngineHost(this, queues),
+                                Objects.requireNonNull(definitions),
                                 gate,
                                 shared.memory.account("queue.cluster")),
                         (caller, operation, queue, argument) ->
@@ -303,11 +317,64 @@ public final class QueueEngine implements AutoCloseable {
                                         .answer(
                                                 new LocalQueues(
                                                         this, shared, topicSending, caller, false),
-                                                members.catalog(),
                                                 queue,
                                                 argument));
         joined.metrics(metrics);
         cluster = joined;
+        if (!foreign.isEmpty()) {
+            dropWhenCurrent(joined.context, new ConcurrentLinkedQueue<>(foreign));
+        }
+    }
+
+    /* The queues' own nodes bring their definitions, so no registry may begin without them. */
+    private void dropWhenCurrent(OwnerContext context, ConcurrentLinkedQueue<Integer> numbers) {
+        context.registry().expectAllNodes();
+        context.registry()
+                .onCurrent(
+                        () ->
+                                context.execute(
+                                        () -> {
+                                            try {
+                                                while (!context.registry().isFresh()
+                                                        && !numbers.isEmpty()) {
+                                                    Optional.ofNullable(numbers.poll())
+                                                            .ifPresent(
+                                                                    number ->
+                                                                            shared.store.drop(
+                                                                                    number,
+                                                                                    new long[0]));
+                                                }
+                                            } catch (MpregException e) {
+                                                LOG.log(
+                                                        Logger.Level.DEBUG,
+                                                        "the definitions of other nodes' queues stay until the next start",
+                                                        e);
+                                            }
+                                        }));
+    }
+
+    /** Returns the queues that no member owns or leads, sorted; none without a cluster. */
+    public List<String> ownerless() {
+        return cluster == null ? List.of() : cluster.directory.ownerless();
+    }
+
+    /** Returns the queues without replicas that a node owns, sorted; none without a cluster. */
+    public List<String> ownedBy(String node) {
+        return definitions == null ? List.of() : definitions.at(QueueHome.node(node));
+    }
+
+    /**
+     * Gives the queues of a node that is gone for good to the members, where they start empty, and
+     * returns their names. It blocks.
+     */
+    public List<String> replaceOwner(String node) {
+        return cluster == null ? List.of() : cluster.absentOwners.replace(node);
+    }
+
+    /** Returns whether a queue's definition is known to this node alone. */
+    public boolean isProvisional(String name) {
+        KnownQueue known = definitions == null ? null : definitions.find(name);
+        return known != null && known.provisional();
     }
 
     /**
@@ -327,9 +394,9 @@ public final class QueueEngine implements AutoCloseable {
         }
     }
 
-    /** Returns the gate of the messages that need other nodes' bindings, if there is a cluster. */
-    public Optional<JoinGate> joining() {
-        return Optional.ofNullable(cluster).map(members -> members.joining);
+    /** Returns the gate of the messages that need all bindings, if there is a cluster. */
+    public Optional<DefinitionGate> gate() {
+        return Optional.ofNullable(cluster).map(members -> members.gate);
     }
 
     /** Takes the queues of other members again after {@link #handOver}. */
@@ -355,7 +422,8 @@ public final class QueueEngine implements AutoCloseable {
 
     /** Returns whether this or any other node has a queue. */
     boolean exists(String name) {
-        return find(name) != null || (cluster != null && cluster.directory.names().contains(name));
+        ClusterQueues members = clusterOf(name);
+        return members == null ? find(name) != null : members.directory.names().contains(name);
     }
 
     /**
@@ -385,17 +453,26 @@ public final class QueueEngine implements AutoCloseable {
                 : members.context.await(sent);
     }
 
-    /** Waits until this node knows the queues of the others. */
-    void awaitDirectory() {
-        if (cluster != null) {
-            cluster.context.await(cluster.directory.hosts().settled());
-        }
+    /**
+     * Returns the means to change a queue; empty if there is none. In a cluster it waits until this
+     * node can tell.
+     */
+    Optional<QueueEditor> editor(String name) {
+        ClusterQueues members = clusterOf(name);
+        return members == null
+                ? Optional.ofNullable(queues.find(name))
+                        .map(queue -> new OwnQueueEditor(queues, queue))
+                : members.creation
+                        .awaitKnown(name)
+                        .map(queue -> new SharedQueueEditor(members.context, queue));
     }
 
     List<String> names() {
         queues.checkOpen();
         return Stream.concat(
-                        queues.all().stream().map(LiveQueue::name),
+                        queues.all().stream()
+                                .map(LiveQueue::name)
+                                .filter(name -> clusterOf(name) == null),
                         cluster == null ? Stream.empty() : cluster.directory.names().stream())
                 .distinct()
                 .sorted()
@@ -406,10 +483,19 @@ public final class QueueEngine implements AutoCloseable {
         String name = spec.name();
         QueueArguments.check(name);
         QueueSettings settings = settings(spec, by);
-        ClusterQueues members = clusterOf(name);
-        return members == null
-                ? createHere(name, settings, by)
-                : members.creation.create(name, () -> createHere(name, settings, by));
+        ClusterQueues members =
+                settings.replicas() > 1 && queues.find(name) == null ? cluster : clusterOf(name);
+        if (members != null) {
+            return members.creation.create(name, settings, by);
+        }
+        if (settings.replicas() > 1 && find(name) == null) {
+            // Without a cluster this throws the refusal.
+            replication.chooseGroup(name, settings.replicas());
+        }
+        return queues.create(
+                StoredQueue.fresh(name, settings, by == null ? "" : by.caller().owner())
+                        .identified(Definition.idOf(shared.ulids.next())),
+                by);
     }
 
     /** Returns the specification of a queue that a send creates. */
@@ -425,40 +511,5 @@ public final class QueueEngine implements AutoCloseable {
     QueueSettings settings(QueueSpec spec, @Nullable Permissions by) {
         return QueueArguments.settings(spec, shared.settings.queue())
                 .withReplicas(by == null && spec.replicas().isEmpty() ? 1 : replicas(spec));
-    }
-
-    private boolean createReplicated(
-            String name, QueueSettings settings, @Nullable Permissions by) {
-        if (find(name) != null) {
-            return false;
-        }
-        if (by != null) {
-            by.authorizeUnlessDenied(Action.ADMINISTER, name);
-            by.limits()
-                    .checkShare(
-                            UserLimits.Resource.QUEUES,
-                            shared.settings.maxQueues(),
-                            replication.makers(),
-                            maker -> maker);
-        }
-        return replication.create(name, settings, by == null ? "" : by.caller().owner());
-    }
-
-    /** Creates a queue without asking the cluster's arbiter. */
-    boolean createHere(String name, QueueSettings settings, @Nullable Permissions by) {
-        if (replication.exists(name)) {
-            return false;
-        }
-        if (settings.replicas() > 1) {
-            return createReplicated(name, settings, by);
-        }
-        return queues.create(
-                StoredQueue.fresh(name, settings, by == null ? "" : by.caller().owner())
-                        .placed(0, cluster == null ? 0 : shared.millis(), ""),
-                by);
-    }
-
-    boolean delete(String name) {
-        return replication.delete(name) || queues.delete(name);
     }
 }

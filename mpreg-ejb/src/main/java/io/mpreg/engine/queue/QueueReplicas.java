@@ -1,13 +1,18 @@
 package io.mpreg.engine.queue;
 
+import io.mpreg.api.ErrorCode;
+import io.mpreg.api.MpregException;
 import io.mpreg.api.replica.ReplicaClient;
 import io.mpreg.engine.cluster.Cluster;
 import io.mpreg.engine.consensus.ConsensusGroups;
 import io.mpreg.engine.consensus.GroupDirectory;
+import io.mpreg.engine.consensus.spi.GroupStatus;
 import io.mpreg.engine.consensus.spi.ReplicaDisk;
 import io.mpreg.engine.gate.Permissions;
 import io.mpreg.engine.queue.replica.LocalReplicas;
 import io.mpreg.engine.queue.replica.ReplicatedQueues;
+import io.mpreg.engine.queue.spi.LostGroup;
+import io.mpreg.engine.registry.spi.SharedRegistry;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
@@ -31,11 +36,13 @@ public final class QueueReplicas implements AutoCloseable {
     public void start(
             QueueEngine engine,
             Cluster cluster,
+            SharedRegistry registry,
             ReplicaDisk disk,
             BiConsumer<String, Supplier<? extends Number>> metrics) {
         engine.replicateWith(
-                shared -> {
-                    queues = Optional.of(new ReplicatedQueues(shared, cluster, disk));
+                registry,
+                (shared, definitions) -> {
+                    queues = Optional.of(new ReplicatedQueues(shared, cluster, definitions, disk));
                     return queues.orElseThrow();
                 });
         ConsensusGroups groups = queues.orElseThrow().groups();
@@ -64,6 +71,42 @@ public final class QueueReplicas implements AutoCloseable {
 
     private List<String> groups(Predicate<GroupDirectory.KnownGroup> test) {
         return queues.map(all -> all.groupsInUse(test)).orElse(List.of());
+    }
+
+    /** Returns the groups that hold queues and have no majority among the members. It blocks. */
+    public List<LostGroup> lost() {
+        return queues.map(all -> all.lost().find()).orElse(List.of());
+    }
+
+    /** Continues a group from its best replica; without one, its queues start empty. It blocks. */
+    public void recover(LostGroup group) {
+        queues.ifPresent(all -> all.lost().recover(group));
+    }
+
+    /** Returns the groups that have, or are to have, a replica on a node. */
+    public List<String> groupsOn(String node) {
+        return queues.stream()
+                .flatMap(all -> all.groups().directory().all().stream())
+                .map(GroupDirectory.KnownGroup::status)
+                .filter(group -> group.target().contains(node))
+                .map(GroupStatus::id)
+                .toList();
+    }
+
+    /**
+     * Moves a group's replica off a node; returns false if no node can take it, or the group has no
+     * leader. It blocks.
+     */
+    public boolean replace(String group, String node) {
+        try {
+            return queues.map(all -> all.groups().placements().replace(node, group::equals) > 0)
+                    .orElse(false);
+        } catch (MpregException e) {
+            if (e.code() != ErrorCode.CONFLICT && e.code() != ErrorCode.UNAVAILABLE) {
+                throw e;
+            }
+            return false;
+        }
     }
 
     /** Hands over this node's leaderships. Its replicas follow until they are closed. */

@@ -12,7 +12,6 @@ import io.mpreg.api.queue.SendStrategy;
 import io.mpreg.engine.gate.Action;
 import io.mpreg.engine.gate.Permissions;
 import io.mpreg.engine.queue.cluster.ClusterQueues;
-import io.mpreg.engine.queue.cluster.directory.QueueHosts;
 import io.mpreg.engine.queue.cluster.protocol.OwnerFrames;
 import io.mpreg.engine.queue.cluster.send.SendOptions;
 import io.mpreg.engine.queue.live.BindingInterest;
@@ -36,7 +35,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.LongAdder;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Sends to the queues that are bound to a topic.
@@ -71,11 +69,10 @@ final class TopicSender {
             CopySender sender) {
         Routed routed = new Routed(topic, strategy, content, id, sender, false);
         ClusterQueues cluster = engine.cluster();
-        if (cluster == null || cluster.joining.isOpen()) {
+        if (cluster == null || cluster.gate.isOpen()) {
             return attempt(routed, 0);
         }
-        cluster.joining.checkRoom();
-        return cluster.joining.pass(content.size(), () -> attempt(routed, 0));
+        return cluster.gate.pass(content.size(), () -> attempt(routed, 0));
     }
 
     /** Returns the names of the queues that a send would reach, and sends nothing. */
@@ -93,30 +90,18 @@ final class TopicSender {
                     sender.authorizeUnlessDenied(Action.SEND, queue);
                     return unsent;
                 };
-        awaitBindings(topic.value());
+        awaitBindings();
         return StoreWait.await(attempt(new Routed(topic, strategy, content, id, check, true), 0))
                 .queues();
     }
 
-    /**
-     * Waits for the bindings of the other nodes: after the start, and after a later join if none
-     * matches.
-     */
-    void awaitBindings(String topic) {
+    /** Waits until this node knows all bindings, and the earlier messages are routed. */
+    void awaitBindings() {
         ClusterQueues cluster = engine.cluster();
-        if (cluster != null && !cluster.joining.isOpen()) {
-            cluster.context.await(cluster.joining.opened());
+        if (cluster != null && !cluster.gate.isOpen()) {
+            cluster.context.await(
+                    cluster.gate.pass(0, () -> CompletableFuture.completedFuture(true)));
         }
-        if (unsettled() != null && candidates(TopicName.of(topic)).isEmpty()) {
-            engine.awaitDirectory();
-        }
-    }
-
-    private @Nullable QueueHosts unsettled() {
-        ClusterQueues cluster = engine.cluster();
-        return cluster == null || cluster.directory.hosts().isSettled()
-                ? null
-                : cluster.directory.hosts();
     }
 
     /** Returns the guarantee of the binding by which a topic reaches a queue. */
@@ -131,10 +116,7 @@ final class TopicSender {
         long began = shared.platform.clock().nanos();
         List<CandidateQueue> candidates = candidates(routed.topic);
         if (candidates.isEmpty()) {
-            QueueHosts joining = tries == 0 ? unsettled() : null;
-            return joining == null
-                    ? noMatch(routed, tries)
-                    : joining.settled().thenCompose(known -> attempt(routed, 1));
+            return noMatch(routed, tries);
         }
         List<CandidateQueue> chosen = choice.of(candidates, routed.strategy, routed.topic);
         if (chosen.size() > shared.settings.maxFanOut()) {

@@ -2,6 +2,7 @@ package io.mpreg.engine.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.mpreg.engine.cluster.spi.Discovery;
 import io.mpreg.engine.cluster.spi.Group;
 import io.mpreg.engine.cluster.spi.Member;
 import io.mpreg.engine.time.Clock;
@@ -106,6 +107,11 @@ public final class SimulatedGroup implements Group {
     @Override
     public Executor workers() {
         return task -> schedule(Duration.ZERO, task);
+    }
+
+    @Override
+    public Discovery discovery() {
+        return network.discovery(this);
     }
 
     @Override

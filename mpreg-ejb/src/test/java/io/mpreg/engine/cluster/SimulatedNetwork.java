@@ -1,10 +1,12 @@
 package io.mpreg.engine.cluster;
 
+import io.mpreg.engine.cluster.spi.Discovery;
 import io.mpreg.engine.cluster.spi.Member;
 import io.mpreg.engine.time.VirtualTime;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -34,6 +36,7 @@ public final class SimulatedNetwork {
     private final Map<List<Member>, Pipe> pipes = new LinkedHashMap<>();
     private final Set<List<String>> cuts = new HashSet<>();
     private Interceptor interceptor = (from, to, message) -> message;
+    private List<String> seeds = List.of();
     private double loss;
     private long bytes;
     private long views;
@@ -58,13 +61,36 @@ public final class SimulatedNetwork {
 
     /** Creates a new incarnation of a node. */
     public synchronized SimulatedGroup group(String node) {
-        SimulatedGroup group = new SimulatedGroup(this, new Member(node, random.nextLong()));
+        SimulatedGroup group = new SimulatedGroup(this, new Member(node, random.nextLong() >>> 1));
         SimulatedGroup before = groups.remove(node);
         if (before != null) {
             before.dead = true;
         }
         groups.put(node, group);
         return group;
+    }
+
+    /** Sets the seeds of all nodes; without any, they are the nodes that have ever started. */
+    public synchronized void seeds(String... nodes) {
+        seeds = List.of(nodes);
+    }
+
+    synchronized Discovery discovery(SimulatedGroup of) {
+        Collection<String> named = seeds.isEmpty() ? groups.keySet() : seeds;
+        List<String> missing =
+                named.stream()
+                        .filter(
+                                node ->
+                                        of.view.stream()
+                                                .noneMatch(member -> member.node().equals(node)))
+                        .toList();
+        return new Discovery(
+                of.viewNumber > 0,
+                2 * missing.size() < named.size(),
+                named.size(),
+                missing,
+                false,
+                false);
     }
 
     /** Sets the share of packets that need a retransmission. */

@@ -12,7 +12,7 @@ import io.mpreg.api.queue.QueueSpec;
 import io.mpreg.api.queue.SendStrategy;
 import io.mpreg.api.topic.Publication;
 import io.mpreg.api.transaction.DeferredOperations;
-import io.mpreg.engine.cluster.spi.JoinGate;
+import io.mpreg.engine.cluster.spi.DefinitionGate;
 import io.mpreg.engine.queue.cluster.OwnerLab;
 import java.time.Clock;
 import java.util.List;
@@ -84,11 +84,16 @@ class BindingsBeforeTheJoinTest {
 
     @Test
     void theWaitingMessagesAreBoundedAndFailAtAStop() {
-        JoinGate gate = new JoinGate(10);
+        lab.isolate("c");
+        DefinitionGate gate =
+                new DefinitionGate(lab.nodes.node("c").cluster().orElseThrow().standing(), 10);
         var held = gate.pass(10, () -> CompletableFuture.completedFuture(1));
-        fails(ErrorCode.LIMIT_REACHED, gate::checkRoom);
+        fails(ErrorCode.LIMIT_REACHED, () -> gate.pass(10, () -> held));
         assertThat(gate.refused()).isOne();
-        gate.abandon();
+        assertThat(held).isNotDone();
+
+        lab.nodes.stop("c");
+
         fails(ErrorCode.UNAVAILABLE, () -> held.getNow(0));
     }
 }

@@ -13,11 +13,13 @@ import io.mpreg.engine.queue.MemoryStore;
 import io.mpreg.test.UnsavedDurables;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -35,6 +37,8 @@ public final class SimulatedNodes implements AutoCloseable {
     private final Path data;
     private final UnaryOperator<NodeSettings> change;
     private final Map<String, LocalNode> nodes = new LinkedHashMap<>();
+    private final Map<String, HeapDisk> registries = new HashMap<>();
+    private final Random crashes;
     private Function<String, Optional<NodeStores>> stores = id -> Optional.empty();
 
     public SimulatedNodes(long seed, Path data) {
@@ -45,6 +49,7 @@ public final class SimulatedNodes implements AutoCloseable {
         this.network = new SimulatedNetwork(seed);
         this.data = data;
         this.change = change;
+        this.crashes = new Random(seed);
     }
 
     /** Gives the nodes that start from now on empty stores on the heap: no files and no threads. */
@@ -80,7 +85,43 @@ public final class SimulatedNodes implements AutoCloseable {
             start(network.group(id));
         }
         advance(Duration.ofMillis(100));
+        return settle();
+    }
+
+    /**
+     * Advances the time, by five seconds at most, until all nodes are current and the voters are
+     * chosen.
+     */
+    public SimulatedNodes settle() {
+        for (int millis = 0; millis < 5_000 && !isSettled(); millis += 10) {
+            advance(Duration.ofMillis(10));
+        }
         return this;
+    }
+
+    private boolean isSettled() {
+        return nodes.values().stream()
+                .map(node -> node.registry().orElseThrow().status())
+                .allMatch(
+                        status ->
+                                status.current()
+                                        && status.voters().size()
+                                                >= (nodes.size() >= 5
+                                                        ? 5
+                                                        : Math.min(3, nodes.size())));
+    }
+
+    /**
+     * Returns the disk of a node's registry, which survives its restarts unless its stores are on
+     * files.
+     */
+    public HeapDisk registryDisk(String id) {
+        return registries.computeIfAbsent(id, key -> new HeapDisk(256 << 10));
+    }
+
+    /** Gives a node that does not run another disk for its registry. */
+    public void registryDisk(String id, HeapDisk disk) {
+        registries.put(id, disk);
     }
 
     /** Starts a node without advancing the time. */
@@ -93,7 +134,14 @@ public final class SimulatedNodes implements AutoCloseable {
                 new LocalNode(
                         change.apply(settings),
                         group.platform(),
-                        stores.apply(id),
+                        stores.apply(id)
+                                .map(
+                                        given ->
+                                                new NodeStores(
+                                                        given.queues(),
+                                                        given.durables(),
+                                                        given.replicas(),
+                                                        Optional.of(registryDisk(id)))),
                         Optional.of(group)));
         return node(id);
     }
@@ -157,6 +205,7 @@ public final class SimulatedNodes implements AutoCloseable {
     /** Ends a node without a word to the others. */
     public void kill(String id) {
         network.kill(id);
+        registries.computeIfPresent(id, (same, disk) -> disk.afterCrash(crashes));
         stop(id);
     }
 

@@ -4,6 +4,7 @@ import io.mpreg.ejb.cluster.mesh.Mesh;
 import io.mpreg.ejb.cluster.mesh.MeshContext;
 import io.mpreg.ejb.executor.WorkerPool;
 import io.mpreg.ejb.executor.WorkerSettings;
+import io.mpreg.engine.cluster.spi.Discovery;
 import io.mpreg.engine.cluster.spi.Group;
 import io.mpreg.engine.cluster.spi.Member;
 import io.mpreg.engine.log.LogText;
@@ -89,6 +90,11 @@ public final class ChannelGroup implements Group {
     @Override
     public Executor workers() {
         return workers;
+    }
+
+    @Override
+    public Discovery discovery() {
+        return mesh.discovery(Set.copyOf(reported));
     }
 
     @Override

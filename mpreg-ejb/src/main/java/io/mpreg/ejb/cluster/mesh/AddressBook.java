@@ -10,6 +10,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -135,6 +136,13 @@ final class AddressBook {
                 entry.due = clock.nanos() + redialDelay.toNanos();
             }
         }
+    }
+
+    /** Returns the node that has last answered at an address, unless a dial has failed since. */
+    synchronized Optional<Member> member(Seed seed) {
+        return seed.equals(Seed.of(self.url()))
+                ? Optional.of(self.member())
+                : Optional.ofNullable(entries.get(seed)).map(entry -> entry.member);
     }
 
     synchronized boolean hasTriedAll() {

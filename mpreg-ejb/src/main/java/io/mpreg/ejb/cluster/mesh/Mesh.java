@@ -4,6 +4,7 @@ import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.ejb.cluster.seed.Seed;
 import io.mpreg.ejb.cluster.seed.SeedSource;
+import io.mpreg.engine.cluster.spi.Discovery;
 import io.mpreg.engine.cluster.spi.Member;
 import io.mpreg.engine.log.LogText;
 import io.mpreg.engine.transport.spi.Channel;
@@ -16,6 +17,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
@@ -45,6 +47,7 @@ public final class Mesh {
     private final MeshLog log;
     private final PeerTable peers;
     private final AddressBook book;
+    private final SeedSurvey survey;
     private final MeshDialler dialler;
     private final Inbound inbound = new Inbound();
     private final AtomicLong ticks = new AtomicLong();
@@ -73,10 +76,12 @@ public final class Mesh {
 
     public Mesh(MeshContext context, List<SeedSource> sources, Duration redialDelay) {
         this.context = context;
-        log = new MeshLog(context.platform().clock(), context.failureTimeout());
+
         peers = new PeerTable(context.self());
         book = new AddressBook(context.platform().clock(), context.self(), redialDelay);
-        dialler = new MeshDialler(context, log, peers, book, sources, inbound);
+        survey = new SeedSurvey(context, book, sources);
+        log = new MeshLog(context.platform().clock(), context.failureTimeout(), survey::refused);
+        dialler = new MeshDialler(context, log, peers, book, survey, sources, inbound);
     }
 
     /** Starts to dial and to accept, or resumes after a {@link #goodbye}. */
@@ -170,6 +175,14 @@ public final class Mesh {
     /** Returns whether every address has been tried and every peer is linked. */
     public boolean isSettled() {
         return dialler.hasTriedAll() && peers.all().stream().allMatch(MeshPeer::isLinked);
+    }
+
+    /**
+     * Returns how far the nodes that the sources name are in a view, which is empty until this node
+     * has joined.
+     */
+    public Discovery discovery(Set<Member> view) {
+        return survey.of(view, !view.isEmpty() && isSettled() && view.containsAll(linked()));
     }
 
     /** Does the work that is due every {@link #TICK}, without blocking. */

@@ -25,6 +25,7 @@ final class MeshDialler {
     private final MeshLog log;
     private final PeerTable peers;
     private final AddressBook book;
+    private final SeedSurvey survey;
     private final List<SeedSource> sources;
     private final DialledLink.Events events;
     private final Set<SeedSource> searching = ConcurrentHashMap.newKeySet();
@@ -36,12 +37,14 @@ final class MeshDialler {
             MeshLog log,
             PeerTable peers,
             AddressBook book,
+            SeedSurvey survey,
             List<SeedSource> sources,
             DialledLink.Events events) {
         this.context = context;
         this.log = log;
         this.peers = peers;
         this.book = book;
+        this.survey = survey;
         this.sources = sources;
         this.events = events;
     }
@@ -64,7 +67,9 @@ final class MeshDialler {
 
     private void search(SeedSource source) {
         try {
-            context.policy().find(source).forEach(book::add);
+            List<Seed> seeds = context.policy().find(source);
+            seeds.forEach(book::add);
+            survey.listed(source, seeds);
             log.solved(source.toString(), source + " works now");
             dialDue();
         } catch (IOException | RuntimeException e) {
@@ -160,10 +165,7 @@ final class MeshDialler {
                 seed
                         + " does not answer; node "
                         + context.self().member().node()
-                        + " keeps trying and serves "
-                        + (peers.all().stream().anyMatch(MeshPeer::isLinked)
-                                ? "without it: "
-                                : "alone: ")
+                        + " keeps trying: "
                         + LogText.of(reason));
     }
 

@@ -7,6 +7,7 @@ import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.function.Consumer;
 
 /**
  * The log of problems that repeat with every retry. A problem is reported once, and again only
@@ -22,11 +23,13 @@ final class MeshLog {
 
     private final Clock clock;
     private final long patience;
+    private final Consumer<PeerRefusedException> refusals;
     private final Map<String, Problem> problems = new HashMap<>();
 
     private record Problem(long first, long last, boolean reported) {}
 
-    MeshLog(Clock clock, Duration failureTimeout) {
+    MeshLog(Clock clock, Duration failureTimeout, Consumer<PeerRefusedException> refusals) {
+        this.refusals = refusals;
         this.clock = clock;
         this.patience = failureTimeout.plusSeconds(2).toNanos();
     }
@@ -36,6 +39,7 @@ final class MeshLog {
     }
 
     void refusal(String peer, PeerRefusedException refusal) {
+        refusals.accept(refusal);
         // The text of a failure may be longer than that of a value.
         String reason =
                 LogText.of(refusal)

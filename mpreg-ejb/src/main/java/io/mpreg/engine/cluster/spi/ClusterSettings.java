@@ -10,13 +10,15 @@ import java.time.Duration;
  * @param antiEntropyInterval the time between two explicit comparisons of versions with one member
  * @param laneBytes the bytes that may wait in one lane to one member
  * @param maxInterests the number of patterns that a node announces exactly
+ * @param withoutMajority the policy of a node that reaches no majority of the registry's voters
  */
 public record ClusterSettings(
         Duration gossipInterval,
         int gossipFanOut,
         Duration antiEntropyInterval,
         long laneBytes,
-        int maxInterests) {
+        int maxInterests,
+        WithoutMajority withoutMajority) {
 
     public ClusterSettings {
         atLeast("gossipInterval", gossipInterval.toMillis(), 10, " ms");
@@ -28,7 +30,12 @@ public record ClusterSettings(
 
     public static ClusterSettings defaults() {
         return new ClusterSettings(
-                Duration.ofSeconds(1), 3, Duration.ofSeconds(10), 4 << 20, 20_000);
+                Duration.ofSeconds(1),
+                3,
+                Duration.ofSeconds(10),
+                4 << 20,
+                20_000,
+                WithoutMajority.AUTO);
     }
 
     private static void atLeast(String name, long value, long least, String unit) {

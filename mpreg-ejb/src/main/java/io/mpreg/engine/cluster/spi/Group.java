@@ -46,6 +46,11 @@ public interface Group extends AutoCloseable {
         future.handle((value, failure) -> true).join();
     }
 
+    /** Returns how far the nodes that the configuration names are found. */
+    default Discovery discovery() {
+        return Discovery.NOBODY;
+    }
+
     /** Leaves the group, after the messages that were sent. */
     @Override
     void close();

@@ -4,8 +4,8 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * What this node may conclude about its cluster. A view says who answers now; only the standing
- * says whether that is everybody.
+ * This node's knowledge of its cluster. A view says who answers now; only the standing says whether
+ * that is everybody.
  *
  * <p><b>Threads.</b> Thread-safe. No method blocks.
  */

@@ -34,7 +34,7 @@ public final class ReplicaLog {
     private static final int READ_TOGETHER = 32;
 
     private final ReplicaDisk disk;
-    private final ReplicaIdentity identity;
+    private volatile ReplicaIdentity identity;
     private final AttachmentIndex fetched = new AttachmentIndex();
     private final ArrayDeque<EntryHandle> cached = new ArrayDeque<>();
 
@@ -77,6 +77,36 @@ public final class ReplicaLog {
         log.identityPosition = log.write(RecordHead.IDENTITY, 0, 0, 0, identity.toBytes());
         log.flush();
         return log;
+    }
+
+    /** Stores a new replica that begins with a snapshot of the first term, without attachments. */
+    public static ReplicaLog create(
+            ReplicaDisk disk,
+            ReplicaIdentity identity,
+            long index,
+            byte[] members,
+            byte[] snapshot) {
+        ReplicaLog log = new ReplicaLog(disk, identity);
+        log.saveSnapshot(index, new long[0], members, snapshot);
+        log.saveVote(new Vote(1, List.of(), 0));
+        // Until the identity follows, these records are garbage.
+        log.identityPosition = log.write(RecordHead.IDENTITY, 0, 0, 0, identity.toBytes());
+        log.flush();
+        return log;
+    }
+
+    /** Gives the replica to a group of another name. */
+    public void rename(String group) {
+        ReplicaIdentity next =
+                new ReplicaIdentity(group, identity.self(), identity.since(), identity.founders());
+        long before = identityPosition;
+        identityPosition = write(RecordHead.IDENTITY, 0, 0, 0, next.toBytes());
+        identity = next;
+        discard(before);
+    }
+
+    public long lastIndex() {
+        return entries.isEmpty() ? snapshotIndex : Math.max(snapshotIndex, entries.getLast().index);
     }
 
     public ReplicaIdentity identity() {

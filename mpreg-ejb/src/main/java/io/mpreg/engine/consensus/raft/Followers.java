@@ -41,7 +41,11 @@ final class Followers {
     private final RaftNodeImpl node;
     private final LeaderState leader;
     private final ReplicaLog log;
-    private final long since;
+    private long since;
+
+    /** True while the leader is the only voter, and so its own majority. */
+    private volatile boolean alone;
+
     private final Map<RaftEndpoint, Progress> progress = new HashMap<>();
     private volatile long confirmedAt = -LEASE_MS;
     private volatile Optional<String> fullNode = Optional.empty();
@@ -79,6 +83,26 @@ final class Followers {
         this.leader = node.state().leaderState();
         this.log = log;
         this.since = node.getClock().millis();
+        membersChanged();
+    }
+
+    /** Follows a change of the voters. A second voter cannot be elected without the first. */
+    void membersChanged() {
+        boolean was = alone;
+        if (was) {
+            since = now();
+            confirmedAt = since;
+        }
+        alone = node.state().votingMemberCount() == 1;
+    }
+
+    /** Sends to a member at once, because its replica has just been created. */
+    void hurry(RaftEndpoint member) {
+        FollowerState follower = leader.getFollowerStateOrNull(member);
+        if (follower != null && node.state().leaderState() == leader) {
+            follower.resetRequestBackoff();
+            node.sendAppendEntriesRequest(member);
+        }
     }
 
     /** Notes a frame, and returns true if MicroRaft must not get it from the caller. */
@@ -220,11 +244,11 @@ final class Followers {
     }
 
     boolean hasLease() {
-        return now() - confirmedAt < LEASE_MS;
+        return alone || now() - confirmedAt < LEASE_MS;
     }
 
     boolean hasLostMajority() {
-        return now() - Math.max(since, confirmedAt) > SILENT_MS;
+        return !alone && now() - Math.max(since, confirmedAt) > SILENT_MS;
     }
 
     /** Notes that a member's node does not have it. */

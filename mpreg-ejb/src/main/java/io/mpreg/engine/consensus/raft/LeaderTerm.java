@@ -6,6 +6,7 @@ import io.microraft.impl.RaftNodeImpl;
 import io.mpreg.engine.consensus.log.EntryHandle;
 import io.mpreg.engine.consensus.log.ReplicaLog;
 import io.mpreg.engine.consensus.spi.Attachment;
+import io.mpreg.engine.consensus.spi.ElasticMachine;
 import io.mpreg.engine.consensus.spi.EntryContent;
 import io.mpreg.engine.consensus.spi.Leadership;
 import io.mpreg.engine.consensus.spi.Placement;
@@ -37,6 +38,9 @@ final class LeaderTerm implements Leadership {
     private static final long HAND_OVER_MS = 3_000;
     private static final long POLL_MS = 5;
 
+    /** The number of quick steps after a change of the plan; later ones come with the ticks. */
+    private static final int REVIEWS = 400;
+
     final Followers followers;
     final MembershipRules rules;
     final CompletableFuture<Void> ended = new CompletableFuture<>();
@@ -45,6 +49,8 @@ final class LeaderTerm implements Leadership {
     private final ReplicatedMachine machine;
     private final Runnable onReady;
     private final long clockOffset;
+    private final @Nullable VoterRules voting;
+    private int reviews;
     private boolean begun;
     private boolean ready;
     private boolean transferred;
@@ -63,6 +69,11 @@ final class LeaderTerm implements Leadership {
         this.clockOffset = log.vote().clockOffset();
         this.followers = new Followers(host.cluster(), node, log);
         this.rules = new MembershipRules(host, log.identity(), node, followers);
+        this.voting =
+                machine instanceof ElasticMachine elastic
+                        ? new VoterRules(
+                                elastic, new MemberChanges(host, log.identity(), node, followers))
+                        : null;
     }
 
     /** Lets the machine lead, once the first entry of the term is applied. */
@@ -113,8 +124,12 @@ final class LeaderTerm implements Leadership {
             return;
         }
         node.broadcastAppendEntriesRequest();
+        keepMembers(placement);
+    }
+
+    private void keepMembers(Placement placement) {
         if (ready && !leaving && node.getStatus() == RaftNodeStatus.ACTIVE && !rules.isPlacing()) {
-            List<String> successors = rules.step(placement);
+            List<String> successors = voting == null ? rules.step(placement) : voting.step();
             if (successors(successors::contains).findAny().isPresent()) {
                 handOver(successors::contains);
             }
@@ -187,6 +202,30 @@ final class LeaderTerm implements Leadership {
     @Override
     public void wake() {
         node.getExecutor().submit(this::propose);
+    }
+
+    @Override
+    public void review() {
+        node.getExecutor()
+                .submit(
+                        () -> {
+                            boolean idle = reviews == 0;
+                            reviews = REVIEWS;
+                            if (idle) {
+                                reviewNow();
+                            }
+                        });
+    }
+
+    private void reviewNow() {
+        if (voting == null || leaving) {
+            return;
+        }
+        keepMembers(Placement.NONE);
+        reviews = voting.isSettled() && node.getStatus() == RaftNodeStatus.ACTIVE ? 0 : reviews - 1;
+        if (reviews > 0) {
+            node.getExecutor().schedule(this::reviewNow, POLL_MS, TimeUnit.MILLISECONDS);
+        }
     }
 
     @Override

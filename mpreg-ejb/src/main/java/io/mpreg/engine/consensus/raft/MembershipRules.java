@@ -1,16 +1,11 @@
 package io.mpreg.engine.consensus.raft;
 
-import io.microraft.MembershipChangeMode;
-import io.microraft.Ordered;
 import io.microraft.RaftEndpoint;
 import io.microraft.impl.RaftNodeImpl;
-import io.microraft.report.RaftGroupMembers;
-import io.mpreg.engine.cluster.spi.Lane;
 import io.mpreg.engine.consensus.log.EntryHandle;
 import io.mpreg.engine.consensus.spi.EntryContent;
 import io.mpreg.engine.consensus.spi.Placement;
 import io.mpreg.engine.consensus.spi.ReplicaCodec;
-import io.mpreg.engine.consensus.spi.ReplicaId;
 import io.mpreg.engine.consensus.spi.ReplicaIdentity;
 import java.lang.System.Logger;
 import java.util.Collection;
@@ -38,13 +33,11 @@ import java.util.concurrent.CompletableFuture;
 final class MembershipRules {
     private static final Logger LOG = System.getLogger(MembershipRules.class.getName());
 
-    /** The silence after which a replica that is being filled is given up. */
-    private static final long LEARNER_SILENCE_MS = 30_000;
-
     private final ReplicaHost host;
     private final ReplicaIdentity identity;
     private final RaftNodeImpl node;
     private final Followers followers;
+    private final MemberChanges changes;
     private CompletableFuture<?> placing = CompletableFuture.completedFuture(null);
 
     MembershipRules(
@@ -53,6 +46,7 @@ final class MembershipRules {
         this.identity = identity;
         this.node = node;
         this.followers = followers;
+        this.changes = new MemberChanges(host, identity, node, followers);
     }
 
     /**
@@ -114,14 +108,10 @@ final class MembershipRules {
                                                 && !followers.answers(voter))
                         .ifPresentOrElse(
                                 voter -> remove(voter, "it is silent and has been replaced"),
-                                () ->
-                                        change(
-                                                learner.get(),
-                                                MembershipChangeMode.ADD_OR_PROMOTE_TO_FOLLOWER,
-                                                "has caught up"));
+                                () -> changes.promote(learner.get()));
             }
         } else if (vacant.isPresent()) {
-            add(vacant.get());
+            changes.add(vacant.get());
         } else if (placed) {
             if (followers
                     .successors()
@@ -155,7 +145,7 @@ final class MembershipRules {
         long limit =
                 node.state().isVotingMember(member)
                         ? host.replaceAfter().toMillis()
-                        : LEARNER_SILENCE_MS;
+                        : MemberChanges.LEARNER_SILENCE_MS;
         return limit > 0 && !followers.answers(member) && followers.silence(member) > limit;
     }
 
@@ -175,53 +165,8 @@ final class MembershipRules {
         return !placing.isDone();
     }
 
-    /* The node is asked once. If that fails, the learner counts as lost and gets a new token. */
-    private void add(String name) {
-        ReplicaId id = new ReplicaId(name, host.tokens().getAsLong());
-        change(new RaftMember(id), MembershipChangeMode.ADD_LEARNER, "is being filled")
-                .thenAccept(
-                        added ->
-                                host.cluster()
-                                        .member(name)
-                                        .ifPresent(
-                                                member ->
-                                                        host.cluster()
-                                                                .ask(
-                                                                        member,
-                                                                        Lane.REPLICATION,
-                                                                        ConsensusFrames.JOIN,
-                                                                        new ReplicaIdentity(
-                                                                                        identity
-                                                                                                .group(),
-                                                                                        id,
-                                                                                        added
-                                                                                                .getCommitIndex(),
-                                                                                        identity
-                                                                                                .founders())
-                                                                                .toBytes(),
-                                                                        ConsensusFrames.TIMEOUT)));
-    }
-
     private void remove(RaftEndpoint member, String reason) {
-        List<RaftEndpoint> rest =
-                node.getCommittedMembers().getVotingMembers().stream()
-                        .filter(voter -> !voter.equals(member))
-                        .toList();
-        if (rest.size() > 1
-                && rest.stream().filter(followers::isCurrent).count() > rest.size() / 2) {
-            change(member, MembershipChangeMode.REMOVE_MEMBER, "is removed, because " + reason);
-        }
-    }
-
-    private CompletableFuture<Ordered<RaftGroupMembers>> change(
-            RaftEndpoint member, MembershipChangeMode mode, String event) {
-        LOG.log(
-                Logger.Level.INFO,
-                "the replica of group {0} on node ''{1}'' {2}",
-                identity.group(),
-                nodeOf(member),
-                event);
-        return node.changeMembership(member, mode, node.getCommittedMembers().getLogIndex());
+        changes.remove(member, 2, reason);
     }
 
     private static String nodeOf(RaftEndpoint member) {

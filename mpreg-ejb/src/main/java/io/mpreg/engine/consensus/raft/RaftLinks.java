@@ -119,7 +119,10 @@ final class RaftLinks implements Transport {
         }
         lastSent.put(to.node(), now);
         buffer.clear();
-        buffer.begin(0).number(to.token()).number(log.identity().self().token());
+        buffer.begin(0)
+                .number(to.token())
+                .number(log.identity().self().token())
+                .number(log.identity().groupHash());
         new RaftFrame(
                         log.isFull(),
                         stopping,
@@ -135,7 +138,7 @@ final class RaftLinks implements Transport {
     /* MicroRaft repeats a lost request only after a second, so the latest frame waits for a full lane. */
     private void transmit(Member to, byte[] frame, int size) {
         Cluster cluster = host.cluster();
-        if (cluster.send(to, Lane.REPLICATION, ConsensusFrames.RAFT, frame, 0, size)
+        if (cluster.send(to, Lane.REPLICATION, host.frames().raft(), frame, 0, size)
                 != SendResult.FULL) {
             return;
         }

@@ -8,6 +8,7 @@ import io.mpreg.engine.consensus.spi.ReplicatedMachine;
 import io.mpreg.wire.bin.BinaryReader;
 import java.lang.System.Logger;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
@@ -158,6 +159,32 @@ public final class RaftReplica {
                     leaving = false;
                     Optional.ofNullable(run).ifPresent(RaftRun::stay);
                 });
+    }
+
+    /** Returns the term and the index of the log's end; zeros while the replica has failed. */
+    public CompletableFuture<LogEnd> end() {
+        return CompletableFuture.supplyAsync(
+                () -> run == null ? new LogEnd(0, 0) : run.end(), thread);
+    }
+
+    /**
+     * The last entry of a log. Of two logs, the one with the later end has all that was committed
+     * in both.
+     */
+    public record LogEnd(int term, long index) {
+        public static final Comparator<LogEnd> ORDER =
+                Comparator.comparingInt(LogEnd::term).thenComparingLong(LogEnd::index);
+    }
+
+    /** Stops the replica, and returns its log as the only one of a new group. */
+    public CompletableFuture<ReplicaLog> secede(String group) {
+        return close(false)
+                .thenApplyAsync(
+                        stopped -> {
+                            SoleVoter.secede(log, group);
+                            return log;
+                        },
+                        host.cluster().workers());
     }
 
     /** Stops the replica, and deletes its data if it is {@code removed} from its group. */

@@ -6,10 +6,12 @@ import io.microraft.RaftNodeStatus;
 import io.microraft.RaftRole;
 import io.microraft.executor.RaftNodeExecutor;
 import io.microraft.impl.RaftNodeImpl;
+import io.microraft.model.log.BaseLogEntry;
 import io.microraft.report.RaftGroupMembers;
 import io.microraft.statemachine.StateMachine;
 import io.mpreg.engine.consensus.log.EntryHandle;
 import io.mpreg.engine.consensus.log.ReplicaLog;
+import io.mpreg.engine.consensus.spi.ElasticMachine;
 import io.mpreg.engine.consensus.spi.EntryContent;
 import io.mpreg.engine.consensus.spi.GroupStatus;
 import io.mpreg.engine.consensus.spi.MachineImage;
@@ -40,6 +42,10 @@ final class RaftRun implements StateMachine, RaftNodeExecutor {
     private static final Logger LOG = System.getLogger(RaftRun.class.getName());
     private static final long LEADER_TIMEOUT_MS = 2_000;
     private static final int TICK_MS = 150;
+
+    /** The tick of a group that carries no messages, and is idle nearly always. */
+    private static final int SLOW_TICK_MS = 450;
+
     private static final RaftConfig CONFIG =
             RaftConfig.newBuilder()
                     .setLeaderElectionTimeoutMillis(400)
@@ -111,7 +117,7 @@ final class RaftRun implements StateMachine, RaftNodeExecutor {
                                 .setRandom(random)
                                 .setClock(clock)
                                 .build();
-        fetch = new SnapshotFetch(host.cluster(), log, node, links);
+        fetch = new SnapshotFetch(host, log, node, links);
         snapshots = new SnapshotSchedule(log, machine);
     }
 
@@ -167,6 +173,11 @@ final class RaftRun implements StateMachine, RaftNodeExecutor {
         return term.ended;
     }
 
+    RaftReplica.LogEnd end() {
+        BaseLogEntry last = node.state().log().lastLogOrSnapshotEntry();
+        return new RaftReplica.LogEnd(last.getTerm(), last.getIndex());
+    }
+
     void stay() {
         links.stopping = false;
     }
@@ -206,7 +217,8 @@ final class RaftRun implements StateMachine, RaftNodeExecutor {
 
     private void tick() {
         // The jitter keeps two followers from campaigning at once.
-        schedule(this::tick, TICK_MS + (long) random.nextInt(TICK_MS), TimeUnit.MILLISECONDS);
+        int pause = machine instanceof ElasticMachine ? SLOW_TICK_MS : TICK_MS;
+        schedule(this::tick, pause + (long) random.nextInt(pause), TimeUnit.MILLISECONDS);
         if (leading != null && links.stopping) {
             // The replica has won an election that began before the stop, or that needed its log.
             leading.handOver(any -> true);
@@ -249,6 +261,7 @@ final class RaftRun implements StateMachine, RaftNodeExecutor {
         if (term == null) {
             leading = leads ? new LeaderTerm(host, node, log, machine, this::announce) : null;
         } else if (leads) {
+            term.followers.membersChanged();
             term.followers.floorRaised();
         } else {
             leading = null;

@@ -22,6 +22,7 @@ import java.util.function.Supplier;
  */
 public record ReplicaHost(
         Cluster cluster,
+        ConsensusFrames frames,
         Platform platform,
         MemoryAccount memory,
         Duration replaceAfter,

@@ -3,6 +3,7 @@ package io.mpreg.engine.consensus.raft;
 import io.microraft.impl.RaftNodeImpl;
 import io.microraft.model.message.InstallSnapshotRequest;
 import io.mpreg.engine.cluster.Cluster;
+import io.mpreg.engine.cluster.spi.FrameType;
 import io.mpreg.engine.cluster.spi.Lane;
 import io.mpreg.engine.cluster.spi.Member;
 import io.mpreg.engine.consensus.log.ReplicaLog;
@@ -26,6 +27,7 @@ final class SnapshotFetch {
     private static final int REPLY_BYTES = 1 << 20;
 
     private final Cluster cluster;
+    private final FrameType type;
     private final ReplicaLog log;
     private final RaftNodeImpl node;
     private final RaftLinks links;
@@ -34,8 +36,9 @@ final class SnapshotFetch {
     private int next;
     private boolean asking;
 
-    SnapshotFetch(Cluster cluster, ReplicaLog log, RaftNodeImpl node, RaftLinks links) {
-        this.cluster = cluster;
+    SnapshotFetch(ReplicaHost host, ReplicaLog log, RaftNodeImpl node, RaftLinks links) {
+        this.cluster = host.cluster();
+        this.type = host.frames().fetch();
         this.log = log;
         this.node = node;
         this.links = links;
@@ -82,12 +85,7 @@ final class SnapshotFetch {
                             Arrays.stream(refs).forEach(out::number);
                         });
         var unused =
-                cluster.ask(
-                                member.get(),
-                                Lane.BULK,
-                                ConsensusFrames.FETCH,
-                                request,
-                                ConsensusFrames.TIMEOUT)
+                cluster.ask(member.get(), Lane.BULK, type, request, ConsensusFrames.TIMEOUT)
                         .whenComplete(
                                 (reply, failure) ->
                                         node.getExecutor()

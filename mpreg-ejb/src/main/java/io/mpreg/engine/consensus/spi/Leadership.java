@@ -19,6 +19,9 @@ public interface Leadership {
     /** Reports that the machine has a new entry. */
     void wake();
 
+    /** Reports that the plan of an {@link ElasticMachine} may have changed. */
+    void review();
+
     /** Returns true if no other leader can exist now. */
     boolean hasLease();
 

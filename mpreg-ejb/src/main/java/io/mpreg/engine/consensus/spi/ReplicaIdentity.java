@@ -28,4 +28,9 @@ public record ReplicaIdentity(String group, ReplicaId self, long since, List<Rep
         return new ReplicaIdentity(
                 in.text(), ReplicaId.read(in), in.number(), ReplicaCodec.list(in, ReplicaId::read));
     }
+
+    /** Returns the number by which frames name the group. */
+    public long groupHash() {
+        return Integer.toUnsignedLong(group.hashCode());
+    }
 }

@@ -18,6 +18,7 @@ import io.mpreg.engine.pubsub.durable.DurableNames;
 import io.mpreg.engine.pubsub.publish.Forwarder;
 import io.mpreg.engine.pubsub.spi.PatternSet;
 import io.mpreg.engine.pubsub.spi.SubscriptionTerms;
+import io.mpreg.engine.registry.spi.SharedRegistry;
 import io.mpreg.engine.route.ClusterRouting;
 import io.mpreg.engine.route.Interest;
 import io.mpreg.engine.route.MessageKind;
@@ -59,6 +60,7 @@ public final class ClusterTopics implements ClusterRouting, OtherNodes, AutoClos
     /** Registers the frames and catalog entries of pub/sub with a cluster. */
     public ClusterTopics(
             Cluster cluster,
+            SharedRegistry registry,
             UnifiedRouter router,
             LocalExchange local,
             DurableNames durables,
@@ -73,8 +75,8 @@ public final class ClusterTopics implements ClusterRouting, OtherNodes, AutoClos
         interests = new RemoteInterests(cluster.catalog(), local.shared());
         waits = new WaitLeases(peers);
         relay = new GroupRelay(peers);
-        names = new MovingNames(peers, durables, advertiser::subscriber);
-        fanout = new Fanout(peers, local.backlog(), relay, names.standIns());
+        names = new MovingNames(peers, durables, registry, advertiser::subscriber);
+        fanout = new Fanout(peers, local.backlog(), relay, names.persistent());
         receiver = new RunReceiver(peers, local, relay, interests);
         pages = new BacklogPages(peers, local.backlog());
         early = new EarlyReplays(peers);

@@ -46,17 +46,17 @@ final class Fanout implements Forwarder {
     private final ExchangeContext shared;
     private final Backlog backlog;
     private final GroupRelay relay;
-    private final StandIns standIns;
+    private final PersistentNames persistent;
 
     /** Guarded by the sequencer lock. */
     private final List<CompletableFuture<?>> pauses = new ArrayList<>();
 
-    Fanout(TopicPeers peers, Backlog backlog, GroupRelay relay, StandIns standIns) {
+    Fanout(TopicPeers peers, Backlog backlog, GroupRelay relay, PersistentNames persistent) {
         this.peers = peers;
         this.shared = peers.shared;
         this.backlog = backlog;
         this.relay = relay;
-        this.standIns = standIns;
+        this.persistent = persistent;
     }
 
     /** Returns whether the messages of a topic go to other nodes. */
@@ -68,7 +68,7 @@ final class Fanout implements Forwarder {
     public Distribution plan(UnifiedMessage message, boolean blocking, int acks) {
         Plan plan = new Plan(message, shared.router.route(message), blocking, acks);
         if (message.guarantee() != Guarantee.FIRE_AND_FORGET) {
-            standIns.requireCollected(message.topic());
+            persistent.requireCollected(message.topic());
             plan.guarantee();
         }
         for (int i = 0; i < plan.stops.size(); i++) {
@@ -119,6 +119,16 @@ final class Fanout implements Forwarder {
                 CompletableFuture.allOf(pauses.toArray(CompletableFuture[]::new));
         pauses.clear();
         return all;
+    }
+
+    @Override
+    public boolean isCollected(TopicName topic) {
+        return persistent.isCollected(topic);
+    }
+
+    @Override
+    public CompletableFuture<Void> whenCollected(TopicName topic) {
+        return persistent.whenCollected(topic);
     }
 
     @Override

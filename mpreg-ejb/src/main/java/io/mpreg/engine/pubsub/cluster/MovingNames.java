@@ -13,6 +13,7 @@ import io.mpreg.engine.pubsub.deliver.ListenerAdapter;
 import io.mpreg.engine.pubsub.deliver.Subscriber;
 import io.mpreg.engine.pubsub.durable.DurableNames;
 import io.mpreg.engine.pubsub.durable.NameWatcher;
+import io.mpreg.engine.registry.spi.SharedRegistry;
 import io.mpreg.wire.bin.BinaryReader;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -21,9 +22,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,7 +35,8 @@ import org.jspecify.annotations.Nullable;
  * name, the one with the greatest {@link NameClaim} takes in the others:
  *
  * <ol>
- *   <li>It pauses delivery and waits until all publishers send to it.
+ *   <li>It pauses delivery and waits until all publishers send to it; for a persistent name the
+ *       registry makes sure of that.
  *   <li>The other node ends its listener, waits for the messages on their way, and offers its list.
  *   <li>The taker stores the list, waits for the messages on their way, and drops those it has
  *       twice.
@@ -53,7 +58,7 @@ public final class MovingNames implements NameWatcher {
     private final DurableNames names;
     private final Consumer<Subscriber> advertise;
     private final NameOffers offers;
-    private final StandIns standIns;
+    private final PersistentNames persistent;
     private final Map<String, NameClaim> claims = new ConcurrentHashMap<>();
     private final Map<String, Map<Member, NameClaim>> rivals = new ConcurrentHashMap<>();
 
@@ -62,15 +67,33 @@ public final class MovingNames implements NameWatcher {
 
     private volatile boolean leaving;
 
-    MovingNames(TopicPeers peers, DurableNames names, Consumer<Subscriber> advertise) {
+    MovingNames(
+            TopicPeers peers,
+            DurableNames names,
+            SharedRegistry registry,
+            Consumer<Subscriber> advertise) {
         this.peers = peers;
         this.names = names;
         this.advertise = advertise;
         this.offers = new NameOffers(peers, names, claims, name -> claim(name, false));
-        this.standIns = new StandIns(peers, name -> !isCollected(name), this::adopt);
+        this.persistent = new PersistentNames(peers, registry, new CatalogCopies());
         names.watch(this);
         peers.cluster.catalog().watch(NameClaim.KIND, this::claimed);
         peers.answer(TopicFrames.NAME_ADOPT, this::adopt);
+        persistent.start();
+    }
+
+    /**
+     * Makes a name known to all publishers if it is persistent and new; empty if there is nothing
+     * to wait for.
+     */
+    public Optional<CompletableFuture<?>> define(String name) {
+        return persistent.isNew(name) ? Optional.of(persistent.register(name)) : Optional.empty();
+    }
+
+    /** Returns whether a persistent name is known to this node alone. */
+    public boolean isProvisional(String name) {
+        return persistent.isProvisional(name);
     }
 
     /**
@@ -110,7 +133,7 @@ public final class MovingNames implements NameWatcher {
         if (change == NameWatcher.Change.REMOVED) {
             claims.remove(name);
             peers.cluster.catalog().remove(NameClaim.KIND, name);
-            standIns.withdraw(name);
+            persistent.withdraw(name);
         } else {
             claim(name, change == NameWatcher.Change.ATTACHED);
         }
@@ -143,23 +166,16 @@ public final class MovingNames implements NameWatcher {
                             .catalog()
                             .put(NameClaim.KIND, name, TopicFrames.body(claim::write));
                     if (subscriber.isPersistent() && !claim.perNode()) {
-                        standIns.announce(name, describe(name, subscriber));
+                        persistent.announce(name, describe(name, subscriber));
                     } else {
-                        standIns.withdraw(name);
+                        persistent.withdraw(name);
                     }
                     return subscriber;
                 });
     }
 
-    StandIns standIns() {
-        return standIns;
-    }
-
-    /** Returns whether a present member has a copy of a name. */
-    private boolean isCollected(String name) {
-        return claims.containsKey(name)
-                || rivals.getOrDefault(name, Map.of()).keySet().stream()
-                        .anyMatch(peers.cluster.members()::contains);
+    PersistentNames persistent() {
+        return persistent;
     }
 
     private void claimed(Member member, String name, byte @Nullable [] value) {
@@ -217,7 +233,7 @@ public final class MovingNames implements NameWatcher {
         }
         target.pause(true);
         return new NameFetch(peers, names, offers, name, target, others.keySet().iterator().next())
-                .run(claim)
+                .run(claim, persistent)
                 .handleAsync(
                         (now, failure) ->
                                 failure == null
@@ -303,5 +319,26 @@ public final class MovingNames implements NameWatcher {
                 .propagated()
                 .thenCompose(known -> gather(name))
                 .thenApply(replayed -> new byte[0]);
+    }
+
+    private final class CatalogCopies implements PersistentNames.Copies {
+        @Override
+        public Set<Member> holders(String name) {
+            return Stream.concat(
+                            rivals.getOrDefault(name, Map.of()).keySet().stream(),
+                            Stream.of(peers.self).filter(self -> claims.containsKey(name)))
+                    .filter(peers.cluster.members()::contains)
+                    .collect(Collectors.toSet());
+        }
+
+        @Override
+        public void advertise(String name) {
+            names.with(name, same -> same).ifPresent(advertise);
+        }
+
+        @Override
+        public CompletableFuture<byte[]> adopt(BinaryReader definition) {
+            return MovingNames.this.adopt(definition);
+        }
     }
 }

@@ -56,11 +56,10 @@ final class NameFetch {
     }
 
     /** Completes with the number of replayed messages, once the source has given up the name. */
-    CompletableFuture<Integer> run(NameClaim claim) {
+    CompletableFuture<Integer> run(NameClaim claim, PersistentNames registered) {
         byte[] request = TopicFrames.body(out -> claim.write(out.text(name)));
-        return peers.cluster
-                .catalog()
-                .propagated()
+        return registered
+                .register(name)
                 .thenCompose(
                         known ->
                                 peers.cluster.ask(

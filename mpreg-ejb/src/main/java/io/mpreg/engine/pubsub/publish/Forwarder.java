@@ -2,6 +2,7 @@ package io.mpreg.engine.pubsub.publish;
 
 import io.mpreg.engine.route.Target;
 import io.mpreg.engine.route.UnifiedMessage;
+import io.mpreg.engine.topic.TopicName;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
@@ -9,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The publisher's port to the other nodes of a cluster.
  *
- * <p><b>Threads.</b> Needs the sequencer lock, except {@link #await}.
+ * <p><b>Threads.</b> Needs the sequencer lock, except for waiting.
  */
 public interface Forwarder {
     /**
@@ -26,6 +27,15 @@ public interface Forwarder {
      * never fails.
      */
     @Nullable CompletableFuture<Void> takePause();
+
+    /** Returns whether a member collects for each persistent name that a topic matches. */
+    boolean isCollected(TopicName topic);
+
+    /**
+     * Returns a future that completes when a topic {@link #isCollected}, and fails if that takes
+     * too long.
+     */
+    CompletableFuture<Void> whenCollected(TopicName topic);
 
     /** Waits until a future that depends on other nodes is done. */
     void await(CompletableFuture<?> future);

@@ -9,7 +9,7 @@ import io.mpreg.api.queue.QueueMessage;
 import io.mpreg.api.queue.SendReceipt;
 import io.mpreg.api.topic.Publication;
 import io.mpreg.api.topic.PublishReceipt;
-import io.mpreg.engine.cluster.spi.JoinGate;
+import io.mpreg.engine.cluster.spi.DefinitionGate;
 import io.mpreg.engine.gate.Action;
 import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.gate.Permissions;
@@ -22,12 +22,14 @@ import io.mpreg.engine.route.InterestKind;
 import io.mpreg.engine.route.MessageKind;
 import io.mpreg.engine.route.Target;
 import io.mpreg.engine.route.UnifiedMessage;
+import io.mpreg.engine.topic.TopicName;
 import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.function.IntSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -44,27 +46,45 @@ public final class GuaranteedPublisher {
 
     private final ExchangeContext shared;
     private final Publisher publisher;
-    private volatile @Nullable JoinGate joining;
+    private volatile @Nullable ClusterGate cluster;
 
     public GuaranteedPublisher(ExchangeContext shared, Publisher publisher) {
         this.shared = shared;
         this.publisher = publisher;
     }
 
-    /** Sets the gate at which the copies for queues wait while the node joins its cluster. */
-    public void awaitBindingsAt(JoinGate gate) {
-        joining = gate;
+    /**
+     * Makes publications wait at a gate until this node knows all their receivers in its cluster.
+     */
+    public void awaitReceiversAt(DefinitionGate gate, Forwarder forwarder) {
+        cluster = new ClusterGate(gate, forwarder);
     }
 
-    private @Nullable JoinGate closedGate() {
-        JoinGate gate = joining;
-        return gate == null || gate.isOpen() ? null : gate;
+    private record ClusterGate(DefinitionGate gate, Forwarder forwarder) {
+        boolean isOpen(TopicName topic) {
+            return gate.isOpen() && forwarder.isCollected(topic);
+        }
+
+        <T> CompletableFuture<T> pass(
+                UnifiedMessage message, Supplier<CompletableFuture<T>> routing) {
+            return gate.pass(
+                    message.payload().size(),
+                    () -> forwarder.whenCollected(message.topic()),
+                    routing);
+        }
     }
 
-    private void awaitBindings() {
-        JoinGate gate = closedGate();
-        if (gate != null) {
-            publisher.awaitOthers(gate.opened());
+    private void awaitReceivers(UnifiedMessage message) {
+        ClusterGate gate = cluster;
+        if (gate != null && !gate.isOpen(message.topic())) {
+            CompletableFuture<Boolean> turn =
+                    gate.pass(message, () -> CompletableFuture.completedFuture(true));
+            publisher.awaitOthers(turn);
+            try {
+                turn.join();
+            } catch (CompletionException e) {
+                throw e.getCause() instanceof MpregException known ? known : e;
+            }
         }
     }
 
@@ -77,14 +97,22 @@ public final class GuaranteedPublisher {
      */
     public CompletableFuture<PublishReceipt> publish(
             ClientContext context, Optional<QueueClient> queues, Publication given, boolean waits) {
-        if (waits) {
-            awaitBindings();
-        }
-        JoinGate gate = closedGate();
-        if (gate != null) {
-            gate.checkRoom();
-        }
         UnifiedMessage message = publisher.message(context, given);
+        ClusterGate gate = cluster;
+        if (waits) {
+            awaitReceivers(message);
+        } else if (gate != null && !gate.isOpen(message.topic())) {
+            return gate.pass(message, () -> route(context, queues, given, message, false));
+        }
+        return route(context, queues, given, message, waits);
+    }
+
+    private CompletableFuture<PublishReceipt> route(
+            ClientContext context,
+            Optional<QueueClient> queues,
+            Publication given,
+            UnifiedMessage message,
+            boolean waits) {
         Publication publication = given.payload(message.payload()).headers(message.headers());
         StorageOutcomes outcomes = new StorageOutcomes();
         Permissions permissions = context.permissions();
@@ -107,15 +135,10 @@ public final class GuaranteedPublisher {
         }
         CompletableFuture<?> quorum = shipment == null ? null : shipment.store(outcomes::sending);
         matched += shipment == null ? 0 : shipment.clusters();
-        Supplier<CompletableFuture<Void>> copies =
-                () -> {
-                    if (queues.isPresent()) {
-                        send(queues.get(), context, publication, message, waits, outcomes);
-                    }
-                    return outcomes.settled();
-                };
-        CompletableFuture<Void> settled =
-                gate == null ? copies.get() : gate.pass(message.payload().size(), copies);
+        if (queues.isPresent()) {
+            send(queues.get(), context, publication, message, waits, outcomes);
+        }
+        CompletableFuture<Void> settled = outcomes.settled();
         PublishReceipt plain =
                 new PublishReceipt(message.id(), message.headers().correlationId(), matched);
         CompletableFuture<PublishReceipt> stored =
@@ -244,10 +267,10 @@ public final class GuaranteedPublisher {
      * copy.
      */
     public Set<String> check(ClientContext context, Publication publication) {
-        if (publication.guarantee() != Guarantee.FIRE_AND_FORGET) {
-            awaitBindings();
-        }
         UnifiedMessage message = publisher.message(context, publication);
+        if (publication.guarantee() != Guarantee.FIRE_AND_FORGET) {
+            awaitReceivers(message);
+        }
         return publication.guarantee() == Guarantee.FIRE_AND_FORGET
                         || (publisher
                                         .shipment(

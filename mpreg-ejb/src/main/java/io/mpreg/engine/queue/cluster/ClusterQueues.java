@@ -1,20 +1,17 @@
 package io.mpreg.engine.queue.cluster;
 
 import io.mpreg.api.MpregException;
-import io.mpreg.engine.cluster.spi.JoinGate;
-import io.mpreg.engine.log.LogText;
+import io.mpreg.engine.cluster.spi.DefinitionGate;
 import io.mpreg.engine.queue.cluster.consume.RoamingConsumers;
-import io.mpreg.engine.queue.cluster.directory.ForwardingAddresses;
 import io.mpreg.engine.queue.cluster.directory.OwnerContext;
 import io.mpreg.engine.queue.cluster.directory.QueueCreation;
 import io.mpreg.engine.queue.cluster.directory.QueueDirectory;
 import io.mpreg.engine.queue.cluster.directory.QueueHost;
+import io.mpreg.engine.queue.cluster.directory.QueueKeeper;
 import io.mpreg.engine.queue.cluster.directory.QueueLoads;
 import io.mpreg.engine.queue.cluster.move.QueueMoves;
 import io.mpreg.engine.queue.cluster.send.ForwardedSends;
-import io.mpreg.engine.queue.spi.StoredQueue;
 import java.lang.System.Logger;
-import java.time.Duration;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
@@ -28,11 +25,8 @@ import java.util.stream.Stream;
 public final class ClusterQueues {
     private static final Logger LOG = System.getLogger(ClusterQueues.class.getName());
 
-    /** Messages that wait for the join may use an eighth of the node's memory. */
+    /** Messages that wait until the node is current may use an eighth of the node's memory. */
     private static final int MEMORY_PART = 8;
-
-    /** The limit of that wait, if nodes keep joining. */
-    private static final Duration JOINING = Duration.ofSeconds(10);
 
     public final OwnerContext context;
     public final QueueDirectory directory;
@@ -41,7 +35,9 @@ public final class ClusterQueues {
     public final ForwardedSends sends;
     public final RoamingConsumers consumers;
     public final OwnerRequests requests;
-    public final JoinGate joining;
+    public final DefinitionGate gate;
+    public final AbsentOwners absentOwners;
+    private final QueueKeeper keeper;
     private final QueueMoves moves;
     private volatile boolean handedOver;
     private volatile boolean closed;
@@ -55,22 +51,32 @@ public final class ClusterQueues {
         sends = new ForwardedSends(context, directory, creation, loads);
         consumers = new RoamingConsumers(context, directory);
         requests = new OwnerRequests(context, directory, operations);
-        moves = new QueueMoves(context, directory);
+        keeper = new QueueKeeper(context, directory);
+        absentOwners = new AbsentOwners(context, directory.hosts());
+        moves = new QueueMoves(context, directory, keeper);
         directory.watch(
                 name -> Optional.ofNullable(directory.served(name)).ifPresent(loads::announceOne));
         directory.start();
-        joining = new JoinGate(context.shared().memory.limit() / MEMORY_PART);
-        var unused = context.until(directory.hosts()::isSettled, JOINING).thenRun(joining::open);
+        keeper.start();
+        gate =
+                new DefinitionGate(
+                        context.cluster().standing(),
+                        context.shared().memory.limit() / MEMORY_PART);
         scheduleRound();
     }
 
     /** Reports each metric with its name. */
     public void metrics(BiConsumer<String, Supplier<? extends Number>> registry) {
-        sends.metrics(registry, joining::refused);
+        sends.metrics(registry, gate::refused);
         moves.metrics(registry);
         registry.accept("queue.cluster.dropped", consumers::dropped);
         registry.accept("queue.cluster.unanswered", consumers::unanswered);
-        registry.accept("queue.cluster.away", () -> directory.awayFor(Duration.ZERO).size());
+        registry.accept(
+                "queue.cluster.away",
+                () ->
+                        directory.ownerless().stream()
+                                .filter(name -> !context.host().replication().exists(name))
+                                .count());
     }
 
     /**
@@ -97,6 +103,7 @@ public final class ClusterQueues {
             consumers.close();
             handOver();
             sends.close();
+            keeper.close();
         }
     }
 
@@ -115,35 +122,12 @@ public final class ClusterQueues {
             consumers.tidy();
             moves.tidy();
             sends.tidy();
-            if (!directory.hosts().isLeaving() && directory.hosts().isSettled()) {
-                replaceLostOwners();
-                new ForwardingAddresses(host, directory).update();
-            }
+            keeper.retry();
+            absentOwners.replaceOverdue();
         } catch (MpregException e) {
             LOG.log(Logger.Level.DEBUG, "the upkeep of the cluster's queues is put off", e);
         } finally {
             scheduleRound();
-        }
-    }
-
-    private void replaceLostOwners() {
-        Duration patience = context.shared().settings.replication().replaceAfter();
-        if (patience.isZero() || !context.isSelf(directory.hosts().arbiter())) {
-            return;
-        }
-        for (StoredQueue queue : directory.awayFor(patience)) {
-            String node = directory.locate(queue.name()).node();
-            context.host()
-                    .adopt(
-                            queue.placed(
-                                    0,
-                                    Math.max(queue.created() + 1, context.shared().millis()),
-                                    ""));
-            LOG.log(
-                    Logger.Level.WARNING,
-                    "queue ''{0}'' starts empty on this node, because node ''{1}'' is still away (mpreg.queue.replace-after); the two are merged if it returns",
-                    queue.name(),
-                    LogText.of(node));
         }
     }
 }

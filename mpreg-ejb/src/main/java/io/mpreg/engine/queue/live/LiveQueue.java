@@ -6,6 +6,7 @@ import io.mpreg.api.MpregRequestException;
 import io.mpreg.api.MpregStorageException;
 import io.mpreg.api.queue.ConsumerSpec;
 import io.mpreg.api.queue.DeliveryListener;
+import io.mpreg.api.queue.QueueBinding;
 import io.mpreg.api.queue.QueueSettings;
 import io.mpreg.api.queue.QueueSpec;
 import io.mpreg.api.queue.SendReceipt;
@@ -102,7 +103,7 @@ public final class LiveQueue {
                         shared.now(),
                         shared.random.nextLong(1L << 40));
         this.timer = new QueueTimer(shared, this::tick);
-        this.bindings = new QueueBindings(shared.router, name);
+        this.bindings = new QueueBindings(shared.routes(name) ? shared.router : null, name);
         this.rate = new AcknowledgeRate(shared);
         this.refusals = new FullQueueRefusals(this, capacity);
         this.writer = new QueueWriter(this, capacity, refusals);
@@ -398,7 +399,8 @@ public final class LiveQueue {
                                             bindings.all(),
                                             owner,
                                             definition.created(),
-                                            ""));
+                                            "",
+                                            definition.id()));
             if (frozen) {
                 return;
             }
@@ -501,6 +503,24 @@ public final class LiveQueue {
         }
     }
 
+    /** Takes the settings and bindings that the cluster has agreed on, and stores them. */
+    public void conform(QueueSettings agreed, List<QueueBinding> bound) {
+        saving.lock();
+        try {
+            checkOpen();
+            QueueSettings changed = QueueArguments.changed(agreed, settings);
+            if (!changed.equals(settings)) {
+                settings = changed;
+                run(s -> s.configure(changed, shared.settings.maxBackoff()));
+            }
+            bindings.clear();
+            bound.forEach(bindings::bind);
+            save();
+        } finally {
+            saving.unlock();
+        }
+    }
+
     public void pause(boolean paused) {
         run(s -> s.groups().pause(paused));
         save();
@@ -511,7 +531,7 @@ public final class LiveQueue {
         closed = true;
         run(s -> s.groups().pause(true));
         timer.off();
-        // In a cluster, other bindings take the place of these first.
+
         shared.definitionChanged(name);
         bindings.clear();
     }

@@ -30,7 +30,7 @@ public final class QueueArguments {
     }
 
     /** Validates a change of a queue's settings and returns the result. */
-    static QueueSettings changed(QueueSpec spec, QueueSettings current) {
+    public static QueueSettings changed(QueueSpec spec, QueueSettings current) {
         requireUnchanged(spec, "type", current.type(), spec.order());
         requireUnchanged(spec, "durability", current.durability(), spec.durability());
         requireUnchanged(spec, "singleActive", current.singleActive(), spec.oneActive());
@@ -38,6 +38,24 @@ public final class QueueArguments {
                 spec, "replicas", current.replicas(), spec.replicas().stream().boxed().findAny());
         return settings(spec, current, current.type(), current.singleActive())
                 .withReplicas(current.replicas());
+    }
+
+    /** Returns a queue's settings with those of others that can change. */
+    public static QueueSettings changed(QueueSettings wanted, QueueSettings current) {
+        return new QueueSettings(
+                current.type(),
+                wanted.maxDepth(),
+                wanted.maxRetries(),
+                wanted.ackTimeout(),
+                wanted.timeToLive(),
+                wanted.backoff(),
+                wanted.dedupe(),
+                wanted.dedupeWindow(),
+                wanted.deadLetter(),
+                current.durability(),
+                current.singleActive(),
+                wanted.delay(),
+                current.replicas());
     }
 
     private static void requireUnchanged(

@@ -14,21 +14,35 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The bindings of one queue, registered in the router.
+ * The bindings of one queue. They are registered in the router, unless the cluster's directory does
+ * that.
  *
  * <p><b>Threads.</b> Thread-safe.
  */
 public final class QueueBindings {
 
-    private static final int MAX_PATTERNS = 1_000;
+    public static final int MAX_PATTERNS = 1_000;
 
-    private final Router router;
+    private @Nullable Router router;
     private final String queue;
     private final Map<TopicPattern, BindingInterest> byPattern = new LinkedHashMap<>();
 
-    QueueBindings(Router router, String queue) {
+    QueueBindings(@Nullable Router router, String queue) {
         this.router = router;
         this.queue = queue;
+    }
+
+    /** Creates bindings that no router knows, to work out a change of a definition. */
+    public static QueueBindings of(String queue, List<QueueBinding> present) {
+        QueueBindings bindings = new QueueBindings(null, queue);
+        present.forEach(bindings::bind);
+        return bindings;
+    }
+
+    /** Takes the bindings out of the router, for good. */
+    public synchronized void withdraw() {
+        byPattern.forEach(this::unregister);
+        router = null;
     }
 
     /** Binds all patterns or none, and replaces their earlier bindings. */
@@ -59,7 +73,9 @@ public final class QueueBindings {
                 continue;
             }
             // Add before removing, so that the pattern is never unbound.
-            router.add(pattern, next);
+            if (router != null) {
+                router.add(pattern, next);
+            }
             unregister(pattern, before);
         }
     }
@@ -93,7 +109,7 @@ public final class QueueBindings {
     }
 
     private void unregister(TopicPattern pattern, @Nullable BindingInterest binding) {
-        if (binding != null) {
+        if (binding != null && router != null) {
             router.remove(pattern, binding);
         }
     }

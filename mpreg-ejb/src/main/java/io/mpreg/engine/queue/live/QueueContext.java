@@ -11,9 +11,11 @@ import io.mpreg.engine.queue.spi.QueueStore;
 import io.mpreg.engine.route.Router;
 import io.mpreg.engine.time.Platform;
 import io.mpreg.engine.time.UlidSource;
+import io.mpreg.engine.topic.TopicName;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 
 /**
@@ -50,6 +52,10 @@ public final class QueueContext {
     public final BoundedCounter readAhead;
 
     private final List<Consumer<String>> watchers;
+
+    /** The queues that register their own bindings. */
+    private volatile Predicate<String> routing = name -> true;
+
     private final List<Consumer<LiveQueue>> takeOverWatchers;
 
     public QueueContext(
@@ -99,6 +105,7 @@ public final class QueueContext {
         this.contentMemory = own.contentMemory;
         this.readAhead = own.readAhead;
         this.watchers = own.watchers;
+        this.routing = name -> false;
         this.takeOverWatchers = own.takeOverWatchers;
     }
 
@@ -110,6 +117,15 @@ public final class QueueContext {
     /** Returns the wall-clock time in milliseconds since 1970, for users and the store. */
     public long millis() {
         return platform.clock().millis();
+    }
+
+    /** Leaves the bindings of later queues to the cluster, except those of the node's own. */
+    public void joinCluster() {
+        routing = name -> name.startsWith(TopicName.CONTROL_PREFIX);
+    }
+
+    boolean routes(String queue) {
+        return routing.test(queue);
     }
 
     /** Adds a listener for the names of queues that are created, changed or closed. */

@@ -1,21 +1,21 @@
 package io.mpreg.engine.queue.live;
 
 import io.mpreg.api.MpregRequestException;
-import io.mpreg.api.queue.QueueSettings;
 import io.mpreg.engine.cluster.spi.Member;
 import io.mpreg.engine.queue.spi.StoredQueue;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The replicated queues of a cluster, as one node sees them. Such a queue is a {@link LiveQueue} on
- * the node that leads it. The default methods are those of a node that is alone.
+ * the node that leads its group. The default methods are those of a node that is alone.
  *
- * <p><b>Threads.</b> Thread-safe. Only {@link #create} and {@link #delete} block.
+ * <p><b>Threads.</b> Thread-safe. Only {@link #chooseGroup} and {@link #remove} block.
  */
 public interface QueueReplication {
     /** The replication of a node that is alone. */
@@ -29,11 +29,6 @@ public interface QueueReplication {
     /** Returns the leader of a queue; empty during an election, and without a majority. */
     default Optional<Member> leader(String name) {
         return Optional.empty();
-    }
-
-    /** Returns the names of all replicated queues. */
-    default Set<String> names() {
-        return Set.of();
     }
 
     /**
@@ -52,29 +47,41 @@ public interface QueueReplication {
         return List.of();
     }
 
-    /** Returns the user or application that made each replicated queue. */
-    default List<String> makers() {
-        return List.of();
+    /**
+     * Returns the queues of a name in the groups that this node leads, by group, whatever the
+     * registry says of them.
+     */
+    default Map<String, LiveQueue> held(String name) {
+        return Map.of();
     }
 
-    /** Creates a queue at the leader of its group; returns false if it exists. */
-    default boolean create(String name, QueueSettings settings, String maker) {
+    /** Returns, once, the queues that the replicas on this node had at its start, by group. */
+    default Map<String, List<StoredQueue>> restored() {
+        return Map.of();
+    }
+
+    /** Returns a group for a new queue, which is founded if necessary. */
+    default String chooseGroup(String name, int replicas) {
         throw MpregRequestException.field(
                 "replicas",
                 "queue '"
                         + name
                         + "' needs "
-                        + settings.replicas()
+                        + replicas
                         + " nodes, but this node is in no cluster; set mpreg.cluster.seeds, or ask for 1");
     }
 
-    /** Deletes a queue; returns false unless this node leads it. */
-    default boolean delete(String name) {
-        return false;
+    /** Stores a queue in a group that this node leads; the result is false if it is there. */
+    default CompletableFuture<Boolean> create(String group, StoredQueue queue) {
+        return CompletableFuture.completedFuture(false);
     }
 
-    /** Returns the definition of a queue in this node's replica, which may be behind. */
-    default Optional<StoredQueue> definition(String name) {
-        return Optional.empty();
-    }
+    /**
+     * Removes a queue that this node leads, with its messages. If it is open, its consumers learn
+     * that it is deleted.
+     */
+    default void remove(String group, LiveQueue queue) {}
+
+    /** Puts a queue in the place of the closed one that it was rebuilt from. */
+    default void reopen(String group, LiveQueue rebuilt) {}
 }

@@ -9,14 +9,11 @@ import io.mpreg.engine.queue.spi.QueueStore;
 import io.mpreg.engine.queue.spi.StoredCopies;
 import io.mpreg.engine.queue.spi.StoredMark;
 import io.mpreg.engine.queue.spi.StoredMessage;
-import io.mpreg.engine.queue.spi.StoredQueue;
 import io.mpreg.engine.queue.store.RecordForms;
-import io.mpreg.wire.bin.BinaryReader;
 import io.mpreg.wire.bin.BinaryWriter;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
-import java.util.Optional;
 
 /**
  * The writes of one log entry, and the format of its commands: the group's time, then each command
@@ -60,15 +57,6 @@ final class CommandBatch {
 
     CommandBatch(long groupTime) {
         out.number(groupTime);
-    }
-
-    /** Returns the queue that an entry defines, if any. */
-    static Optional<StoredQueue> definition(byte[] commands) {
-        BinaryReader in = ReplicaCodec.read(commands);
-        in.number();
-        return in.octet() == DEFINE
-                ? Optional.of(RecordForms.queue(ReplicaCodec.bytes(in)))
-                : Optional.empty();
     }
 
     void define(byte[] queue) {

@@ -75,6 +75,7 @@ final class LedQueues {
     private void add(QueueRecovery recovery) {
         context.account.add(recovery.queues().size() * LiveQueue.BYTES);
         queues.putAll(recovery.queues());
+        recovery.queues().keySet().forEach(context::definitionChanged);
     }
 
     void detach() {
@@ -132,20 +133,34 @@ final class LedQueues {
         }
     }
 
-    /** Deletes a queue. Its consumers are told only once that is certain. */
-    boolean delete(String name) {
-        LiveQueue queue = queues.get(name);
-        if (queue == null) {
-            return false;
-        }
+    /** Removes a queue. The consumers of an open one are told only once that is certain. */
+    void delete(LiveQueue queue) {
         store.drop(queue.number(), new long[0]);
-        if (queues.remove(name, queue)) {
+        if (queues.remove(queue.name(), queue)) {
             context.account.release(LiveQueue.BYTES);
+            boolean open = !queue.isClosed();
             queue.close();
-            queue.consumers().forEach(LocalConsumer::deleted);
-            queue.run(QueueState::delete);
+            if (open) {
+                queue.consumers().forEach(LocalConsumer::deleted);
+                queue.run(QueueState::delete);
+            }
         }
-        return true;
+    }
+
+    /**
+     * Puts a queue in the place of the closed one that it was rebuilt from, if this leadership
+     * lasts.
+     */
+    void reopen(LiveQueue rebuilt) {
+        serial.execute(
+                () -> {
+                    if (attached && rebuilt.shared() == context) {
+                        queues.put(rebuilt.name(), rebuilt);
+                        context.definitionChanged(rebuilt.name());
+                    } else {
+                        rebuilt.depose(store.deposed());
+                    }
+                });
     }
 
     boolean isAtWork() {

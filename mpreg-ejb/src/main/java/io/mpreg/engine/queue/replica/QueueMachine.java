@@ -8,15 +8,12 @@ import io.mpreg.engine.consensus.spi.ReplicatedMachine;
 import io.mpreg.engine.memory.MemoryAccount;
 import io.mpreg.engine.queue.spi.StoredQueue;
 import java.util.BitSet;
-import java.util.NavigableMap;
+import java.util.List;
 import java.util.Objects;
-import java.util.TreeMap;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One replica of a group of queues. It announces its queues as soon as its log has them, so that no
- * node creates them anew during an election.
+ * One replica of a group of queues.
  *
  * <p><b>Threads.</b> Used by the replica's thread.
  */
@@ -26,11 +23,14 @@ final class QueueMachine implements ReplicatedMachine {
 
     private final ReplicatedQueues host;
     private final ReplicaIdentity identity;
-    private final ReplicatedNames names;
+
     private final MemoryAccount memory;
 
-    /** The definitions in entries that are not applied yet, by index. */
-    private final NavigableMap<Long, StoredQueue> uncommitted = new TreeMap<>();
+    /** True until {@link #restored}, if the node's queues are not in a registry yet. */
+    private volatile boolean previews;
+
+    /** The state after all entries of the log, of which the last may never be committed. */
+    private volatile @Nullable ReplicatedState preview;
 
     private ReplicatedState state = new ReplicatedState();
     private @Nullable LedQueues led;
@@ -39,58 +39,42 @@ final class QueueMachine implements ReplicatedMachine {
     QueueMachine(
             ReplicatedQueues host,
             ReplicaIdentity identity,
-            ReplicatedNames names,
+            boolean previews,
             MemoryAccount memory) {
         this.host = host;
         this.identity = identity;
-        this.names = names;
+        this.previews = previews;
         this.memory = memory;
     }
 
     @Override
     public void appended(long index, byte[] commands) {
-        if (uncommitted.ceilingKey(index) != null) {
-            uncommitted.tailMap(index).clear();
-            announceAll();
+        if (previews) {
+            ReplicatedState ahead =
+                    Objects.requireNonNullElseGet(
+                            preview, () -> ReplicatedState.of(state.toImage()));
+            ahead.apply(index, commands);
+            preview = ahead;
         }
-        CommandBatch.definition(commands)
-                .ifPresent(
-                        queue -> {
-                            uncommitted.put(index, queue);
-                            names.announce(identity.group(), queue);
-                        });
+    }
+
+    /** Returns the queues in the replica's log. Call it once, before the cluster starts. */
+    List<StoredQueue> restored() {
+        List<StoredQueue> queues = Objects.requireNonNullElse(preview, state).queues();
+        previews = false;
+        preview = null;
+        return queues.stream().map(queue -> queue.withReplicas(identity.size())).toList();
     }
 
     @Override
     public void apply(long index, byte @Nullable [] commands) {
-        BitSet repeats = commands == null ? null : state.apply(index, commands, this::dropped);
-        while (uncommitted.floorKey(index) != null) {
-            if (!state.has(uncommitted.pollFirstEntry().getValue().number())) {
-                announceAll();
-            }
-        }
+        BitSet repeats = commands == null ? null : state.apply(index, commands);
         if (index % BOOKING_INTERVAL == 0) {
             book(state.heapBytes());
         }
         if (led != null && repeats != null) {
             led.store().committed(index, repeats);
         }
-    }
-
-    private void dropped(StoredQueue queue) {
-        if (uncommitted.values().stream()
-                .noneMatch(
-                        later ->
-                                later.name().equals(queue.name())
-                                        && later.number() != queue.number())) {
-            names.withdraw(identity.group(), queue.name());
-        }
-    }
-
-    private void announceAll() {
-        names.replace(
-                identity.group(),
-                Stream.concat(state.queues().stream(), uncommitted.values().stream()).toList());
     }
 
     private void book(long bytes) {
@@ -109,8 +93,7 @@ final class QueueMachine implements ReplicatedMachine {
     @Override
     public void restore(@Nullable MachineImage image) {
         state = image == null ? new ReplicatedState() : ReplicatedState.of(image);
-        uncommitted.clear();
-        announceAll();
+
         book(state.heapBytes());
     }
 
@@ -143,9 +126,7 @@ final class QueueMachine implements ReplicatedMachine {
 
     @Override
     public void close(boolean removed) {
-        if (removed) {
-            restore(null);
-        }
+
         book(0);
     }
 }

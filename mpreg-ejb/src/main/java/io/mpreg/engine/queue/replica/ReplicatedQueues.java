@@ -2,36 +2,34 @@ package io.mpreg.engine.queue.replica;
 
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
-import io.mpreg.api.MpregLimitException;
 import io.mpreg.api.MpregTimeoutException;
 import io.mpreg.api.MpregUnavailableException;
-import io.mpreg.api.queue.QueueSettings;
 import io.mpreg.concurrent.SerialExecutor;
 import io.mpreg.engine.cluster.Cluster;
-import io.mpreg.engine.cluster.spi.FrameType;
 import io.mpreg.engine.cluster.spi.Member;
 import io.mpreg.engine.consensus.ConsensusGroups;
 import io.mpreg.engine.consensus.GroupDirectory;
 import io.mpreg.engine.consensus.spi.Leadership;
-import io.mpreg.engine.consensus.spi.ReplicaCodec;
 import io.mpreg.engine.consensus.spi.ReplicaDisk;
 import io.mpreg.engine.consensus.spi.ReplicaIdentity;
 import io.mpreg.engine.consensus.spi.ReplicatedMachine;
 import io.mpreg.engine.memory.MemoryAccount;
+import io.mpreg.engine.queue.definition.KnownQueue;
+import io.mpreg.engine.queue.definition.QueueDefinitions;
+import io.mpreg.engine.queue.definition.QueueHome;
 import io.mpreg.engine.queue.live.LiveQueue;
 import io.mpreg.engine.queue.live.QueueContext;
 import io.mpreg.engine.queue.live.QueueReplication;
 import io.mpreg.engine.queue.spi.StoredQueue;
-import io.mpreg.engine.queue.store.RecordForms;
-import io.mpreg.wire.bin.BinaryReader;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -42,7 +40,7 @@ import org.jspecify.annotations.Nullable;
  * <p><b>Threads.</b> Thread-safe.
  */
 public final class ReplicatedQueues implements QueueReplication {
-    private static final FrameType CREATE = new FrameType(86, "create a replicated queue");
+
     private static final Duration POLL = Duration.ofMillis(25);
 
     /** The time for which a creation waits for an election, before it founds another group. */
@@ -54,12 +52,20 @@ public final class ReplicatedQueues implements QueueReplication {
     private final Cluster cluster;
     private final MemoryAccount memory;
     private final ConsensusGroups groups;
-    private final ReplicatedNames names;
+    private final QueueDefinitions definitions;
+    private final List<Consumer<String>> listeners = new CopyOnWriteArrayList<>();
+
+    /** The machines whose queues are to be imported, by group. */
+    private final Map<String, QueueMachine> restoring = new ConcurrentHashMap<>();
+
+    private volatile boolean previews;
+
     private final SerialExecutor<Runnable> attaching;
     private final Map<String, LedQueues> led = new ConcurrentHashMap<>();
 
     /** Creates the replication, which {@link ConsensusGroups#start} starts. */
-    public ReplicatedQueues(QueueContext shared, Cluster cluster, ReplicaDisk disk) {
+    public ReplicatedQueues(
+            QueueContext shared, Cluster cluster, QueueDefinitions definitions, ReplicaDisk disk) {
         this.shared = shared;
         this.cluster = cluster;
         this.memory = shared.memory.account("replicas");
@@ -77,13 +83,27 @@ public final class ReplicatedQueues implements QueueReplication {
                         disk,
                         shared.settings.replication().replaceAfter(),
                         this::machine);
-        this.names = new ReplicatedNames(cluster, groups.directory(), shared.platform.timers());
-        names.start();
-        groups.onRequest(CREATE, (from, request) -> createHere(ReplicaCodec.read(request)));
+        this.definitions = definitions;
+        this.previews = definitions.registry().isFresh();
+        definitions.watch(
+                (name, replicated) -> {
+                    if (replicated) {
+                        report(name);
+                    }
+                });
+        groups.directory().onLeaderChange(group -> queuesOf(group).forEach(this::report));
+    }
+
+    private void report(String name) {
+        listeners.forEach(listener -> listener.accept(name));
     }
 
     private ReplicatedMachine machine(ReplicaIdentity identity) {
-        return new QueueMachine(this, identity, names, memory);
+        QueueMachine machine = new QueueMachine(this, identity, previews, memory);
+        if (previews) {
+            restoring.put(identity.group(), machine);
+        }
+        return machine;
     }
 
     LedQueues attach(
@@ -107,8 +127,17 @@ public final class ReplicatedQueues implements QueueReplication {
         return groups;
     }
 
+    public LostGroups lost() {
+        return new LostGroups(this, definitions);
+    }
+
     Optional<String> groupOf(String queue) {
-        return Optional.ofNullable(names.group(queue));
+        return Optional.ofNullable(group(queue));
+    }
+
+    private @Nullable String group(String name) {
+        KnownQueue queue = definitions.find(name);
+        return queue != null && queue.home().replicated() ? queue.home().id() : null;
     }
 
     /** Returns the ids of the groups that pass a test and hold a queue. */
@@ -121,43 +150,28 @@ public final class ReplicatedQueues implements QueueReplication {
     }
 
     List<String> queuesOf(String group) {
-        return names.namesOf(group);
+        return definitions.at(QueueHome.group(group));
     }
 
     @Override
     public boolean exists(String name) {
-        return names.group(name) != null;
+        return group(name) != null;
     }
 
     @Override
     public Optional<Member> leader(String name) {
-        String group = names.group(name);
+        String group = group(name);
         return group == null ? Optional.empty() : groups.directory().leader(group);
     }
 
     @Override
-    public Set<String> names() {
-        return names.all();
-    }
-
-    @Override
     public void watch(Consumer<String> listener) {
-        names.watch(listener);
-    }
-
-    @Override
-    public Optional<StoredQueue> definition(String name) {
-        return names.definition(name);
-    }
-
-    @Override
-    public List<String> makers() {
-        return names.makers();
+        listeners.add(listener);
     }
 
     @Override
     public @Nullable LiveQueue find(String name) {
-        String group = names.group(name);
+        String group = group(name);
         LedQueues queues = group == null ? null : led.get(group);
         return queues == null ? null : queues.find(name);
     }
@@ -168,73 +182,72 @@ public final class ReplicatedQueues implements QueueReplication {
     }
 
     @Override
-    public boolean delete(String name) {
-        if (!exists(name)) {
-            return false;
-        }
-        if (!groupOf(name).map(led::get).orElseThrow(() -> notLeader(name)).delete(name)) {
-            throw notLeader(name);
-        }
-        cluster.await(cluster.catalog().propagated());
-        return true;
+    public Map<String, LiveQueue> held(String name) {
+        Map<String, LiveQueue> held = new TreeMap<>();
+        led.forEach(
+                (group, queues) ->
+                        Optional.ofNullable(queues.find(name))
+                                .ifPresent(queue -> held.put(group, queue)));
+        return held;
     }
 
     @Override
-    public boolean create(String name, QueueSettings settings, String maker) {
-        int limit = shared.settings.maxQueues();
-        if (names.all().size() >= limit) {
-            throw MpregLimitException.of(
-                    "the cluster has "
-                            + limit
-                            + " replicated queues, which is the limit (mpreg.queue.max-queues); delete one or raise the limit",
-                    limit);
-        }
-        StoredQueue queue =
-                new StoredQueue(
-                        0,
-                        name,
-                        settings,
-                        false,
-                        List.of(new StoredQueue.StoredGroup(0, Optional.empty())),
-                        List.of(),
-                        maker);
+    public Map<String, List<StoredQueue>> restored() {
+        previews = false;
+        Map<String, List<StoredQueue>> all = new TreeMap<>();
+        restoring.forEach((group, machine) -> all.put(group, machine.restored()));
+        restoring.clear();
+        return all;
+    }
+
+    @Override
+    public CompletableFuture<Boolean> create(String group, StoredQueue queue) {
+        return leading(group, queue.name()).create(queue);
+    }
+
+    @Override
+    public void remove(String group, LiveQueue queue) {
+        leading(group, queue.name()).delete(queue);
+    }
+
+    @Override
+    public void reopen(String group, LiveQueue rebuilt) {
+        Optional.ofNullable(led.get(group))
+                .ifPresentOrElse(
+                        queues -> queues.reopen(rebuilt),
+                        () -> rebuilt.depose(notLeader(rebuilt.name())));
+    }
+
+    private LedQueues leading(String group, String name) {
+        return Optional.ofNullable(led.get(group)).orElseThrow(() -> notLeader(name));
+    }
+
+    @Override
+    public String chooseGroup(String name, int replicas) {
         long began = shared.platform.clock().nanos();
         String obstacle = "its replicas have elected no leader";
         Duration passed = Duration.ZERO;
         for (int polls = 0;
                 passed.compareTo(CREATION) < 0 && polls < CREATION.dividedBy(POLL);
                 polls++) {
-            List<String> candidates =
-                    groupOf(name)
-                            .map(List::of)
-                            .orElseGet(
-                                    () ->
-                                            groups.candidates(name, settings.replicas()).stream()
-                                                    .map(group -> group.status().id())
-                                                    .toList());
-            Optional<String> group =
-                    candidates.stream()
-                            .filter(id -> groups.directory().leader(id).isPresent())
-                            .findFirst();
-            boolean founds =
-                    group.isEmpty()
-                            && !exists(name)
-                            && (candidates.isEmpty() || passed.compareTo(ELECTION) > 0);
-            if (founds && cluster.members().size() < settings.replicas()) {
-                obstacle =
-                        "the cluster has only the nodes "
-                                + cluster.members().stream().map(Member::node).toList();
-                break;
+            List<GroupDirectory.KnownGroup> candidates = groups.candidates(name, replicas);
+            Optional<GroupDirectory.KnownGroup> ready =
+                    candidates.stream().filter(group -> group.leader().isPresent()).findFirst();
+            if (ready.isPresent()) {
+                return ready.get().status().id();
             }
-            try {
-                if (group.isPresent()) {
-                    return createIn(group.get(), queue);
+            if (candidates.isEmpty() || passed.compareTo(ELECTION) > 0) {
+                if (cluster.members().size() < replicas) {
+                    obstacle =
+                            "the cluster has only the nodes "
+                                    + cluster.members().stream().map(Member::node).toList();
+                    break;
                 }
-                if (founds) {
-                    groups.await(groups.found(name, settings.replicas()));
+                try {
+                    groups.await(groups.found(name, replicas));
+                } catch (MpregUnavailableException | MpregTimeoutException e) {
+                    obstacle = String.valueOf(e.getMessage());
                 }
-            } catch (MpregUnavailableException | MpregTimeoutException e) {
-                obstacle = String.valueOf(e.getMessage());
             }
             CompletableFuture<Boolean> pause = new CompletableFuture<>();
             shared.platform.timers().schedule(POLL, () -> pause.complete(true));
@@ -246,37 +259,11 @@ public final class ReplicatedQueues implements QueueReplication {
                 "queue '"
                         + name
                         + "' cannot get "
-                        + settings.replicas()
+                        + replicas
                         + " replicas now: "
                         + obstacle
                         + "; start the missing nodes, or ask for fewer replicas",
                 Map.of("queue", name, "field", "replicas"));
-    }
-
-    private boolean createIn(String group, StoredQueue queue) {
-        Member leader = groups.directory().leader(group).orElseThrow(() -> notLeader(queue.name()));
-        byte[] request =
-                ReplicaCodec.write(
-                        out -> ReplicaCodec.putBytes(out.text(group), RecordForms.bytes(queue)));
-        return Boolean.TRUE.equals(
-                groups.await(
-                        groups.ask(leader, CREATE, request).thenApply(reply -> reply[0] != 0)));
-    }
-
-    private CompletableFuture<byte[]> createHere(BinaryReader request) {
-        LedQueues queues = led.get(request.text());
-        StoredQueue queue = RecordForms.queue(ReplicaCodec.bytes(request));
-        if (queues == null) {
-            throw notLeader(queue.name());
-        }
-        return queues.create(queue)
-                .thenCompose(
-                        created -> {
-                            names.report(queue.name());
-                            return cluster.catalog()
-                                    .propagated()
-                                    .thenApply(any -> new byte[] {(byte) (created ? 1 : 0)});
-                        });
     }
 
     private MpregException notLeader(String name) {

@@ -16,7 +16,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
-import java.util.function.Consumer;
 
 /**
  * The state that all replicas of a group agree on: the content of a queue store, without the
@@ -71,7 +70,7 @@ final class ReplicatedState {
     }
 
     /** Applies an entry, and returns the ordinals of the messages that were stored before. */
-    BitSet apply(long index, byte[] commands, Consumer<StoredQueue> dropped) {
+    BitSet apply(long index, byte[] commands) {
         BinaryReader in = ReplicaCodec.read(commands);
         time = in.number();
         BitSet repeats = new BitSet(0);
@@ -80,7 +79,7 @@ final class ReplicatedState {
         for (int code = in.octet(); code != CommandBatch.END; code = in.octet()) {
             switch (code) {
                 case CommandBatch.DEFINE -> define(RecordForms.queue(ReplicaCodec.bytes(in)));
-                case CommandBatch.DROP -> drop((int) in.number(), dropped);
+                case CommandBatch.DROP -> drop((int) in.number());
                 case CommandBatch.ORIGIN -> origin = origin(in.text());
                 case CommandBatch.PUT, CommandBatch.REPEAT -> {
                     int queue = (int) in.number();
@@ -112,13 +111,11 @@ final class ReplicatedState {
         }
     }
 
-    private void drop(int number, Consumer<StoredQueue> dropped) {
-        StoredQueue queue = queues.remove(number);
-        if (queue != null) {
+    private void drop(int number) {
+        if (queues.remove(number) != null) {
             marks.remove(number);
             messages.removeQueue(number);
             copies.keySet().removeIf(ref -> !messages.contains(ref));
-            dropped.accept(queue);
         }
     }
 

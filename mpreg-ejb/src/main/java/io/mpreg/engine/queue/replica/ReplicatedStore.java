@@ -116,16 +116,8 @@ final class ReplicatedStore implements QueueStore {
         }
     }
 
-    /** Returns a definition with a number, and with the replicas of this group. */
     StoredQueue numbered(StoredQueue queue, int number) {
-        return new StoredQueue(
-                number,
-                queue.name(),
-                queue.settings().withReplicas(identity.size()),
-                queue.paused(),
-                queue.groups(),
-                queue.bindings(),
-                queue.owner());
+        return queue.numbered(number).withReplicas(identity.size());
     }
 
     private static StoredMark shifted(StoredMark mark, long millis) {

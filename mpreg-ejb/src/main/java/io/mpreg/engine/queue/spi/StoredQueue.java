@@ -12,9 +12,10 @@ import java.util.Optional;
  * @param number the number that its messages refer to; never reused for another queue
  * @param paused true if deliveries are stopped
  * @param owner the user or application that made it; empty for none
- * @param created its rank among queues of one name: about the time of its creation in a cluster,
- *     else 0
- * @param movedTo the node that has taken the queue over; empty if it is here
+ * @param created in the data of a release without a registry, about the time of its creation in a
+ *     cluster; else 0
+ * @param movedTo in such data, the node that has the queue; empty if it is here
+ * @param id its id in the registry, which a name that is made again does not share; 0 in such data
  */
 public record StoredQueue(
         int number,
@@ -25,9 +26,10 @@ public record StoredQueue(
         List<QueueBinding> bindings,
         String owner,
         long created,
-        String movedTo) {
+        String movedTo,
+        long id) {
 
-    /** Creates a queue that is here and has no rank. */
+    /** Creates a queue that is here and has no id. */
     public StoredQueue(
             int number,
             String name,
@@ -36,7 +38,7 @@ public record StoredQueue(
             List<StoredGroup> groups,
             List<QueueBinding> bindings,
             String owner) {
-        this(number, name, settings, paused, groups, bindings, owner, 0, "");
+        this(number, name, settings, paused, groups, bindings, owner, 0, "", 0);
     }
 
     /** Creates a queue without an owner. */
@@ -69,10 +71,35 @@ public record StoredQueue(
                 owner);
     }
 
-    /** Returns this definition for another place. */
-    public StoredQueue placed(int newNumber, long rank, String successor) {
+    /** Returns this definition for a store in which it has a number. */
+    public StoredQueue numbered(int newNumber) {
         return new StoredQueue(
-                newNumber, name, settings, paused, groups, bindings, owner, rank, successor);
+                newNumber, name, settings, paused, groups, bindings, owner, created, "", id);
+    }
+
+    /** Returns this definition with an id. */
+    public StoredQueue identified(long newId) {
+        return new StoredQueue(
+                number, name, settings, paused, groups, bindings, owner, created, movedTo, newId);
+    }
+
+    public StoredQueue withReplicas(int replicas) {
+        return new StoredQueue(
+                number,
+                name,
+                settings.withReplicas(replicas),
+                paused,
+                groups,
+                bindings,
+                owner,
+                created,
+                movedTo,
+                id);
+    }
+
+    /** Returns the names of the consumer groups. */
+    public List<String> groupNames() {
+        return groups.stream().flatMap(group -> group.name().stream()).toList();
     }
 
     /**

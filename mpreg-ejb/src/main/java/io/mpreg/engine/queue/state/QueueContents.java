@@ -11,6 +11,7 @@ import io.mpreg.engine.queue.spi.StoredMark;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -107,6 +108,51 @@ public record QueueContents(List<Held> messages, List<StoredMark> marks) {
         return all(state)
                 .filter(copy -> ids.contains(copy.id()))
                 .collect(Collectors.toMap(Copy::id, Copy::ref, Math::min));
+    }
+
+    /**
+     * Returns whether the queue has a message or a dead letter that was sent at or after a time.
+     */
+    public static boolean hasSince(QueueState state, long millis) {
+        return all(state).anyMatch(copy -> copy.sentAt >= millis);
+    }
+
+    /**
+     * Joins a group, and returns the unfinished messages since a time of which it has no copy, each
+     * addressed to it alone.
+     */
+    public static List<Held> lacking(QueueState state, int queue, String group, long millis) {
+        ConsumerGroup heir = state.groups.join(group);
+        Set<Ulid> has =
+                all(state)
+                        .filter(copy -> copy.group == heir.bit)
+                        .map(Copy::id)
+                        .collect(Collectors.toSet());
+        Set<Long> listed = new HashSet<>();
+        return Stream.concat(
+                        state.waiting().stream(),
+                        state.inFlight.select(any -> true).stream().map(DeliveryState::copy))
+                .filter(
+                        copy ->
+                                !copy.terms.isDirected()
+                                        && copy.sentAt >= millis
+                                        && !has.contains(copy.id())
+                                        && listed.add(copy.ref()))
+                .sorted(Comparator.comparingLong(copy -> copy.order))
+                .map(
+                        copy ->
+                                new Held(
+                                        copy.ref,
+                                        new StoredHead(
+                                                queue,
+                                                copy.id(),
+                                                copy.sentAt,
+                                                copy.terms,
+                                                heir.mask(),
+                                                List.of()),
+                                        copy.size,
+                                        StoredCopies.FRESH))
+                .toList();
     }
 
     /** Returns the number of waiting messages. */

@@ -56,7 +56,8 @@ final class QueueRecord {
         }
         // Earlier versions ignore the fields from here on.
         boolean extended =
-                queue.created() != 0
+                queue.id() != 0
+                        || queue.created() != 0
                         || !queue.movedTo().isEmpty()
                         || queue.bindings().stream()
                                 .anyMatch(binding -> binding.guarantee().isPresent());
@@ -65,7 +66,7 @@ final class QueueRecord {
         }
         if (extended) {
             queue.bindings().forEach(binding -> out.text(binding.guarantee().map(Guarantee::name)));
-            out.number(queue.created()).text(queue.movedTo());
+            out.number(queue.created()).text(queue.movedTo()).number(queue.id());
         }
         return out.toBytes();
     }
@@ -119,6 +120,15 @@ final class QueueRecord {
                                 .map(text -> binding.guarantee(Guarantee.valueOf(text)))
                                 .orElse(binding));
         return new StoredQueue(
-                number, name, settings, paused, groups, bindings, owner, in.number(), in.text());
+                number,
+                name,
+                settings,
+                paused,
+                groups,
+                bindings,
+                owner,
+                in.number(),
+                in.text(),
+                in.hasMore() ? in.number() : 0);
     }
 }

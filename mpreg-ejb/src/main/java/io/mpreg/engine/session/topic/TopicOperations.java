@@ -12,6 +12,7 @@ import io.mpreg.api.topic.SlowConsumerPolicy;
 import io.mpreg.api.topic.Subscription;
 import io.mpreg.api.topic.SubscriptionSpec;
 import io.mpreg.api.topic.TopicClient;
+import io.mpreg.concurrent.Futures;
 import io.mpreg.engine.gate.Action;
 import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.memory.IdIndex;
@@ -155,7 +156,17 @@ public final class TopicOperations {
                     feed.open();
                 };
         if (subscription instanceof LocalSubscription local && local.pending().isPresent()) {
-            local.pending().get().whenComplete((done, failure) -> confirm.run());
+            local.pending()
+                    .get()
+                    .whenComplete(
+                            (done, failure) -> {
+                                if (failure == null) {
+                                    confirm.run();
+                                } else {
+                                    feeds.removeValue(feed);
+                                    answer.fail(Futures.unwrap(failure));
+                                }
+                            });
         } else {
             confirm.run();
         }

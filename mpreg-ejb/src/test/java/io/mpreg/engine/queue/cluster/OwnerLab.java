@@ -72,6 +72,7 @@ public class OwnerLab implements AutoCloseable {
                                         s.cluster()));
         IDS.forEach(this::launch);
         pass(100);
+        nodes.settle();
     }
 
     final HeapQueueDisk disk(String id) {

@@ -83,6 +83,7 @@ public final class ReplicaLab implements AutoCloseable {
             start(id, Duration.ZERO);
         }
         advance(200);
+        nodes.settle();
         return this;
     }
 

@@ -8,8 +8,11 @@ import io.mpreg.engine.cluster.spi.Member;
 import io.mpreg.engine.gate.Gate;
 import io.mpreg.engine.memory.MemoryAccount;
 import io.mpreg.engine.queue.cluster.protocol.OwnerFrames;
+import io.mpreg.engine.queue.definition.QueueDefinitions;
+import io.mpreg.engine.queue.definition.QueueHome;
 import io.mpreg.engine.queue.live.QueueContext;
 import io.mpreg.engine.queue.spi.OwnerSettings;
+import io.mpreg.engine.registry.spi.SharedRegistry;
 import io.mpreg.engine.time.Deadlines;
 import io.mpreg.engine.time.Timers;
 import java.time.Duration;
@@ -21,7 +24,12 @@ import org.jspecify.annotations.Nullable;
 
 /** The services that the parts of a node's cluster-wide queues share. */
 public record OwnerContext(
-        Cluster cluster, QueueContext shared, QueueHost host, Gate gate, MemoryAccount memory) {
+        Cluster cluster,
+        QueueContext shared,
+        QueueHost host,
+        QueueDefinitions definitions,
+        Gate gate,
+        MemoryAccount memory) {
     /** The pause between two attempts to reach an owner. */
     public static final Duration RETRY = Duration.ofMillis(25);
 
@@ -32,6 +40,15 @@ public record OwnerContext(
     /** Returns the monotonic time in milliseconds. */
     public long now() {
         return shared.now();
+    }
+
+    public SharedRegistry registry() {
+        return definitions.registry();
+    }
+
+    /** Returns this node's own store as a home. */
+    public QueueHome here() {
+        return QueueHome.node(cluster.self().node());
     }
 
     public boolean isSelf(@Nullable Member member) {

@@ -1,151 +1,147 @@
 package io.mpreg.engine.queue.cluster.directory;
 
+import io.mpreg.api.MpregException;
+import io.mpreg.api.MpregLimitException;
+import io.mpreg.api.queue.QueueSettings;
 import io.mpreg.concurrent.SerialExecutor;
-import io.mpreg.engine.cluster.Cluster;
-import io.mpreg.engine.cluster.spi.Lane;
-import io.mpreg.engine.cluster.spi.Member;
+import io.mpreg.engine.gate.Action;
 import io.mpreg.engine.gate.Permissions;
-import io.mpreg.engine.queue.cluster.protocol.OwnerFrames;
-import io.mpreg.wire.bin.BinaryReader;
+import io.mpreg.engine.gate.UserLimits;
+import io.mpreg.engine.queue.definition.KnownQueue;
+import io.mpreg.engine.queue.definition.QueueDefinition;
+import io.mpreg.engine.queue.definition.QueueDefinitions;
+import io.mpreg.engine.queue.definition.QueueHome;
+import io.mpreg.engine.queue.spi.StoredQueue;
 import java.time.Duration;
-import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Serializes the creation of each name: the arbiter leases it to one node, which creates the queue
- * and gives the lease back when all members know the queue.
+ * The creation of a queue in a cluster. The registry decides who was first, and the queue's home
+ * then makes its store.
  *
  * <p><b>Threads.</b> Thread-safe.
  */
 public final class QueueCreation {
-    private static final Duration LEASE = Duration.ofSeconds(30);
-    private static final Duration ANSWER = Duration.ofSeconds(2);
-
     /** The number of workers that creations for senders may block. */
     private static final int THREADS = 4;
 
-    private final OwnerContext context;
-    private final Cluster cluster;
-    private final QueueDirectory directory;
-    private final List<SerialExecutor<Runnable>> creators;
-    private final AtomicLong tickets = new AtomicLong();
-    private final Map<String, Lease> leases = new ConcurrentHashMap<>();
+    /** Lets a node that is about to serve without a majority still take the request. */
+    private static final Duration SLACK = Duration.ofMillis(500);
 
-    private record Lease(Member holder, long ticket) {}
+    private final OwnerContext context;
+    private final QueueDirectory directory;
+    private final QueueDefinitions definitions;
+    private final List<SerialExecutor<Runnable>> creators;
 
     public QueueCreation(OwnerContext context, QueueDirectory directory) {
         this.context = context;
-        this.cluster = context.cluster();
         this.directory = directory;
+        this.definitions = context.definitions();
         this.creators = Stream.generate(context::serial).limit(THREADS).toList();
-        cluster.onRequest(
-                OwnerFrames.RESERVE,
-                (from, request) -> CompletableFuture.completedFuture(grant(from, request)));
-        cluster.onFrame(
-                OwnerFrames.RELEASE,
-                (from, bytes, at, length) ->
-                        released(from, Arrays.copyOfRange(bytes, at, at + length)));
-        cluster.onLost(member -> leases.values().removeIf(lease -> lease.holder.equals(member)));
     }
 
-    /** Runs a creation on the calling thread; returns false if the name exists. */
-    public boolean create(String name, BooleanSupplier creation) {
-        byte[] request = request(name);
-        return context.await(
-                run(context.await(reserve(name, request, context.now())), request, creation));
+    /**
+     * Creates a queue for a client, which is null if it is the node, and blocks; returns false if
+     * the name exists.
+     */
+    public boolean create(String name, QueueSettings settings, @Nullable Permissions by) {
+        return awaitKnown(name).isEmpty()
+                && context.await(definitions.create(define(name, settings, by)))
+                && store(name);
     }
 
     /** Creates a missing queue for a sender, which is null if it is the node, without blocking. */
     public CompletableFuture<Boolean> createFor(String name, @Nullable Permissions sender) {
-        byte[] request = request(name);
-        return reserve(name, request, context.now())
+        Executor creator = creators.get(Math.floorMod(name.hashCode(), THREADS))::offer;
+        return CompletableFuture.completedFuture(name)
                 .thenComposeAsync(
-                        arbiter ->
-                                run(
-                                        arbiter,
-                                        request,
-                                        () -> {
-                                            context.host().create(name, sender);
-                                            return true;
-                                        }),
-                        creators.get(Math.floorMod(name.hashCode(), THREADS))::offer);
+                        any ->
+                                definitions.find(name) != null
+                                        ? CompletableFuture.completedFuture(false)
+                                        : definitions.create(
+                                                define(
+                                                        name,
+                                                        context.host()
+                                                                .implicitSettings(name, sender),
+                                                        sender)),
+                        creator)
+                .thenApplyAsync(created -> created && store(name), creator);
     }
 
-    private byte[] request(String name) {
-        return OwnerFrames.write(out -> out.text(name).number(tickets.incrementAndGet()));
-    }
-
-    /* The result is the arbiter that has granted the lease; empty if the name exists. */
-    private CompletableFuture<Optional<Member>> reserve(String name, byte[] request, long since) {
-        QueueLocation location = directory.locate(name);
-        if (directory.names().contains(name)) {
-            return CompletableFuture.completedFuture(Optional.empty());
+    /**
+     * Returns a queue, or empty once this node can tell that there is none. It throws if the node
+     * cannot in time.
+     */
+    public Optional<KnownQueue> awaitKnown(String name) {
+        BooleanSupplier decided =
+                () ->
+                        definitions.find(name) != null
+                                || directory.locate(name).state() != QueueLocation.State.UNKNOWN;
+        if (!decided.getAsBoolean()
+                && !context.await(
+                        context.until(decided, context.settings().ownerWait().plus(SLACK)))) {
+            throw directory.locate(name).refusal(name, false);
         }
-        if (location.state() == QueueLocation.State.UNKNOWN) {
-            return reserveLater(name, request, since);
+        return Optional.ofNullable(definitions.find(name));
+    }
+
+    private QueueDefinition define(String name, QueueSettings settings, @Nullable Permissions by) {
+        QueueHome home;
+        if (settings.replicas() > 1) {
+            admitReplicated(name, by);
+            home =
+                    QueueHome.group(
+                            context.host().replication().chooseGroup(name, settings.replicas()));
+        } else {
+            context.host().admit(name, by);
+            home =
+                    directory.hosts().isLeaving()
+                            ? QueueHome.node(directory.hosts().homeFor(name).node())
+                            : context.here();
         }
-        Member arbiter = directory.hosts().arbiter();
-        CompletableFuture<byte[]> answer =
-                context.isSelf(arbiter)
-                        ? CompletableFuture.completedFuture(grant(arbiter, request))
-                        : cluster.ask(arbiter, Lane.CONTROL, OwnerFrames.RESERVE, request, ANSWER);
-        return answer.handle((reply, failure) -> failure == null && reply[0] != 0)
-                .thenCompose(
-                        granted ->
-                                granted
-                                        ? CompletableFuture.completedFuture(Optional.of(arbiter))
-                                        : reserveLater(name, request, since));
+        return QueueDefinition.of(
+                home, StoredQueue.fresh(name, settings, by == null ? "" : by.caller().owner()));
     }
 
-    private CompletableFuture<Optional<Member>> reserveLater(
-            String name, byte[] request, long since) {
-        return QueueLocation.UNKNOWN.isOverdue(context.now() - since, context.settings())
-                ? CompletableFuture.failedFuture(QueueLocation.UNKNOWN.refusal(name, false))
-                : context.later(() -> reserve(name, request, since));
-    }
-
-    private CompletableFuture<Boolean> run(
-            Optional<Member> arbiter, byte[] request, BooleanSupplier creation) {
-        if (arbiter.isEmpty()) {
-            return CompletableFuture.completedFuture(false);
+    private void admitReplicated(String name, @Nullable Permissions by) {
+        int limit = context.shared().settings.maxQueues();
+        List<KnownQueue> replicated =
+                definitions.all().stream().filter(queue -> queue.home().replicated()).toList();
+        if (by != null) {
+            by.authorizeUnlessDenied(Action.ADMINISTER, name);
+            by.limits()
+                    .checkShare(
+                            UserLimits.Resource.QUEUES,
+                            limit,
+                            replicated,
+                            queue -> queue.definition().maker());
         }
-        return CompletableFuture.supplyAsync(creation::getAsBoolean, Runnable::run)
-                .thenCompose(created -> cluster.catalog().propagated().thenApply(known -> created))
-                .whenComplete(
-                        (created, failure) -> {
-                            if (context.isSelf(arbiter.get())) {
-                                released(arbiter.get(), request);
-                            } else {
-                                cluster.send(
-                                        arbiter.get(), Lane.CONTROL, OwnerFrames.RELEASE, request);
-                            }
-                        });
-    }
-
-    private byte[] grant(Member to, byte[] request) {
-        BinaryReader in = OwnerFrames.read(request);
-        String name = in.text();
-        Lease wanted = new Lease(to, in.number());
-        boolean granted =
-                wanted.equals(
-                        leases.computeIfAbsent(
-                                name, key -> directory.names().contains(name) ? null : wanted));
-        if (granted) {
-            context.schedule(LEASE, () -> leases.remove(name, wanted));
+        if (replicated.size() >= limit) {
+            throw MpregLimitException.of(
+                    "the cluster has "
+                            + limit
+                            + " replicated queues, which is the limit (mpreg.queue.max-queues); delete one or raise the limit",
+                    limit);
         }
-        return new byte[] {(byte) (granted ? 1 : 0)};
     }
 
-    private void released(Member by, byte[] request) {
-        BinaryReader in = OwnerFrames.read(request);
-        leases.remove(in.text(), new Lease(by, in.number()));
+    /* The keeper would do this a moment later, but the creator should learn of a full disk. */
+    private boolean store(String name) {
+        KnownQueue known = definitions.find(name);
+        if (known != null && known.home().equals(context.here())) {
+            try {
+                context.host().adopt(known.definition().toStored(known.id()));
+            } catch (MpregException e) {
+                context.awaitDone(definitions.delete(known), context.settings().ownerWait());
+                throw e;
+            }
+        }
+        return true;
     }
 }

@@ -1,5 +1,6 @@
 package io.mpreg.engine.queue.cluster.directory;
 
+import io.mpreg.api.queue.QueueSettings;
 import io.mpreg.engine.gate.Permissions;
 import io.mpreg.engine.queue.live.LiveQueue;
 import io.mpreg.engine.queue.live.QueueReplication;
@@ -7,7 +8,7 @@ import io.mpreg.engine.queue.spi.StoredQueue;
 import java.util.Collection;
 import org.jspecify.annotations.Nullable;
 
-/** The queues in this node's own store. Methods that change them block. */
+/** The queues in this node's stores. Methods that change them block. */
 public interface QueueHost {
     QueueReplication replication();
 
@@ -15,8 +16,14 @@ public interface QueueHost {
 
     Collection<LiveQueue> allOwn();
 
-    /** Creates a queue with the default settings for a sender, which is null if it is the node. */
-    void create(String name, @Nullable Permissions sender);
+    /** Returns the settings of a queue that a sender creates, which is null if it is the node. */
+    QueueSettings implicitSettings(String name, @Nullable Permissions sender);
+
+    /**
+     * Throws if a client, which is null if it is the node, may not add a queue to this node's own
+     * store.
+     */
+    void admit(String name, @Nullable Permissions by);
 
     /**
      * Returns the queue with the name of a definition, and creates it from the definition if it is
@@ -25,19 +32,11 @@ public interface QueueHost {
     LiveQueue adopt(StoredQueue definition);
 
     /** Puts a queue in the place of the closed one that it was rebuilt from. */
-    void reopen(LiveQueue rebuilt);
+    void reopen(HeldQueue rebuilt);
 
     /**
-     * Removes a closed, empty queue. Unless {@code movedTo} is empty, its definition stays in the
-     * store as a forwarding address.
+     * Removes a queue: an open one with its messages and consumers, a closed one after its messages
+     * have left.
      */
-    void remove(LiveQueue queue, String movedTo);
-
-    /** Returns the stored definitions of queues that are on other nodes. */
-    Collection<StoredQueue> forwardingAddresses();
-
-    /** Stores the definition of a queue on another node, unless this node has that name. */
-    void keepForwardingAddress(StoredQueue definition, String node);
-
-    void dropForwardingAddress(String name);
+    void remove(HeldQueue held);
 }

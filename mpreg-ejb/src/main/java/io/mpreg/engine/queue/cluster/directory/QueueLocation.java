@@ -11,11 +11,13 @@ import org.jspecify.annotations.Nullable;
  * The place of a queue, as this node knows it.
  *
  * @param owner the member that serves it; null unless it is {@code SERVED}
- * @param node the id of its present or last owner; empty if none is known
+ * @param node the id of its owner; empty if it has none
+ * @param obstacle what this node waits for, if it is {@code UNKNOWN}
  */
-public record QueueLocation(State state, @Nullable Member owner, String node, boolean replicated) {
-    static final QueueLocation ABSENT = new QueueLocation(State.ABSENT, null, "", false);
-    static final QueueLocation UNKNOWN = new QueueLocation(State.UNKNOWN, null, "", false);
+public record QueueLocation(
+        State state, @Nullable Member owner, String node, boolean replicated, String obstacle) {
+    static final QueueLocation ABSENT = new QueueLocation(State.ABSENT, null, "", false, "");
+
     private static final long RETRY_AFTER_MS = 1_000;
 
     /** The states of a name. */
@@ -26,10 +28,14 @@ public record QueueLocation(State state, @Nullable Member owner, String node, bo
         ELECTING,
         /** Its only owner has left the cluster. */
         AWAY,
-        /** No node has such a queue. */
+        /** The registry has no such queue. */
         ABSENT,
-        /** The catalogs of the other nodes have not arrived yet. */
+        /** This node is not current, and cannot tell. */
         UNKNOWN
+    }
+
+    static QueueLocation unknown(String node, String obstacle) {
+        return new QueueLocation(State.UNKNOWN, null, node, false, obstacle);
     }
 
     /**
@@ -69,7 +75,8 @@ public record QueueLocation(State state, @Nullable Member owner, String node, bo
                             "its owner, node '"
                                     + node
                                     + "', is away; try again when that node is back, send with park, or use a queue with replicas";
-                    case ABSENT, UNKNOWN -> "the nodes have not agreed on its owner yet; try again";
+                    case ABSENT -> "it is being created or deleted; try again";
+                    case UNKNOWN -> "this node is not current: " + obstacle;
                 };
         return MpregException.of(
                 ErrorCode.UNAVAILABLE,

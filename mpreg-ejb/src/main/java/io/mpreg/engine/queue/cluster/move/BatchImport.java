@@ -4,7 +4,6 @@ import io.mpreg.api.Guarantee;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.Ulid;
 import io.mpreg.api.queue.Durability;
-import io.mpreg.api.queue.QueueBinding;
 import io.mpreg.engine.queue.live.LiveQueue;
 import io.mpreg.engine.queue.live.QueueRecovery;
 import io.mpreg.engine.queue.live.WriteResult;
@@ -16,7 +15,9 @@ import io.mpreg.engine.queue.spi.StoredHead;
 import io.mpreg.engine.queue.spi.StoredMark;
 import io.mpreg.engine.queue.spi.StoredMessage;
 import io.mpreg.engine.queue.spi.StoredQueue;
+import io.mpreg.engine.queue.state.Deduplication;
 import io.mpreg.engine.queue.state.QueueContents;
+import io.mpreg.engine.queue.state.QueueState;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -26,10 +27,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Stores one batch in a queue of this node, even beyond its limits. Consumer groups are matched by
- * name.
+ * name. In a merge, the groups that only this queue has get every waiting message.
  *
  * <p><b>Threads.</b> Used by one worker at a time.
  */
@@ -41,6 +43,12 @@ final class BatchImport {
 
     /** The groups here that stand for each group of the sender, one bit each. */
     private final Map<Integer, Long> groups = new HashMap<>();
+
+    /** The groups here that the sender lacks; none in a hand-over. */
+    private long others;
+
+    /** The messages of the batch that are in the queue already; null until it is needed. */
+    private @Nullable Map<Ulid, Long> waitingHere;
 
     private final List<Part> parts = new ArrayList<>();
 
@@ -63,7 +71,7 @@ final class BatchImport {
         if (batch.handOver() && batch.first()) {
             queue.shared().tookOver(queue);
         }
-        adoptDefinition();
+        matchGroups();
         Map<Ulid, Long> present = present();
         List<StoredMark> marks =
                 batch.marks().stream()
@@ -113,7 +121,7 @@ final class BatchImport {
                         workers);
     }
 
-    private void adoptDefinition() {
+    private void matchGroups() {
         for (StoredQueue.StoredGroup group : batch.definition().groups()) {
             groups.put(
                     group.bit(),
@@ -121,18 +129,11 @@ final class BatchImport {
                             .map(name -> queue.call(state -> state.groups().join(name).mask()))
                             .orElseGet(queue::receivers));
         }
-        Set<List<String>> bound =
-                queue.definition().bindings().stream()
-                        .map(QueueBinding::patterns)
-                        .collect(Collectors.toSet());
-        List<QueueBinding> missing =
-                batch.definition().bindings().stream()
-                        .filter(binding -> !bound.contains(binding.patterns()))
-                        .toList();
-        if (!missing.isEmpty()) {
-            missing.forEach(queue.bindings()::bind);
-            queue.save();
-        }
+        others =
+                batch.handOver()
+                        ? 0
+                        : groups.values().stream()
+                                .reduce(queue.receivers(), (rest, bits) -> rest & ~bits);
     }
 
     /*
@@ -190,23 +191,40 @@ final class BatchImport {
             }
         }
         if (waiting != 0 && !isDuplicate(head)) {
-            put(one.message(), waiting, failures);
+            put(one.message(), waiting | others, failures);
         }
     }
 
-    /* With several groups, the message here may have been for other groups than this one. */
+    /* With several groups, a message with this id that is still here may be for other groups than this one. */
     private boolean isDuplicate(StoredHead head) {
         return !batch.handOver()
                 && head.terms().guarantee() == Guarantee.EXACTLY_ONCE
-                && Long.bitCount(queue.receivers()) == 1
                 && queue.call(
-                        state ->
-                                state.deduplication()
-                                                .find(
-                                                        state.deduplication()
-                                                                .lasting(head.terms(), head.id()),
-                                                        state.now())
-                                        != null);
+                        state -> {
+                            Deduplication.FirstSend first =
+                                    state.deduplication()
+                                            .find(
+                                                    state.deduplication()
+                                                            .lasting(head.terms(), head.id()),
+                                                    state.now());
+                            return first != null
+                                    && (Long.bitCount(queue.receivers()) == 1
+                                            || !waitingHere(state).containsKey(head.id()));
+                        });
+    }
+
+    private Map<Ulid, Long> waitingHere(QueueState state) {
+        Map<Ulid, Long> known = waitingHere;
+        if (known == null) {
+            known =
+                    QueueContents.held(
+                            state,
+                            batch.messages().stream()
+                                    .map(one -> one.message().head().id())
+                                    .collect(Collectors.toSet()));
+            waitingHere = known;
+        }
+        return known;
     }
 
     private void put(StoredMessage from, long receivers, StoredCopies copies) {

@@ -6,7 +6,10 @@ import io.mpreg.api.Ulid;
 import io.mpreg.engine.cluster.spi.Member;
 import io.mpreg.engine.queue.cluster.directory.OwnerContext;
 import io.mpreg.engine.queue.cluster.directory.QueueDirectory;
+import io.mpreg.engine.queue.cluster.directory.QueueKeeper;
 import io.mpreg.engine.queue.cluster.protocol.OwnerFrames;
+import io.mpreg.engine.queue.definition.KnownQueue;
+import io.mpreg.engine.queue.definition.QueueHome;
 import io.mpreg.engine.queue.live.LiveQueue;
 import io.mpreg.engine.queue.spi.StoredQueue;
 import java.util.Map;
@@ -18,8 +21,9 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The receiving end of moves. A queue that is handed over is served only after its last batch, or
- * once its sender is lost or silent, so that no new message overtakes the old ones.
+ * The receiving end of moves. This node becomes the home of a queue that is handed over only after
+ * its last batch, or once its sender is lost or silent, so that no new message overtakes the old
+ * ones.
  *
  * <p><b>Threads.</b> Thread-safe.
  */
@@ -27,6 +31,7 @@ final class QueueArrivals {
     private static final long SILENCE_MILLIS = 30_000;
     private final OwnerContext context;
     private final QueueDirectory directory;
+    private final QueueKeeper keeper;
     private final Map<String, HandOver> handOvers = new ConcurrentHashMap<>();
 
     /** The last batch of each source, whose confirmation may not have arrived. */
@@ -34,9 +39,10 @@ final class QueueArrivals {
 
     private record HandOver(Member from, long heardAt) {}
 
-    private record Source(LiveQueue into, String node, long created) {}
+    private record Source(LiveQueue into, String node, int number) {}
 
-    QueueArrivals(OwnerContext context, QueueDirectory directory) {
+    QueueArrivals(OwnerContext context, QueueDirectory directory, QueueKeeper keeper) {
+        this.keeper = keeper;
         this.context = context;
         this.directory = directory;
         context.cluster().onRequest(OwnerFrames.TRANSFER, this::receive);
@@ -45,7 +51,11 @@ final class QueueArrivals {
 
     CompletableFuture<byte[]> receive(Member from, byte[] request) {
         long millis = context.shared().millis();
-        return CompletableFuture.completedFuture(request)
+        // A node that has just started may not know the queue yet.
+        return context.cluster()
+                .standing()
+                .whenCurrent()
+                .thenApply(current -> request)
                 .thenComposeAsync(
                         bytes -> store(from, TransferBatch.of(bytes, millis)), context::execute)
                 .thenApply(done -> new byte[0]);
@@ -58,21 +68,45 @@ final class QueueArrivals {
                 (name, one) -> {
                     if (!context.cluster().members().contains(one.from)
                             || context.now() - one.heardAt > SILENCE_MILLIS) {
-                        serve(name);
+                        if (context.registry().isWritable()) {
+                            serve(name, one.from);
+                        }
                     }
                 });
     }
 
-    private void serve(String name) {
-        handOvers.remove(name);
-        directory.arriving(name, false);
+    private CompletableFuture<Void> serve(String name, Member from) {
+        KnownQueue known = context.definitions().find(name);
+        CompletableFuture<Boolean> moved =
+                known != null && known.home().equals(QueueHome.node(from.node()))
+                        ? context.definitions().move(known, context.here())
+                        : CompletableFuture.completedFuture(false);
+        return moved.thenAccept(
+                any -> {
+                    handOvers.remove(name);
+                    keeper.arriving(name, false);
+                });
+    }
+
+    /** Returns whether the registry's queue of a name is the one that a batch is of. */
+    private boolean isDefined(String name, long id) {
+        KnownQueue known = context.definitions().find(name);
+        return known != null && known.ids().contains(id);
+    }
+
+    private @Nullable LiveQueue pinForMerge(StoredQueue definition) {
+        return isDefined(definition.name(), definition.id())
+                ? directory.pin(definition.name())
+                : null;
     }
 
     private CompletableFuture<Void> store(Member from, TransferBatch batch) {
         String name = batch.definition().name();
         LiveQueue queue =
-                batch.handOver() ? adopt(from, batch.definition()) : directory.served(name);
-        if (queue == null || !queue.pin()) {
+                batch.handOver()
+                        ? adopt(from, batch.definition())
+                        : pinForMerge(batch.definition());
+        if (queue == null) {
             // The sender learns first that this node is leaving, and then chooses another.
             return context.cluster()
                     .catalog()
@@ -89,17 +123,13 @@ final class QueueArrivals {
         return queue.unpinAfter(
                         () ->
                                 storeOnce(
-                                        new Source(
-                                                queue, from.node(), batch.definition().created()),
+                                        new Source(queue, from.node(), batch.definition().number()),
                                         batch))
                 .thenCompose(
-                        stored -> {
-                            if (!batch.last()) {
-                                return CompletableFuture.completedFuture(null);
-                            }
-                            serve(name);
-                            return context.cluster().catalog().propagated();
-                        });
+                        stored ->
+                                batch.last() && batch.handOver()
+                                        ? serve(name, from)
+                                        : CompletableFuture.completedFuture(null));
     }
 
     private CompletableFuture<Void> storeOnce(Source source, TransferBatch batch) {
@@ -119,16 +149,23 @@ final class QueueArrivals {
                         (stored, failure) -> mine.complete(failure == null ? ids : before.join()));
     }
 
-    /* The queue here counts as older than any rest at the sender, because it has the older messages. */
+    /**
+     * Returns the pinned queue that takes a hand-over; null if this node takes none, or still has
+     * another queue of that name.
+     */
     private @Nullable LiveQueue adopt(Member from, StoredQueue definition) {
         String name = definition.name();
-        if (directory.hosts().isLeaving()) {
+        LiveQueue own = context.host().own(name);
+        if (directory.hosts().isLeaving()
+                || !isDefined(name, definition.id())
+                || (own != null
+                        && !(isDefined(name, context.here().idOf(own.definition()))
+                                && !own.isLeaving()))) {
             return null;
         }
-        if (context.host().own(name) == null) {
-            directory.arriving(name, true);
-        }
+        keeper.arriving(name, true);
         handOvers.put(name, new HandOver(from, context.now()));
-        return context.host().adopt(definition.placed(0, definition.created() - 1, ""));
+        LiveQueue queue = context.host().adopt(definition);
+        return queue.pin() ? queue : null;
     }
 }

@@ -2,7 +2,9 @@ package io.mpreg.engine.queue.cluster.move;
 
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
+import io.mpreg.engine.queue.cluster.directory.HeldQueue;
 import io.mpreg.engine.queue.cluster.directory.OwnerContext;
+import io.mpreg.engine.queue.cluster.directory.QueueKeeper;
 import io.mpreg.engine.queue.live.LiveQueue;
 import io.mpreg.engine.queue.live.QueueRecovery;
 import io.mpreg.engine.queue.live.WriteResult;
@@ -14,8 +16,12 @@ import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,7 +37,13 @@ final class QueueDeparture {
     private static final int BATCH_BYTES = 1 << 20;
     private final OwnerContext context;
     private final LiveQueue queue;
-    private final String successor;
+    private final HeldQueue source;
+    private final long id;
+    private final boolean handOver;
+
+    /** The time before which messages are deleted instead of moved. */
+    private final long since;
+
     private final Function<byte[], CompletableFuture<byte[]>> carrier;
     private final CompletableFuture<Integer> outcome = new CompletableFuture<>();
     private QueueContents contents = new QueueContents(List.of(), List.of());
@@ -41,27 +53,28 @@ final class QueueDeparture {
     /**
      * Prepares a move.
      *
-     * @param successor the node that takes the queue over; empty for a merge
+     * @param merge empty for a hand-over
      * @param carrier brings a batch to the other node
      */
     QueueDeparture(
             OwnerContext context,
-            LiveQueue queue,
-            String successor,
+            HeldQueue source,
+            Optional<QueueKeeper.Merge> merge,
             Function<byte[], CompletableFuture<byte[]>> carrier) {
         this.context = context;
-        this.queue = queue;
-        this.successor = successor;
+        this.source = source;
+        this.queue = source.queue();
+        this.id = merge.map(QueueKeeper.Merge::id).orElse(source.id());
+        this.handOver = merge.isEmpty();
+        this.since = merge.map(QueueKeeper.Merge::since).orElse(Long.MIN_VALUE);
         this.carrier = carrier;
     }
 
     /** Moves a queue that has begun to leave. The result is the number of its messages. */
     CompletableFuture<Integer> run() {
-        context.cluster()
-                .catalog()
-                .propagated()
+        CompletableFuture.completedFuture(true)
                 .thenComposeAsync(
-                        known ->
+                        begun ->
                                 context.until(
                                         () -> !queue.isPinned(), ChronoUnit.FOREVER.getDuration()),
                         context::execute)
@@ -88,11 +101,20 @@ final class QueueDeparture {
                 MpregException.of(
                         ErrorCode.UNAVAILABLE,
                         "queue '" + queue.name() + "' moves to another node; try again"));
-        contents =
+        QueueContents all =
                 queue.call(
                         state ->
                                 QueueContents.of(state, queue.number(), context.shared().millis()));
-        next();
+        Map<Boolean, List<QueueContents.Held>> moves =
+                all.messages().stream()
+                        .collect(Collectors.partitioningBy(held -> held.head().sentAt() >= since));
+        contents =
+                new QueueContents(
+                        Objects.requireNonNull(moves.get(true)),
+                        since == Long.MIN_VALUE ? all.marks() : List.of());
+        release(Objects.requireNonNull(moves.get(false)))
+                .thenApply(deleted -> false)
+                .whenCompleteAsync(this::released, context::execute);
     }
 
     private void next() {
@@ -122,8 +144,8 @@ final class QueueDeparture {
         int marksEnd =
                 allMessages ? Math.min(contents.marks().size(), marksMoved + BATCH_ITEMS) : 0;
         return new TransferBatch(
-                queue.definition(),
-                !successor.isEmpty(),
+                queue.definition().identified(id),
+                handOver,
                 messagesMoved == 0,
                 allMessages && marksEnd == contents.marks().size(),
                 messages,
@@ -139,10 +161,14 @@ final class QueueDeparture {
         List<QueueContents.Held> moved = rest().subList(0, batch.messages().size());
         messagesMoved += moved.size();
         marksMoved += batch.marks().size();
+        return release(moved).thenApply(done -> batch.last());
+    }
+
+    private CompletableFuture<Void> release(List<QueueContents.Held> moved) {
         WriteResult[] writes = new WriteResult[moved.size()];
         for (int i = 0; i < writes.length; i++) {
             writes[i] = new WriteResult();
-            context.shared()
+            queue.shared()
                     .store
                     .finish(
                             moved.get(i).ref(),
@@ -150,8 +176,8 @@ final class QueueDeparture {
                             queue.settings().durability(),
                             writes[i]);
         }
-        context.shared().store.drive();
-        return CompletableFuture.allOf(writes).thenApply(done -> batch.last());
+        queue.shared().store.drive();
+        return CompletableFuture.allOf(writes);
     }
 
     private void released(Boolean last, @Nullable Throwable failure) {
@@ -160,7 +186,7 @@ final class QueueDeparture {
                 reopen();
                 outcome.completeExceptionally(failure);
             } else if (last) {
-                context.host().remove(queue, successor);
+                context.host().remove(source);
                 outcome.complete(messagesMoved);
             } else {
                 next();
@@ -171,13 +197,15 @@ final class QueueDeparture {
     }
 
     private void reopen() {
-        QueueRecovery recovery = new QueueRecovery(context.shared());
+        QueueRecovery recovery = new QueueRecovery(queue.shared());
         recovery.queue(queue.definition());
         contents.marks().forEach(recovery::mark);
         rest().forEach(
                         held ->
                                 recovery.message(
                                         held.ref(), held.head(), held.size(), held.copies()));
-        recovery.queues().values().forEach(context.host()::reopen);
+        recovery.queues()
+                .values()
+                .forEach(rebuilt -> context.host().reopen(new HeldQueue(source.home(), rebuilt)));
     }
 }

@@ -5,8 +5,10 @@ import io.mpreg.api.MpregException;
 import io.mpreg.engine.cluster.spi.Lane;
 import io.mpreg.engine.cluster.spi.Member;
 import io.mpreg.engine.log.LogText;
+import io.mpreg.engine.queue.cluster.directory.HeldQueue;
 import io.mpreg.engine.queue.cluster.directory.OwnerContext;
 import io.mpreg.engine.queue.cluster.directory.QueueDirectory;
+import io.mpreg.engine.queue.cluster.directory.QueueKeeper;
 import io.mpreg.engine.queue.cluster.directory.StepLoop;
 import io.mpreg.engine.queue.cluster.protocol.OwnerFrames;
 import io.mpreg.engine.queue.live.LiveQueue;
@@ -15,6 +17,7 @@ import java.lang.System.Logger;
 import java.time.Duration;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -25,8 +28,8 @@ import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 
 /**
- * Decides which queues leave this node: all of them at a hand-over, and each one that loses against
- * another of its name.
+ * Decides which queues leave this node: all of them at a hand-over, and each one whose home is
+ * elsewhere.
  *
  * <p><b>Threads.</b> Thread-safe.
  */
@@ -38,10 +41,12 @@ public final class QueueMoves {
 
     private static final Duration ANSWER = Duration.ofSeconds(20);
     private static final Duration ROLL_CALL = Duration.ofMillis(500);
+    private static final Duration ELECTION = Duration.ofSeconds(5);
     private static final Duration AFTER_FAILURE = Duration.ofSeconds(5);
     private final OwnerContext context;
     private final QueueDirectory directory;
     private final QueueArrivals arrivals;
+    private final QueueKeeper keeper;
     private final StepLoop loop;
 
     /** The names to look at. */
@@ -56,12 +61,13 @@ public final class QueueMoves {
     private volatile CompletableFuture<Boolean> handOver = CompletableFuture.completedFuture(true);
     private int turn;
 
-    public QueueMoves(OwnerContext context, QueueDirectory directory) {
+    public QueueMoves(OwnerContext context, QueueDirectory directory, QueueKeeper keeper) {
+        this.keeper = keeper;
         this.context = context;
         this.directory = directory;
-        this.arrivals = new QueueArrivals(context, directory);
+        this.arrivals = new QueueArrivals(context, directory, keeper);
         this.loop = new StepLoop(context, this::step);
-        directory.watch(this::check);
+        keeper.onMerge(this::check);
     }
 
     /**
@@ -81,13 +87,20 @@ public final class QueueMoves {
         }
         // The answers tell which members are stopping too.
         context.awaitDone(context.cluster().catalog().propagated(), ROLL_CALL);
+        if (!directory.hosts().successors().isEmpty()
+                && !context.await(context.until(context.registry()::isWritable, ELECTION))) {
+            LOG.log(
+                    Logger.Level.WARNING,
+                    "this node keeps its queues, because the registry has no leader; they wait for its return");
+            return;
+        }
         CompletableFuture<Boolean> done = new CompletableFuture<>();
         synchronized (this) {
             handOver = done;
             due.addAll(names);
         }
         loop.wake();
-        context.awaitDone(done.thenCompose(all -> context.cluster().catalog().propagated()), limit);
+        context.awaitDone(done, limit);
         if (done.complete(false)) {
             LOG.log(
                     Logger.Level.WARNING,
@@ -108,7 +121,7 @@ public final class QueueMoves {
     }
 
     private void check(String name) {
-        if (directory.mergeTarget(name) != null && due.add(name)) {
+        if (due.add(name)) {
             loop.wake();
         }
     }
@@ -118,12 +131,8 @@ public final class QueueMoves {
                 names.hasNext() && moving.get() < PARALLEL; ) {
             String name = names.next();
             names.remove();
-            LiveQueue queue = context.host().own(name);
-            if (queue != null
-                    && !queue.isLeaving()
-                    && !queue.isClosed()
-                    && !resting.contains(name)) {
-                consider(queue);
+            if (!resting.contains(name)) {
+                consider(name);
             }
         }
         if (moving.get() == 0 && due.isEmpty()) {
@@ -131,29 +140,33 @@ public final class QueueMoves {
         }
     }
 
-    private void consider(LiveQueue queue) {
-        Member survivor = directory.mergeTarget(queue.name());
+    private void consider(String name) {
+        Optional<QueueKeeper.Merge> merge = keeper.merge(name);
+        LiveQueue own = context.host().own(name);
         List<Member> successors = directory.hosts().successors();
-        if (survivor != null) {
-            move(queue, survivor, true);
+        if (merge.isPresent()) {
+            move(merge.get().source(), merge.get().target(), merge);
         } else if (!handOver.isDone()
                 && !successors.isEmpty()
-                && directory.served(queue.name()) == queue) {
-            move(queue, successors.get(Math.floorMod(turn++, successors.size())), false);
+                && own != null
+                && !own.isLeaving()
+                && directory.served(name) == own) {
+            move(
+                    new HeldQueue(context.here(), own),
+                    successors.get(Math.floorMod(turn++, successors.size())),
+                    merge);
         }
     }
 
-    private void move(LiveQueue queue, Member to, boolean merge) {
+    private void move(HeldQueue source, Member to, Optional<QueueKeeper.Merge> into) {
+        LiveQueue queue = source.queue();
+        boolean merge = into.isPresent();
         String name = queue.name();
         moving.incrementAndGet();
         resting.add(name);
         queue.beginLeaving();
-        directory.refresh(name);
-        new QueueDeparture(
-                        context,
-                        queue,
-                        merge ? "" : to.node(),
-                        batch -> carry(to, batch, context.now()))
+        context.shared().definitionChanged(name);
+        new QueueDeparture(context, source, into, batch -> carry(to, batch, context.now()))
                 .run()
                 .whenComplete(
                         (messages, failure) -> {
@@ -167,7 +180,7 @@ public final class QueueMoves {
                                 LOG.log(
                                         Logger.Level.INFO,
                                         merge
-                                                ? "queue ''{0}'' existed twice; its {1} messages here are now in the queue on node ''{2}'', whose settings apply"
+                                                ? "the {1} messages that this node had of queue ''{0}'' are merged into the queue on node ''{2}''"
                                                 : "queue ''{0}'' is handed over with {1} messages to node ''{2}''",
                                         name,
                                         messages,
@@ -185,7 +198,6 @@ public final class QueueMoves {
                                 } else {
                                     // The successor is stopping too, or is lost.
                                     again.run();
-                                    due.add(name);
                                 }
                             }
                             moving.decrementAndGet();

@@ -18,9 +18,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The types of the frames about queues, and their common fields. */
 public final class OwnerFrames {
-    public static final FrameType RESERVE = new FrameType(56, "reserve a queue name");
-    public static final FrameType RELEASE = new FrameType(57, "release a queue name");
-    public static final FrameType AWAY = new FrameType(58, "queues of absent nodes");
+
     public static final FrameType OPERATION = new FrameType(59, "queue operation");
     public static final FrameType SENDS = new FrameType(60, "send to a queue");
     public static final FrameType TO_OWNER = new FrameType(61, "requests of consumers");

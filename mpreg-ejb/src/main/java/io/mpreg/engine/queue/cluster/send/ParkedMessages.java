@@ -148,7 +148,7 @@ final class ParkedMessages {
                         && target.equals(QueueEngineSettings.UNROUTABLE);
         boolean electing =
                 location.state() == QueueLocation.State.ELECTING
-                        && parking.directory.hosts().isSettled();
+                        && context.cluster().standing().isCurrent();
         boolean hopeless = stalledBy != null || (owner == null && !creates && !electing);
         flushes.removeIf(
                 flush ->

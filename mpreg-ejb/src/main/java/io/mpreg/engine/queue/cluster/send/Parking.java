@@ -9,6 +9,7 @@ import io.mpreg.api.queue.Durability;
 import io.mpreg.api.queue.QueueSettings;
 import io.mpreg.api.queue.QueueSpec;
 import io.mpreg.api.queue.SendReceipt;
+import io.mpreg.engine.queue.cluster.directory.HeldQueue;
 import io.mpreg.engine.queue.cluster.directory.OwnerContext;
 import io.mpreg.engine.queue.cluster.directory.QueueCreation;
 import io.mpreg.engine.queue.cluster.directory.QueueDirectory;
@@ -210,7 +211,7 @@ public final class Parking {
                     if (parked.isUnused()) {
                         byTarget.remove(target);
                         parked.queue.close();
-                        context.host().remove(parked.queue, "");
+                        context.host().remove(new HeldQueue(context.here(), parked.queue));
                     } else {
                         parked.wake();
                     }

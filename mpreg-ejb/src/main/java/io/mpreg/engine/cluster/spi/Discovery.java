@@ -1,0 +1,24 @@
+package io.mpreg.engine.cluster.spi;
+
+import java.util.List;
+
+/**
+ * How far this node has found the nodes that its configuration names.
+ *
+ * @param settled true if it has tried every address, and all nodes that answered are in its view
+ * @param sufficient true if its view has enough of them to found a registry
+ * @param expected the number of nodes that are named, this one included
+ * @param missing the addresses and sources that have not led to a member
+ * @param olderRelease true if a node of a release without a registry has answered since the start
+ * @param idTaken true if the others keep this node out, because another one has its id
+ */
+public record Discovery(
+        boolean settled,
+        boolean sufficient,
+        int expected,
+        List<String> missing,
+        boolean olderRelease,
+        boolean idTaken) {
+    /** The discovery of a node that expects nobody. */
+    public static final Discovery NOBODY = new Discovery(true, true, 1, List.of(), false, false);
+}

@@ -1,0 +1,109 @@
+package io.mpreg.engine.consensus;
+
+import io.mpreg.api.MpregRequestException;
+import io.mpreg.engine.cluster.Cluster;
+import io.mpreg.engine.consensus.raft.ConsensusFrames;
+import io.mpreg.engine.consensus.raft.ReplicaHost;
+import io.mpreg.engine.consensus.spi.ElasticMachine;
+import io.mpreg.engine.consensus.spi.MachineImage;
+import io.mpreg.engine.consensus.spi.ReplicaDisk;
+import io.mpreg.engine.consensus.spi.ReplicaIdentity;
+import io.mpreg.engine.memory.MemoryAccount;
+import io.mpreg.engine.time.Platform;
+import java.time.Duration;
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+
+/**
+ * The groups of an {@link ElasticMachine}, as one node sees them. A cluster has one; more exist
+ * only until nodes that were apart have met.
+ *
+ * <p><b>Threads.</b> Thread-safe.
+ */
+public final class VotingGroups implements AutoCloseable {
+    private final Cluster cluster;
+    private final GroupDirectory directory;
+    private final HostedReplicas replicas;
+    private final SplittableRandom random;
+
+    /**
+     * Creates the groups of a node that has not joined its cluster yet.
+     *
+     * @param disk closed with the groups
+     */
+    public VotingGroups(
+            Cluster cluster,
+            Platform platform,
+            MemoryAccount memory,
+            ReplicaDisk disk,
+            Supplier<ElasticMachine> machines) {
+        ConsensusFrames frames = ConsensusFrames.VOTERS;
+        this.cluster = cluster;
+        this.random = new SplittableRandom(~cluster.self().incarnation());
+        this.directory = new GroupDirectory(cluster, frames.catalogKind());
+        this.replicas =
+                new HostedReplicas(
+                        new ReplicaHost(
+                                cluster,
+                                frames,
+                                platform,
+                                memory,
+                                Duration.ZERO,
+                                this::token,
+                                List::of,
+                                directory::announce,
+                                new LongAdder()),
+                        disk,
+                        directory,
+                        identity -> machines.get());
+    }
+
+    /** Restores this node's replicas. It accepts a new one if its group passes a test. */
+    public void start(Predicate<String> accepted) {
+        cluster.onRequest(
+                ConsensusFrames.VOTERS.join(),
+                (from, request) -> {
+                    ReplicaIdentity identity = ReplicaIdentity.of(request);
+                    if (!accepted.test(identity.group())) {
+                        throw MpregRequestException.notFound("group", identity.group());
+                    }
+                    return replicas.join(identity).thenApply(joined -> new byte[0]);
+                });
+        replicas.start();
+    }
+
+    public GroupDirectory directory() {
+        return directory;
+    }
+
+    /**
+     * Founds a group with this node as its only voter. Its machine begins with an image at a log
+     * index.
+     */
+    public CompletableFuture<?> found(String group, long index, MachineImage image) {
+        return replicas.found(group, index, image);
+    }
+
+    /** Returns the groups that have a replica on this node. */
+    public List<String> hosted() {
+        return replicas.groups();
+    }
+
+    /** Deletes this node's replica of a group. */
+    public CompletableFuture<?> discard(String group) {
+        return replicas.discard(group);
+    }
+
+    private synchronized long token() {
+        return random.nextLong(1, Long.MAX_VALUE);
+    }
+
+    @Override
+    public void close() {
+        replicas.close();
+    }
+}

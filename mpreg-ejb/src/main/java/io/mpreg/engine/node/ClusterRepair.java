@@ -1,0 +1,101 @@
+package io.mpreg.engine.node;
+
+import io.mpreg.api.ErrorCode;
+import io.mpreg.api.MpregException;
+import io.mpreg.api.MpregRequestException;
+import io.mpreg.engine.cluster.Cluster;
+import io.mpreg.engine.queue.QueueEngine;
+import io.mpreg.engine.queue.QueueReplicas;
+import io.mpreg.engine.queue.spi.LostGroup;
+import io.mpreg.engine.registry.ClusterRegistry;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/**
+ * An operator's commands for nodes that are gone for good. Nothing that such a node has stored is
+ * given up: if it returns, its definitions and messages are imported.
+ *
+ * <p><b>Threads.</b> Thread-safe. Every method blocks.
+ */
+public final class ClusterRepair {
+    private final Cluster cluster;
+    private final ClusterRegistry registry;
+    private final QueueEngine queues;
+    private final QueueReplicas replicas;
+
+    /**
+     * The effects of forgetting a node.
+     *
+     * @param emptied the queues that it owned, which start empty on other nodes
+     * @param replaced the groups whose replica on it moves to another node
+     * @param incomplete the groups that keep lacking that replica, for want of a further node or of
+     *     a leader
+     */
+    public record Forgotten(List<String> emptied, List<String> replaced, List<String> incomplete) {}
+
+    /**
+     * The parts of the cluster that have lost their majority.
+     *
+     * @param registry empty if the registry has a leader, or can elect one
+     */
+    public record Losses(Optional<ClusterRegistry.Recovery> registry, List<LostGroup> groups) {}
+
+    private ClusterRepair(Systems systems, ClusterRegistry registry) {
+        this.cluster = systems.cluster().orElseThrow();
+        this.registry = registry;
+        this.queues = systems.queues();
+        this.replicas = systems.replicas();
+    }
+
+    static Optional<ClusterRepair> of(Systems systems) {
+        return systems.sharedRegistry().map(registry -> new ClusterRepair(systems, registry));
+    }
+
+    /**
+     * Removes a node from the cluster, and gives its queues and replicas to others. It is safe to
+     * repeat after a failure.
+     */
+    public Forgotten forget(String node) {
+        if (cluster.member(node).isPresent()) {
+            throw MpregException.of(
+                    ErrorCode.CONFLICT,
+                    "node '" + node + "' is running; stop it first, and it hands over its queues",
+                    Map.of("node", node));
+        }
+        List<String> groups = replicas.groupsOn(node);
+        if (!cluster.standing().nodes().contains(node)
+                && queues.ownedBy(node).isEmpty()
+                && groups.isEmpty()) {
+            throw MpregRequestException.notFound("node", node);
+        }
+        registry.forget(node);
+        List<String> emptied = queues.replaceOwner(node);
+        Map<Boolean, List<String>> moved =
+                groups.stream()
+                        .collect(Collectors.partitioningBy(group -> replicas.replace(group, node)));
+        return new Forgotten(
+                emptied,
+                Objects.requireNonNull(moved.get(true)),
+                Objects.requireNonNull(moved.get(false)));
+    }
+
+    /** Returns what {@link #recover} would do now. */
+    public Losses losses() {
+        return new Losses(registry.neededRecovery(), replicas.lost());
+    }
+
+    /**
+     * Continues the registry and each group without a majority from its best surviving copy, and
+     * returns what it has recovered.
+     */
+    public Losses recover() {
+        Optional<ClusterRegistry.Recovery> needed = registry.neededRecovery();
+        registry.recover();
+        List<LostGroup> groups = replicas.lost();
+        groups.forEach(replicas::recover);
+        return new Losses(needed, groups);
+    }
+}

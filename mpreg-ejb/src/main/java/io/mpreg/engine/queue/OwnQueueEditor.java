@@ -1,0 +1,49 @@
+package io.mpreg.engine.queue;
+
+import io.mpreg.api.queue.QueueBinding;
+import io.mpreg.api.queue.QueueSettings;
+import io.mpreg.api.queue.QueueSpec;
+import io.mpreg.engine.queue.live.LiveQueue;
+import io.mpreg.engine.queue.live.QueueEditor;
+import io.mpreg.engine.topic.TopicPattern;
+import java.util.List;
+
+/** The changes of a queue that only this node knows. */
+record OwnQueueEditor(OwnQueues queues, LiveQueue queue) implements QueueEditor {
+    @Override
+    public String maker() {
+        return queue.owner();
+    }
+
+    @Override
+    public boolean has(QueueBinding binding) {
+        return queue.bindings().has(binding);
+    }
+
+    @Override
+    public boolean bind(QueueBinding binding) {
+        boolean changes = !has(binding);
+        queue.bindings().bind(binding);
+        queue.save();
+        return changes;
+    }
+
+    @Override
+    public List<String> unbind(List<TopicPattern> patterns) {
+        List<String> removed = queue.bindings().unbind(patterns);
+        if (!removed.isEmpty()) {
+            queue.save();
+        }
+        return removed;
+    }
+
+    @Override
+    public QueueSettings configure(QueueSpec spec) {
+        return queue.configure(spec);
+    }
+
+    @Override
+    public boolean delete() {
+        return queues.delete(queue);
+    }
+}

@@ -1,0 +1,110 @@
+package io.mpreg.engine.queue.cluster;
+
+import io.mpreg.engine.log.LogText;
+import io.mpreg.engine.queue.cluster.directory.OwnerContext;
+import io.mpreg.engine.queue.cluster.directory.QueueHosts;
+import io.mpreg.engine.queue.definition.KnownQueue;
+import io.mpreg.engine.queue.definition.QueueHome;
+import io.mpreg.engine.time.Deadlines;
+import java.lang.System.Logger;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
+
+/**
+ * Gives new homes to the queues of nodes that stay away. They start empty, and their messages
+ * follow if the node returns.
+ *
+ * <p><b>Threads.</b> Thread-safe.
+ */
+public final class AbsentOwners {
+    private static final Logger LOG = System.getLogger(AbsentOwners.class.getName());
+    private static final int MOVES_PER_ROUND = 256;
+
+    private final OwnerContext context;
+    private final QueueHosts hosts;
+
+    /**
+     * The monotonic time since which each absent home has been missed by this node while it was
+     * current.
+     */
+    private final Map<QueueHome, Long> since = new ConcurrentHashMap<>();
+
+    private volatile CompletableFuture<?> moving = CompletableFuture.completedFuture(true);
+
+    AbsentOwners(OwnerContext context, QueueHosts hosts) {
+        this.context = context;
+        this.hosts = hosts;
+    }
+
+    /** Takes over this node's share of the queues whose owners have been away for too long. */
+    void replaceOverdue() {
+        Duration patience = context.shared().settings.replication().replaceAfter();
+        List<QueueHome> absent =
+                context.definitions().homes().stream()
+                        .filter(
+                                home ->
+                                        !home.replicated()
+                                                && context.cluster().member(home.id()).isEmpty()
+                                                && context.cluster().standing().isCurrent())
+                        .toList();
+        since.keySet().retainAll(absent);
+        absent.forEach(home -> since.putIfAbsent(home, context.now()));
+        if (patience.isZero()
+                || !moving.isDone()
+                || hosts.isLeaving()
+                || !context.registry().isWritable()) {
+            return;
+        }
+        moving =
+                CompletableFuture.allOf(
+                        absent.stream()
+                                .filter(
+                                        home ->
+                                                context.now()
+                                                                - since.getOrDefault(
+                                                                        home, context.now())
+                                                        >= Deadlines.millis(patience))
+                                .flatMap(this::queuesAt)
+                                .filter(queue -> context.isSelf(hosts.homeFor(queue.name())))
+                                .limit(MOVES_PER_ROUND)
+                                .map(
+                                        queue ->
+                                                context.definitions()
+                                                        .move(queue, context.here())
+                                                        .thenAccept(
+                                                                moved -> {
+                                                                    if (moved) {
+                                                                        LOG.log(
+                                                                                Logger.Level
+                                                                                        .WARNING,
+                                                                                "queue ''{0}'' starts empty on this node, because node ''{1}'' is still away (mpreg.queue.replace-after); the two are merged if it returns",
+                                                                                queue.name(),
+                                                                                LogText.of(
+                                                                                        queue.home()
+                                                                                                .id()));
+                                                                    }
+                                                                }))
+                                .toArray(CompletableFuture<?>[]::new));
+    }
+
+    /**
+     * Gives the queues of a node that is gone for good to the members, and returns their names. It
+     * blocks.
+     */
+    public List<String> replace(String node) {
+        return context.definitions()
+                .moveAll(
+                        queuesAt(QueueHome.node(node)).toList(),
+                        queue -> QueueHome.node(hosts.homeFor(queue.name()).node()));
+    }
+
+    private Stream<KnownQueue> queuesAt(QueueHome home) {
+        return context.definitions().at(home).stream()
+                .flatMap(name -> Stream.ofNullable(context.definitions().find(name)))
+                .filter(queue -> queue.home().equals(home));
+    }
+}

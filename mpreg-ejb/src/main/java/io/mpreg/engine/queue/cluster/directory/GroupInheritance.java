@@ -1,0 +1,73 @@
+package io.mpreg.engine.queue.cluster.directory;
+
+import io.mpreg.api.MpregException;
+import io.mpreg.engine.queue.live.LiveQueue;
+import io.mpreg.engine.queue.live.QueueRecovery;
+import io.mpreg.engine.queue.live.WriteResult;
+import io.mpreg.engine.queue.spi.MessageContent;
+import io.mpreg.engine.queue.spi.StoredMessage;
+import io.mpreg.engine.queue.state.QueueContents;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/** Gives a consumer group copies of the messages that waited before a queue had it. It blocks. */
+record GroupInheritance(OwnerContext context, LiveQueue queue) {
+    private static final int BATCH_BYTES = 1 << 20;
+
+    /** Joins a group, and gives it the unfinished messages that were sent since a time. */
+    void join(String group, long since) {
+        List<QueueContents.Held> lacking =
+                queue.call(state -> QueueContents.lacking(state, queue.number(), group, since));
+        Map<QueueContents.Held, WriteResult> batch = new LinkedHashMap<>();
+        long bytes = 0;
+        for (QueueContents.Held message : lacking) {
+            content(message)
+                    .ifPresent(
+                            content -> {
+                                WriteResult written = new WriteResult();
+                                queue.shared()
+                                        .store
+                                        .put(
+                                                new StoredMessage(message.head(), content),
+                                                queue.settings().durability(),
+                                                written);
+                                batch.put(message, written);
+                            });
+            bytes += message.size();
+            if (bytes >= BATCH_BYTES) {
+                accept(batch);
+                bytes = 0;
+            }
+        }
+        accept(batch);
+    }
+
+    private Optional<MessageContent> content(QueueContents.Held message) {
+        try {
+            return Optional.of(queue.read(message.ref()));
+        } catch (MpregException e) {
+            if (queue.call(state -> QueueContents.held(state, Set.of(message.head().id())))
+                    .isEmpty()) {
+                // The other groups have just finished it, so it no longer waits.
+                return Optional.empty();
+            }
+            throw e;
+        }
+    }
+
+    private void accept(Map<QueueContents.Held, WriteResult> batch) {
+        queue.shared().store.drive();
+        QueueRecovery recovery = QueueRecovery.into(queue);
+        batch.forEach(
+                (message, written) ->
+                        recovery.message(
+                                context.await(written),
+                                message.head(),
+                                message.size(),
+                                message.copies()));
+        batch.clear();
+    }
+}

@@ -1,0 +1,342 @@
+package io.mpreg.engine.queue.cluster.directory;
+
+import io.mpreg.api.MpregException;
+import io.mpreg.concurrent.SerialExecutor;
+import io.mpreg.engine.cluster.spi.Member;
+import io.mpreg.engine.queue.definition.KnownQueue;
+import io.mpreg.engine.queue.definition.QueueDefinition;
+import io.mpreg.engine.queue.definition.QueueDefinitions;
+import io.mpreg.engine.queue.definition.QueueHome;
+import io.mpreg.engine.queue.live.LiveQueue;
+import io.mpreg.engine.queue.spi.StoredQueue;
+import io.mpreg.engine.queue.state.QueueContents;
+import io.mpreg.engine.registry.spi.SharedRegistry;
+import io.mpreg.engine.topic.TopicName;
+import java.lang.System.Logger;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Makes this node's stores agree with the registry. It looks at a name whenever its definition or
+ * its queue changes.
+ *
+ * <pre>
+ * a stored queue whose id                    is
+ * is deleted                                 removed; what it took after the deletion goes to the queue that has its name now
+ * the registry does not know                 imported
+ * has its home here                          given the registry's settings, bindings and groups
+ * has its home elsewhere                     merged into that one
+ * a queue whose home is here, but no store   created empty
+ * </pre>
+ *
+ * <p><b>Threads.</b> Thread-safe. One name is looked at by one worker at a time.
+ */
+public final class QueueKeeper {
+    private static final Logger LOG = System.getLogger(QueueKeeper.class.getName());
+    private static final int THREADS = 2;
+
+    private final OwnerContext context;
+    private final QueueDirectory directory;
+    private final QueueDefinitions definitions;
+    private final SharedRegistry registry;
+    private final List<SerialExecutor<Runnable>> workers;
+    private final Set<String> due = ConcurrentHashMap.newKeySet();
+    private final AtomicInteger looking = new AtomicInteger();
+
+    /** The names to look at again in the next round. */
+    private final Set<String> postponed = new ConcurrentSkipListSet<>();
+
+    /** The names whose definitions this node is changing. */
+    private final Set<String> reporting = ConcurrentHashMap.newKeySet();
+
+    /** The groups that have inherited, while the registry does not say so yet. */
+    private final Map<String, List<String>> inherited = new ConcurrentHashMap<>();
+
+    /** The deleted queues whose later messages are still to be merged. */
+    private final Set<String> salvaging = ConcurrentHashMap.newKeySet();
+
+    /** The queues that are being handed to this node. */
+    private final Set<String> arriving = ConcurrentHashMap.newKeySet();
+
+    private final AtomicBoolean surveyed = new AtomicBoolean();
+    private volatile Consumer<String> merger = name -> {};
+    private volatile boolean closed;
+
+    /**
+     * The move of a queue's messages into the queue of its name elsewhere.
+     *
+     * @param id the id of that queue
+     * @param since the time before which the messages are deleted instead
+     */
+    public record Merge(HeldQueue source, Member target, long id, long since) {}
+
+    public QueueKeeper(OwnerContext context, QueueDirectory directory) {
+        this.context = context;
+        this.directory = directory;
+        this.definitions = context.definitions();
+        this.registry = definitions.registry();
+        this.workers = Stream.generate(context::serial).limit(THREADS).toList();
+    }
+
+    /** Offers the stored queues that the registry lacks, and follows the directory. */
+    public void start() {
+        boolean fresh = registry.isFresh();
+        definitions.offer(
+                context.here(),
+                context.host().allOwn().stream()
+                        .filter(queue -> !queue.name().startsWith(TopicName.CONTROL_PREFIX))
+                        .filter(queue -> fresh || !isKnown(new HeldQueue(context.here(), queue)))
+                        .map(LiveQueue::definition)
+                        .toList());
+        context.host()
+                .replication()
+                .restored()
+                .forEach((group, queues) -> definitions.offer(QueueHome.group(group), queues));
+        directory.watch(this::check);
+        registry.onCurrent(() -> context.execute(this::checkAll));
+        registry.keepLapseWhile(() -> !surveyed.get() || looking.get() > 0 || !salvaging.isEmpty());
+        context.host().allOwn().forEach(queue -> check(queue.name()));
+    }
+
+    /** Sets the listener for the names that have a {@link #merge}. It must not block. */
+    public void onMerge(Consumer<String> listener) {
+        merger = listener;
+    }
+
+    /** Sets whether a queue is being handed to this node, so that it is not merged back. */
+    public void arriving(String name, boolean value) {
+        if (value) {
+            arriving.add(name);
+        } else if (arriving.remove(name)) {
+            check(name);
+        }
+    }
+
+    /** Looks again at the names whose upkeep has failed or had to wait. */
+    public void retry() {
+        for (String name : List.copyOf(postponed)) {
+            postponed.remove(name);
+            check(name);
+        }
+    }
+
+    public void close() {
+        closed = true;
+    }
+
+    private void checkAll() {
+        List<String> missing =
+                definitions.at(context.here()).stream()
+                        .filter(name -> context.host().own(name) == null)
+                        .toList();
+        if (!surveyed.get() && !missing.isEmpty()) {
+            LOG.log(
+                    Logger.Level.WARNING,
+                    "this node''s data folder lacks {0} queues that it owns, such as ''{1}''. They start empty, with their settings, groups and bindings",
+                    missing.size(),
+                    missing.get(0));
+        }
+        missing.forEach(this::check);
+        context.host().allOwn().forEach(queue -> check(queue.name()));
+        context.host().replication().all().forEach(queue -> check(queue.name()));
+        retry();
+        surveyed.set(true);
+    }
+
+    private void check(String name) {
+        KnownQueue known = definitions.find(name);
+        boolean concerned =
+                (known != null && isHere(known))
+                        || !directory.held(name).isEmpty()
+                        || salvaging.contains(name);
+        if (concerned && due.add(name)) {
+            looking.incrementAndGet();
+            workers.get(Math.floorMod(name.hashCode(), THREADS)).offer(() -> look(name));
+        }
+    }
+
+    private boolean isHere(KnownQueue known) {
+        return known.home().replicated()
+                ? context.isSelf(context.host().replication().leader(known.name()).orElse(null))
+                : known.home().equals(context.here());
+    }
+
+    private boolean isKnown(HeldQueue held) {
+        KnownQueue known = definitions.find(held.queue().name());
+        return known != null && known.ids().contains(held.id());
+    }
+
+    private void look(String name) {
+        due.remove(name);
+        try {
+            if (!closed) {
+                keep(name);
+            }
+        } catch (MpregException e) {
+            LOG.log(Logger.Level.DEBUG, "the upkeep of a queue is put off", e);
+            postponed.add(name);
+        } finally {
+            looking.decrementAndGet();
+        }
+    }
+
+    private void keep(String name) {
+        boolean salvages = false;
+        for (HeldQueue held : directory.held(name)) {
+            if (registry.isDeleted(held.id())) {
+                salvages |= !held.isOpen() || !remove(held);
+            } else if (held.isOpen()) {
+                keepOpen(held, definitions.find(name));
+            }
+        }
+        if (salvages) {
+            salvaging.add(name);
+            postponed.add(name);
+        } else {
+            salvaging.remove(name);
+        }
+        KnownQueue known = definitions.find(name);
+        if (known != null
+                && isHere(known)
+                && directory.held(name).stream()
+                        .noneMatch(held -> held.home().equals(known.home()))) {
+            create(known);
+        }
+        merge(name).ifPresent(any -> merger.accept(name));
+    }
+
+    private void keepOpen(HeldQueue held, @Nullable KnownQueue known) {
+        String name = held.queue().name();
+        if (known == null || !known.ids().contains(held.id())) {
+            definitions.offer(held.home(), List.of(held.queue().definition()));
+        } else if (held.home().equals(known.home())) {
+            conform(held.queue(), known);
+        } else if (!arriving.contains(name)) {
+            report(
+                    known,
+                    present -> present.withGroups(held.queue().definition().groupNames(), true));
+            postponed.add(name);
+        }
+    }
+
+    /**
+     * Removes a deleted queue; returns false if it has confirmed messages for the queue that has
+     * its name now.
+     */
+    private boolean remove(HeldQueue held) {
+        // The registry is asked, because the definitions follow it a moment later.
+        boolean replaced =
+                definitions
+                        .homeInRegistry(held.queue().name())
+                        .filter(home -> !home.equals(held.home()))
+                        .isPresent();
+        OptionalLong lapse = registry.lapsedAt();
+        if (replaced
+                && lapse.isPresent()
+                && held.queue().call(state -> QueueContents.hasSince(state, lapse.getAsLong()))) {
+            return false;
+        }
+        context.host().remove(held);
+        return true;
+    }
+
+    private void create(KnownQueue known) {
+        StoredQueue empty = known.definition().toStored(known.id());
+        if (!context.cluster().standing().isCurrent() && !registry.actsAlone()) {
+            postponed.add(known.name());
+        } else if (known.home().replicated()) {
+            context.host()
+                    .replication()
+                    .create(known.home().id(), empty)
+                    .exceptionally(failure -> postponed.add(known.name()));
+        } else {
+            context.host().adopt(empty);
+        }
+    }
+
+    /* Only the queue's node knows when a group is abandoned, and of a first group that has attached while it was not current. */
+    private void conform(LiveQueue queue, KnownQueue known) {
+        String name = known.name();
+        QueueDefinition wanted = known.definition();
+        Optional<KnownQueue> before = directory.conformed(queue);
+        List<String> has = queue.definition().groupNames();
+        List<String> abandoned =
+                before.stream()
+                        .flatMap(one -> one.definition().groups().stream())
+                        .filter(group -> !has.contains(group))
+                        .toList();
+        List<String> heirs =
+                wanted.inheriting().stream().filter(group -> !abandoned.contains(group)).toList();
+        for (String group : wanted.groups()) {
+            if (heirs.contains(group) && !inherited.getOrDefault(name, List.of()).contains(group)) {
+                new GroupInheritance(context, queue).join(group, Long.MIN_VALUE);
+            } else if (!has.contains(group) && !abandoned.contains(group)) {
+                // The messages that this node has confirmed while it missed the group are the
+                // group's too.
+                registry.lapsedAt()
+                        .ifPresentOrElse(
+                                since -> new GroupInheritance(context, queue).join(group, since),
+                                () -> queue.run(state -> state.groups().join(group)));
+            }
+        }
+        inherited.compute(name, (same, earlier) -> heirs.isEmpty() ? null : heirs);
+        if (!before.equals(Optional.of(known))) {
+            if (!wanted.without(abandoned, List.of()).isMetBy(queue.definition())) {
+                queue.conform(wanted.settings(), wanted.bindings());
+            }
+            directory.conformed(queue, known);
+        }
+        report(known, present -> present.without(abandoned, heirs).withGroups(has, false));
+    }
+
+    /** Changes a definition in the background, if that changes anything. */
+    private void report(KnownQueue known, UnaryOperator<QueueDefinition> change) {
+        if (change.apply(known.definition()).equals(known.definition())) {
+            return;
+        }
+        postponed.add(known.name());
+        if (registry.isWritable() && reporting.add(known.name())) {
+            definitions
+                    .maintain(known, change)
+                    .whenComplete((changed, failure) -> reporting.remove(known.name()));
+        }
+    }
+
+    /** Returns the merge that is due for a name, if it can begin. */
+    public Optional<Merge> merge(String name) {
+        KnownQueue known = definitions.find(name);
+        Member target = directory.locate(name).owner();
+        if (known == null || target == null || arriving.contains(name) || !registry.isWritable()) {
+            return Optional.empty();
+        }
+        for (HeldQueue held : directory.held(name)) {
+            if (held.isOpen() && !held.home().equals(known.home())) {
+                QueueDefinition definition = known.definition();
+                if (known.ids().contains(held.id())
+                        && definition
+                                .withGroups(held.queue().definition().groupNames(), true)
+                                .equals(definition)) {
+                    return Optional.of(new Merge(held, target, known.id(), Long.MIN_VALUE));
+                }
+                OptionalLong lapse = registry.lapsedAt();
+                if (registry.isDeleted(held.id())
+                        && salvaging.contains(name)
+                        && lapse.isPresent()) {
+                    return Optional.of(new Merge(held, target, known.id(), lapse.getAsLong()));
+                }
+            }
+        }
+        return Optional.empty();
+    }
+}

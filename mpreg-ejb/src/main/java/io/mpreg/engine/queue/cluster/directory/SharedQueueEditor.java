@@ -1,0 +1,87 @@
+package io.mpreg.engine.queue.cluster.directory;
+
+import io.mpreg.api.queue.QueueBinding;
+import io.mpreg.api.queue.QueueSettings;
+import io.mpreg.api.queue.QueueSpec;
+import io.mpreg.engine.queue.definition.KnownQueue;
+import io.mpreg.engine.queue.definition.QueueDefinition;
+import io.mpreg.engine.queue.live.QueueArguments;
+import io.mpreg.engine.queue.live.QueueBindings;
+import io.mpreg.engine.queue.live.QueueEditor;
+import io.mpreg.engine.topic.TopicPattern;
+import java.util.List;
+import java.util.function.UnaryOperator;
+
+/**
+ * The changes of a queue in the registry. Any node makes them, also while the queue's owner is
+ * away.
+ */
+public record SharedQueueEditor(OwnerContext context, KnownQueue queue) implements QueueEditor {
+    @Override
+    public String maker() {
+        return queue.definition().maker();
+    }
+
+    @Override
+    public boolean has(QueueBinding binding) {
+        return bindings(queue.definition()).has(binding);
+    }
+
+    @Override
+    public boolean bind(QueueBinding binding) {
+        return !bindings(
+                        change(
+                                present -> {
+                                    QueueBindings all = bindings(present);
+                                    all.bind(binding);
+                                    return present.withBindings(all.all());
+                                }))
+                .has(binding);
+    }
+
+    @Override
+    public List<String> unbind(List<TopicPattern> patterns) {
+        return bindings(
+                        change(
+                                present -> {
+                                    QueueBindings all = bindings(present);
+                                    all.unbind(patterns);
+                                    return present.withBindings(all.all());
+                                }))
+                .unbind(patterns);
+    }
+
+    @Override
+    public QueueSettings configure(QueueSpec spec) {
+        return QueueArguments.changed(
+                spec,
+                change(present -> present.with(QueueArguments.changed(spec, present.settings())))
+                        .settings());
+    }
+
+    /** Makes sure that the queue has a consumer group. */
+    public void join(String group) {
+        List<String> groups = queue.definition().groups();
+        // The first group takes all that the queue has, so no other node needs to know it in time.
+        boolean waits =
+                !groups.isEmpty()
+                        || context.registry().isWritable()
+                        || context.registry().actsAlone();
+        if (!groups.contains(group) && waits) {
+            change(present -> present.withGroups(List.of(group), false));
+        }
+    }
+
+    @Override
+    public boolean delete() {
+        return context.await(context.definitions().delete(queue));
+    }
+
+    private QueueDefinition change(UnaryOperator<QueueDefinition> edit) {
+        return context.await(context.definitions().update(queue, edit));
+    }
+
+    private static QueueBindings bindings(QueueDefinition of) {
+        return QueueBindings.of(of.name(), of.bindings());
+    }
+}

@@ -1,0 +1,79 @@
+package io.mpreg.engine.queue.definition;
+
+import io.mpreg.api.queue.QueueBinding;
+import io.mpreg.api.queue.QueueSettings;
+import io.mpreg.engine.queue.live.QueueArguments;
+import io.mpreg.engine.queue.live.QueueBindings;
+import io.mpreg.engine.registry.spi.Definition;
+import io.mpreg.engine.registry.spi.DefinitionKind;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/**
+ * The rule for two queues of one name that were made apart. The result has the groups and bindings
+ * of both, and the home of the one whose fixed settings apply. A setting that somebody has chosen
+ * wins against a default.
+ *
+ * @param defaults the settings of a queue that a send creates
+ */
+record DefinitionMerge(QueueSettings defaults) implements DefinitionKind.Merger {
+    @Override
+    public byte[] merge(Definition present, Definition arriving) {
+        QueueDefinition one = QueueDefinition.of(present.value());
+        QueueDefinition other = QueueDefinition.of(arriving.value());
+        if (!Collections.disjoint(present.ids(), arriving.ids())) {
+            // Both are states of one queue, and neither is known to be the later.
+            return join(one, other, false).toBytes();
+        }
+        return (rank(other) > rank(one) ? join(other, one, true) : join(one, other, true))
+                .toBytes();
+    }
+
+    /* No message may lose its replicas. */
+    private int rank(QueueDefinition queue) {
+        QueueSettings settings = queue.settings();
+        boolean chosen =
+                settings.type() != defaults.type()
+                        || settings.durability() != defaults.durability()
+                        || settings.singleActive() != defaults.singleActive();
+        return 4 * settings.replicas()
+                + (chosen ? 2 : 0)
+                + (QueueArguments.changed(settings, defaults).equals(defaults) ? 0 : 1);
+    }
+
+    private QueueDefinition join(QueueDefinition winner, QueueDefinition loser, boolean inherit) {
+        Map<List<String>, QueueBinding> bindings = new LinkedHashMap<>();
+        Stream.concat(winner.bindings().stream(), loser.bindings().stream())
+                .forEach(binding -> bindings.putIfAbsent(binding.patterns(), binding));
+        return winner.with(settings(winner.settings(), loser.settings()))
+                .withGroups(loser.groups(), inherit)
+                .withBindings(
+                        bindings.values().stream().limit(QueueBindings.MAX_PATTERNS).toList());
+    }
+
+    private QueueSettings settings(QueueSettings one, QueueSettings other) {
+        return new QueueSettings(
+                one.type(),
+                chosen(one, other, QueueSettings::maxDepth),
+                chosen(one, other, QueueSettings::maxRetries),
+                chosen(one, other, QueueSettings::ackTimeout),
+                chosen(one, other, QueueSettings::timeToLive),
+                chosen(one, other, QueueSettings::backoff),
+                chosen(one, other, QueueSettings::dedupe),
+                chosen(one, other, QueueSettings::dedupeWindow),
+                chosen(one, other, QueueSettings::deadLetter),
+                one.durability(),
+                one.singleActive(),
+                chosen(one, other, QueueSettings::delay),
+                one.replicas());
+    }
+
+    private <T> T chosen(
+            QueueSettings one, QueueSettings other, Function<QueueSettings, T> setting) {
+        return setting.apply(setting.apply(one).equals(setting.apply(defaults)) ? other : one);
+    }
+}

@@ -1,0 +1,130 @@
+package io.mpreg.engine.queue.definition;
+
+import io.mpreg.api.queue.QueueBinding;
+import io.mpreg.api.queue.QueueSettings;
+import io.mpreg.engine.consensus.spi.ReplicaCodec;
+import io.mpreg.engine.queue.live.QueueArguments;
+import io.mpreg.engine.queue.spi.StoredQueue;
+import io.mpreg.engine.queue.store.RecordForms;
+import io.mpreg.wire.bin.BinaryReader;
+import java.util.Collection;
+import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * A queue as the registry defines it.
+ *
+ * @param groups the names of its consumer groups
+ * @param inheriting the groups that have come from another queue of this name, and do not have the
+ *     waiting messages yet
+ * @param bindings one for each pattern
+ * @param maker the user or application that made it; empty for none
+ */
+public record QueueDefinition(
+        String name,
+        QueueHome home,
+        QueueSettings settings,
+        List<String> groups,
+        List<String> inheriting,
+        List<QueueBinding> bindings,
+        String maker) {
+    /** Returns the definition of a stored queue. */
+    public static QueueDefinition of(QueueHome home, StoredQueue queue) {
+        return new QueueDefinition(
+                queue.name(),
+                home,
+                queue.settings(),
+                queue.groupNames(),
+                List.of(),
+                queue.bindings(),
+                queue.owner());
+    }
+
+    /** Returns the queue as an empty store gets it. */
+    public StoredQueue toStored(long id) {
+        List<StoredQueue.StoredGroup> stored =
+                IntStream.range(0, Math.max(1, groups.size()))
+                        .mapToObj(
+                                bit ->
+                                        new StoredQueue.StoredGroup(
+                                                bit, groups.stream().skip(bit).findFirst()))
+                        .toList();
+        return new StoredQueue(0, name, settings, false, stored, bindings, maker).identified(id);
+    }
+
+    /** Returns whether a running queue has all that this definition says. */
+    public boolean isMetBy(StoredQueue queue) {
+        return queue.bindings().equals(bindings)
+                && queue.groupNames().containsAll(groups)
+                && QueueArguments.changed(settings, queue.settings()).equals(queue.settings());
+    }
+
+    public QueueDefinition at(QueueHome next) {
+        return new QueueDefinition(name, next, settings, groups, inheriting, bindings, maker);
+    }
+
+    public QueueDefinition with(QueueSettings next) {
+        return new QueueDefinition(name, home, next, groups, inheriting, bindings, maker);
+    }
+
+    public QueueDefinition withBindings(List<QueueBinding> next) {
+        return new QueueDefinition(name, home, settings, groups, inheriting, next, maker);
+    }
+
+    /** Returns the definition with further groups, as far as a queue can have them. */
+    public QueueDefinition withGroups(Collection<String> more, boolean inherit) {
+        List<String> all =
+                Stream.concat(groups.stream(), more.stream()).distinct().limit(Long.SIZE).toList();
+        return new QueueDefinition(
+                name,
+                home,
+                settings,
+                all,
+                inherit
+                        ? Stream.concat(inheriting.stream(), all.stream().skip(groups.size()))
+                                .toList()
+                        : inheriting,
+                bindings,
+                maker);
+    }
+
+    /** Returns the definition without some groups, and with others that have inherited. */
+    public QueueDefinition without(Collection<String> abandoned, Collection<String> inherited) {
+        return new QueueDefinition(
+                name,
+                home,
+                settings,
+                groups.stream().filter(group -> !abandoned.contains(group)).toList(),
+                inheriting.stream()
+                        .filter(group -> !abandoned.contains(group) && !inherited.contains(group))
+                        .toList(),
+                bindings,
+                maker);
+    }
+
+    public byte[] toBytes() {
+        return ReplicaCodec.write(
+                out -> {
+                    ReplicaCodec.putBytes(out, RecordForms.bytes(toStored(0)))
+                            .number(settings.replicas())
+                            .octet(home.replicated() ? 1 : 0)
+                            .text(home.id());
+                    ReplicaCodec.putList(out, inheriting, (group, to) -> to.text(group));
+                });
+    }
+
+    public static QueueDefinition of(byte[] bytes) {
+        BinaryReader in = ReplicaCodec.read(bytes);
+        StoredQueue queue =
+                RecordForms.queue(ReplicaCodec.bytes(in)).withReplicas((int) in.number());
+        return new QueueDefinition(
+                queue.name(),
+                new QueueHome(in.octet() != 0, in.text()),
+                queue.settings(),
+                queue.groupNames(),
+                ReplicaCodec.list(in, BinaryReader::text),
+                queue.bindings(),
+                queue.owner());
+    }
+}

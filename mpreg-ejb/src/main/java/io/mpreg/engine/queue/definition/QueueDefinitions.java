@@ -1,0 +1,231 @@
+package io.mpreg.engine.queue.definition;
+
+import io.mpreg.api.MpregRequestException;
+import io.mpreg.api.queue.QueueSettings;
+import io.mpreg.engine.queue.spi.StoredQueue;
+import io.mpreg.engine.registry.spi.Definition;
+import io.mpreg.engine.registry.spi.DefinitionKind;
+import io.mpreg.engine.registry.spi.Registry;
+import io.mpreg.engine.registry.spi.SharedRegistry;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The queues in this node's copy of the registry, decoded, by name and by home.
+ *
+ * <p><b>Threads.</b> Thread-safe. Lookups take no lock, and listeners must not block.
+ */
+public final class QueueDefinitions {
+    private static final int MOVES_AT_ONCE = 256;
+
+    private final SharedRegistry registry;
+    private final DefinitionKind kind;
+    private final Map<String, KnownQueue> byName = new ConcurrentHashMap<>();
+    private final Map<QueueHome, Set<String>> byHome = new ConcurrentHashMap<>();
+    private final List<Listener> listeners = new CopyOnWriteArrayList<>();
+
+    /** A listener for changes of definitions. */
+    @FunctionalInterface
+    public interface Listener {
+        /** Reports a change; {@code replicated} is true if the queue is or was replicated. */
+        void changed(String name, boolean replicated);
+    }
+
+    /**
+     * Follows the registry.
+     *
+     * @param defaults the settings of a queue that a send creates
+     */
+    public QueueDefinitions(SharedRegistry registry, QueueSettings defaults) {
+        this.registry = registry;
+        this.kind = new DefinitionKind("queue", new DefinitionMerge(defaults));
+        registry.watch(kind, this::changed);
+    }
+
+    private void changed(String name) {
+        KnownQueue next =
+                registry.find(kind, name)
+                        .map(
+                                one ->
+                                        new KnownQueue(
+                                                one.ids(),
+                                                QueueDefinition.of(one.value()),
+                                                one.isProvisional()))
+                        .orElse(null);
+        KnownQueue before = next == null ? byName.remove(name) : byName.put(name, next);
+        if (next != null) {
+            byHome.computeIfAbsent(next.home(), home -> new ConcurrentSkipListSet<>()).add(name);
+        }
+        if (before != null && (next == null || !next.home().equals(before.home()))) {
+            byHome.computeIfPresent(
+                    before.home(),
+                    (home, names) -> names.remove(name) && names.isEmpty() ? null : names);
+        }
+        boolean replicated =
+                (before != null && before.home().replicated())
+                        || (next != null && next.home().replicated());
+        listeners.forEach(listener -> listener.changed(name, replicated));
+    }
+
+    public SharedRegistry registry() {
+        return registry;
+    }
+
+    public void watch(Listener listener) {
+        listeners.add(listener);
+    }
+
+    public @Nullable KnownQueue find(String name) {
+        return byName.get(name);
+    }
+
+    /** Returns a queue's home as the registry has it, even before the listeners know. */
+    public Optional<QueueHome> homeInRegistry(String name) {
+        return registry.find(kind, name).map(one -> QueueDefinition.of(one.value()).home());
+    }
+
+    public Set<String> names() {
+        return Collections.unmodifiableSet(byName.keySet());
+    }
+
+    public Collection<KnownQueue> all() {
+        return Collections.unmodifiableCollection(byName.values());
+    }
+
+    /** Returns the homes that have a queue. */
+    public Set<QueueHome> homes() {
+        return Collections.unmodifiableSet(byHome.keySet());
+    }
+
+    /** Returns the names of the queues at a home, sorted. */
+    public List<String> at(QueueHome home) {
+        return List.copyOf(byHome.getOrDefault(home, Set.of()));
+    }
+
+    /** Defines a queue; the result is false if its name is taken. */
+    public CompletableFuture<Boolean> create(QueueDefinition queue) {
+        return registry.update(
+                        kind,
+                        queue.name(),
+                        present ->
+                                Optional.of(
+                                        present.map(Definition::value).orElseGet(queue::toBytes)))
+                .thenApply(Registry.Update::changed);
+    }
+
+    /**
+     * Changes a queue for a client. The result is its definition before the change, and it fails
+     * with {@code NOT_FOUND} if the queue is gone.
+     */
+    public CompletableFuture<QueueDefinition> update(
+            KnownQueue queue, UnaryOperator<QueueDefinition> change) {
+        return registry.update(
+                        kind,
+                        queue.name(),
+                        present ->
+                                Optional.of(
+                                        change.apply(
+                                                        QueueDefinition.of(
+                                                                present.filter(
+                                                                                one ->
+                                                                                        isSame(
+                                                                                                one,
+                                                                                                queue))
+                                                                        .orElseThrow(
+                                                                                () ->
+                                                                                        MpregRequestException
+                                                                                                .notFound(
+                                                                                                        "queue",
+                                                                                                        queue
+                                                                                                                .name()))
+                                                                        .value()))
+                                                .toBytes()))
+                .thenApply(update -> QueueDefinition.of(update.before().orElseThrow().value()));
+    }
+
+    /**
+     * Changes a queue for the node's upkeep, unless it is gone; the result is true if that has
+     * changed anything.
+     */
+    public CompletableFuture<Boolean> maintain(
+            KnownQueue queue, UnaryOperator<QueueDefinition> change) {
+        return registry.maintain(
+                        kind,
+                        queue.name(),
+                        present ->
+                                present.map(
+                                        one ->
+                                                isSame(one, queue)
+                                                        ? change.apply(
+                                                                        QueueDefinition.of(
+                                                                                one.value()))
+                                                                .toBytes()
+                                                        : one.value()))
+                .thenApply(Registry.Update::changed);
+    }
+
+    /**
+     * Gives a queue another home, unless it has left the one at which it is known; the result is
+     * true if it has moved.
+     */
+    public CompletableFuture<Boolean> move(KnownQueue queue, QueueHome to) {
+        return maintain(
+                queue, present -> present.home().equals(queue.home()) ? present.at(to) : present);
+    }
+
+    /** Gives queues other homes, and returns the names of those that have moved. It blocks. */
+    public List<String> moveAll(List<KnownQueue> queues, Function<KnownQueue, QueueHome> homes) {
+        List<String> moved = new ArrayList<>();
+        for (int from = 0; from < queues.size(); from += MOVES_AT_ONCE) {
+            List<KnownQueue> part =
+                    queues.subList(from, Math.min(queues.size(), from + MOVES_AT_ONCE));
+            List<CompletableFuture<Boolean>> moves =
+                    part.stream().map(queue -> move(queue, homes.apply(queue))).toList();
+            IntStream.range(0, part.size())
+                    .filter(i -> registry.await(moves.get(i)))
+                    .forEach(i -> moved.add(part.get(i).name()));
+        }
+        return moved;
+    }
+
+    /** Deletes a queue; the result is false if it is gone already. */
+    public CompletableFuture<Boolean> delete(KnownQueue queue) {
+        return registry.update(
+                        kind,
+                        queue.name(),
+                        present ->
+                                present.filter(one -> !isSame(one, queue)).map(Definition::value))
+                .thenApply(Registry.Update::changed);
+    }
+
+    private static boolean isSame(Definition present, KnownQueue queue) {
+        return !Collections.disjoint(present.ids(), queue.ids());
+    }
+
+    /** Imports queues that this node has found at a home. */
+    public void offer(QueueHome home, Collection<StoredQueue> found) {
+        Map<String, Definition> all = new LinkedHashMap<>();
+        found.forEach(
+                queue ->
+                        all.put(
+                                queue.name(),
+                                Definition.provisional(
+                                        home.idOf(queue),
+                                        QueueDefinition.of(home, queue).toBytes())));
+        registry.offer(kind, all);
+    }
+}

@@ -1,0 +1,376 @@
+package io.mpreg.engine.registry;
+
+import io.mpreg.api.ErrorCode;
+import io.mpreg.api.MpregException;
+import io.mpreg.api.NodeInfo;
+import io.mpreg.engine.cluster.Cluster;
+import io.mpreg.engine.cluster.spi.Member;
+import io.mpreg.engine.consensus.VotingGroups;
+import io.mpreg.engine.consensus.spi.ReplicaCodec;
+import io.mpreg.engine.consensus.spi.ReplicaDisk;
+import io.mpreg.engine.journal.spi.JournalStatus;
+import io.mpreg.engine.memory.MemoryAccount;
+import io.mpreg.engine.memory.MemoryBudget;
+import io.mpreg.engine.registry.copy.RegistryCopy;
+import io.mpreg.engine.registry.copy.RegistryDisk;
+import io.mpreg.engine.registry.member.RegistryContext;
+import io.mpreg.engine.registry.member.RegistryMember;
+import io.mpreg.engine.registry.member.RegistryRepair;
+import io.mpreg.engine.registry.member.Retirement;
+import io.mpreg.engine.registry.spi.Definition;
+import io.mpreg.engine.registry.spi.DefinitionKind;
+import io.mpreg.engine.registry.spi.RegistrySettings;
+import io.mpreg.engine.registry.spi.RegistryStatus;
+import io.mpreg.engine.registry.spi.SharedRegistry;
+import io.mpreg.engine.registry.state.DefinitionKey;
+import io.mpreg.engine.registry.state.Definitions;
+import io.mpreg.engine.registry.state.Lineage;
+import io.mpreg.engine.registry.state.NodeRecord;
+import io.mpreg.engine.registry.state.Proposal;
+import io.mpreg.engine.registry.state.RegistryFrames;
+import io.mpreg.engine.registry.state.Renewal;
+import io.mpreg.engine.registry.voter.RegistryLeader;
+import io.mpreg.engine.registry.voter.RegistryMachine;
+import io.mpreg.engine.time.Platform;
+import io.mpreg.engine.time.UlidSource;
+import io.mpreg.wire.bin.BinaryReader;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The registry of a cluster, on one of its nodes. Up to five voters agree on each change by Raft.
+ * Every node follows their leader with a copy on its own disk, and holds a lease that says that the
+ * copy misses nothing.
+ *
+ * <p><b>Threads.</b> Thread-safe. {@link #leave} and {@link #close} block for a bounded time.
+ */
+public final class ClusterRegistry implements SharedRegistry, AutoCloseable {
+    private static final DefinitionKind NODES = DefinitionKind.of(NodeRecord.KIND);
+    private static final Duration ANSWER = Duration.ofSeconds(2);
+
+    private final Cluster cluster;
+    private final RegistryDisk disk;
+    private final RegistryCopy copy;
+    private final RegistryContext context;
+    private final RegistryMember member;
+    private final Retirement retirement;
+    private final RegistryRepair repair;
+    private final AtomicReference<@Nullable RegistryLeader> leading = new AtomicReference<>();
+
+    /**
+     * Reads the node's copy, and becomes the source of the cluster's standing.
+     *
+     * @param journal closed with the registry
+     * @throws MpregException if the journal is damaged, or that of another node or cluster
+     */
+    public ClusterRegistry(
+            RegistrySettings settings,
+            NodeInfo node,
+            Cluster cluster,
+            Platform platform,
+            UlidSource ulids,
+            ReplicaDisk journal,
+            MemoryBudget budget) {
+        MemoryAccount memory = budget.account("registry");
+        this.cluster = cluster;
+        this.disk = new RegistryDisk(journal);
+        try {
+            copy = new RegistryCopy(node, Optional.of(disk), true, memory);
+        } catch (RuntimeException e) {
+            disk.close();
+            throw e;
+        }
+        VotingGroups groups =
+                new VotingGroups(
+                        cluster,
+                        platform,
+                        memory,
+                        disk,
+                        () ->
+                                new RegistryMachine(
+                                        cluster,
+                                        platform,
+                                        () -> Definition.idOf(ulids.next()),
+                                        memory,
+                                        leading));
+        member =
+                new RegistryMember(
+                        step ->
+                                new RegistryContext(
+                                        cluster, platform, ulids, settings, copy, groups, step));
+        context = member.context();
+        retirement = new Retirement(member);
+        repair = new RegistryRepair(member);
+        cluster.standing(member.standing());
+        answerAsLeader();
+    }
+
+    private void answerAsLeader() {
+        context.onRequest(
+                RegistryFrames.RENEW, (from, request) -> leader().renew(from, Renewal.of(request)));
+        context.onRequest(
+                RegistryFrames.PROPOSE,
+                (from, request) -> {
+                    BinaryReader in = ReplicaCodec.read(request);
+                    return leader().propose(in.number(), Proposal.read(in), request.length);
+                });
+        context.onRequest(
+                RegistryFrames.RETIRE,
+                (from, request) ->
+                        CompletableFuture.completedFuture(
+                                new byte[] {(byte) (leader().canSpare(from) ? 1 : 0)}));
+        context.onRequest(
+                RegistryFrames.NODES,
+                (from, request) ->
+                        CompletableFuture.completedFuture(
+                                ReplicaCodec.write(
+                                        out ->
+                                                ReplicaCodec.putList(
+                                                        out,
+                                                        leader().leased().entrySet(),
+                                                        (one, to) ->
+                                                                to.text(one.getKey())
+                                                                        .number(one.getValue())))));
+    }
+
+    private RegistryLeader leader() {
+        return Optional.ofNullable(leading.get())
+                .orElseThrow(() -> RegistryLeader.notLeader(cluster.self()));
+    }
+
+    /**
+     * Starts to take part, after the systems have declared their kinds and offered their
+     * definitions, and before the cluster starts.
+     */
+    public void start() {
+        try {
+            member.start();
+        } catch (MpregException e) {
+            throw RegistryCopy.withRemedy(e);
+        }
+    }
+
+    @Override
+    public void watch(DefinitionKind kind, Consumer<String> listener) {
+        copy.watch(kind, listener);
+    }
+
+    @Override
+    public Optional<Definition> find(DefinitionKind kind, String key) {
+        return copy.find(new DefinitionKey(kind.name(), key));
+    }
+
+    @Override
+    public boolean isDeleted(long id) {
+        return copy.isDeleted(id);
+    }
+
+    @Override
+    public CompletableFuture<Update> update(DefinitionKind kind, String key, Edit edit) {
+        return member.change(new DefinitionKey(kind.name(), key), edit, true);
+    }
+
+    @Override
+    public CompletableFuture<Update> maintain(DefinitionKind kind, String key, Edit edit) {
+        return member.change(new DefinitionKey(kind.name(), key), edit, false);
+    }
+
+    @Override
+    public void offer(DefinitionKind kind, Map<String, Definition> found) {
+        copy.offer(kind, found);
+        context.wake();
+    }
+
+    @Override
+    public boolean isFresh() {
+        return copy.agreed().lineage().isEmpty();
+    }
+
+    @Override
+    public <T> T await(CompletableFuture<T> change) {
+        cluster.await(change.handle((value, failure) -> true));
+        if (!change.isDone()) {
+            throw MpregException.of(ErrorCode.UNAVAILABLE, "the node is stopping");
+        }
+        return Outcomes.of(change);
+    }
+
+    @Override
+    public boolean isStarting() {
+        return member.isStarting();
+    }
+
+    @Override
+    public boolean isWritable() {
+        return member.leader().isPresent() && member.missesNothing();
+    }
+
+    @Override
+    public boolean actsAlone() {
+        return member.actsAlone();
+    }
+
+    @Override
+    public String obstacle() {
+        return member.obstacle();
+    }
+
+    @Override
+    public OptionalLong lapsedAt() {
+        long millis = copy.lapsedAt();
+        return millis == 0 ? OptionalLong.empty() : OptionalLong.of(millis);
+    }
+
+    @Override
+    public void keepLapseWhile(BooleanSupplier needed) {
+        member.keepLapseWhile(needed);
+    }
+
+    @Override
+    public void expectAllNodes() {
+        member.expectAllNodes();
+    }
+
+    @Override
+    public void onCurrent(Runnable listener) {
+        member.onCurrent(listener);
+    }
+
+    /**
+     * Returns whether the node has been current since its start, or serves without that by its
+     * policy.
+     */
+    public boolean isReady() {
+        return member.hasBeenCurrent() || member.actsAlone();
+    }
+
+    /** Returns the registry as this node knows it by itself. */
+    public RegistryStatus status() {
+        return status(Optional.empty());
+    }
+
+    /** Returns the registry with what its leader knows of the nodes, if it answers. */
+    public CompletableFuture<RegistryStatus> survey() {
+        return member.leader()
+                .map(
+                        leader ->
+                                context.ask(leader, RegistryFrames.NODES, new byte[0], ANSWER)
+                                        .handle(
+                                                (reply, failure) -> {
+                                                    Map<String, Long> leased = new HashMap<>();
+                                                    if (failure == null) {
+                                                        ReplicaCodec.list(
+                                                                ReplicaCodec.read(reply),
+                                                                in ->
+                                                                        leased.put(
+                                                                                in.text(),
+                                                                                in.number()));
+                                                    }
+                                                    return status(
+                                                            Optional.of(leased)
+                                                                    .filter(
+                                                                            any ->
+                                                                                    failure
+                                                                                            == null));
+                                                }))
+                .orElseGet(() -> CompletableFuture.completedFuture(status()));
+    }
+
+    private RegistryStatus status(Optional<Map<String, Long>> leased) {
+        Definitions agreed = copy.agreed();
+        boolean current = member.missesNothing();
+        List<RegistryStatus.Node> nodes = new ArrayList<>();
+        for (String node : member.standing().nodes()) {
+            NodeRecord record = agreed.nodes().getOrDefault(node, NodeRecord.NONE);
+            Optional<Member> present = cluster.member(node);
+            boolean self = node.equals(cluster.self().node());
+            boolean holds = self ? current : leased.map(all -> all.containsKey(node)).orElse(false);
+            RegistryStatus.State state;
+            if (present.isEmpty()) {
+                state =
+                        record.stopping()
+                                ? RegistryStatus.State.STOPPED
+                                : RegistryStatus.State.AWAY;
+            } else if (record.stops(present.get())) {
+                state = RegistryStatus.State.STOPPING;
+            } else {
+                state = holds ? RegistryStatus.State.CURRENT : RegistryStatus.State.BEHIND;
+            }
+            nodes.add(
+                    new RegistryStatus.Node(
+                            node,
+                            state,
+                            self
+                                    ? agreed.index()
+                                    : leased.map(all -> all.getOrDefault(node, 0L)).orElse(0L)));
+        }
+        return new RegistryStatus(
+                agreed.lineage().map(Lineage::label).orElse(""),
+                member.leader().map(Member::node),
+                agreed.voters(),
+                agreed.index(),
+                current,
+                copy.provisional(),
+                member.obstacle(),
+                nodes);
+    }
+
+    /** Returns the status of the journal, if it is open. */
+    public Optional<JournalStatus> storage() {
+        return disk.status();
+    }
+
+    /**
+     * What a recovery of the registry would do.
+     *
+     * @param source the node from whose copy it goes on
+     * @param absent the nodes whose changes it misses until they return
+     */
+    public record Recovery(String source, List<String> absent) {}
+
+    /** Returns the recovery that the registry needs; empty if it has a leader or can elect one. */
+    public Optional<Recovery> neededRecovery() {
+        return repair.source().map(best -> new Recovery(best.node(), repair.absent()));
+    }
+
+    /** Carries out the {@link #neededRecovery}, and blocks until this node is current. */
+    public void recover() {
+        await(repair.recover());
+    }
+
+    /** Removes a node that is gone for good, also from the voters. It blocks. */
+    public void forget(String node) {
+        await(repair.recoverWithout(node));
+        await(maintain(NODES, node, present -> Optional.empty()));
+    }
+
+    /** Announces this node's stop, and waits until the voters can do without it. */
+    public void leave() {
+        retirement.begin();
+    }
+
+    /** Undoes {@link #leave}. */
+    public void stay() {
+        retirement.undo();
+    }
+
+    @Override
+    public void close() {
+        try {
+            retirement.finish();
+        } finally {
+            member.close();
+            context.groups.close();
+        }
+    }
+}

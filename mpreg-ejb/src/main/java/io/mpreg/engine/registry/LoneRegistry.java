@@ -1,0 +1,97 @@
+package io.mpreg.engine.registry;
+
+import io.mpreg.api.NodeInfo;
+import io.mpreg.engine.consensus.spi.ReplicaDisk;
+import io.mpreg.engine.memory.MemoryBudget;
+import io.mpreg.engine.registry.copy.RegistryCopy;
+import io.mpreg.engine.registry.copy.RegistryDisk;
+import io.mpreg.engine.registry.spi.Definition;
+import io.mpreg.engine.registry.spi.DefinitionKind;
+import io.mpreg.engine.registry.spi.Registry;
+import io.mpreg.engine.registry.state.DefinitionKey;
+import io.mpreg.engine.time.UlidSource;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+
+/**
+ * The registry of a node without a cluster: its own journal is the whole truth. If the node joins a
+ * cluster later, its definitions are imported.
+ *
+ * <p><b>Threads.</b> Thread-safe. A change is complete when its call returns.
+ */
+public final class LoneRegistry implements Registry, AutoCloseable {
+    private final Optional<RegistryDisk> disk;
+    private final RegistryCopy copy;
+    private final UlidSource ulids;
+
+    /**
+     * Reads the node's definitions.
+     *
+     * @param journal closed with the registry; empty if nothing is to be stored
+     */
+    public LoneRegistry(
+            NodeInfo node, Optional<ReplicaDisk> journal, UlidSource ulids, MemoryBudget memory) {
+        this.disk = journal.map(RegistryDisk::new);
+        this.ulids = ulids;
+        try {
+            copy = new RegistryCopy(node, disk, false, memory.account("registry"));
+            copy.detach();
+        } catch (RuntimeException e) {
+            close();
+            throw e;
+        }
+    }
+
+    @Override
+    public void watch(DefinitionKind kind, Consumer<String> listener) {
+        copy.watch(kind, listener);
+    }
+
+    @Override
+    public Optional<Definition> find(DefinitionKind kind, String key) {
+        return copy.find(new DefinitionKey(kind.name(), key));
+    }
+
+    @Override
+    public boolean isDeleted(long id) {
+        return copy.isDeleted(id);
+    }
+
+    @Override
+    public CompletableFuture<Update> update(DefinitionKind kind, String key, Edit edit) {
+        return CompletableFuture.supplyAsync(
+                () ->
+                        copy.edit(
+                                new DefinitionKey(kind.name(), key),
+                                Definition.idOf(ulids.next()),
+                                edit),
+                Runnable::run);
+    }
+
+    @Override
+    public CompletableFuture<Update> maintain(DefinitionKind kind, String key, Edit edit) {
+        return update(kind, key, edit);
+    }
+
+    @Override
+    public void offer(DefinitionKind kind, Map<String, Definition> found) {
+        copy.offer(kind, found);
+    }
+
+    @Override
+    public boolean isFresh() {
+        return true;
+    }
+
+    @Override
+    public <T> T await(CompletableFuture<T> change) {
+        return Outcomes.of(change);
+    }
+
+    @Override
+    public void close() {
+        disk.ifPresent(RegistryDisk::close);
+    }
+}

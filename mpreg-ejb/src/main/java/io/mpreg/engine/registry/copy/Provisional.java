@@ -1,0 +1,22 @@
+package io.mpreg.engine.registry.copy;
+
+import io.mpreg.engine.registry.spi.Definition;
+import io.mpreg.engine.registry.state.RegistryCodec;
+import io.mpreg.wire.bin.BinaryReader;
+import io.mpreg.wire.bin.BinaryWriter;
+
+/**
+ * A definition that this node has and the registry has not.
+ *
+ * @param base the version of the registry's definition that it replaces; 0 for none, or if that was
+ *     another registry's
+ */
+public record Provisional(long base, Definition definition) {
+    void write(BinaryWriter out) {
+        RegistryCodec.put(out.number(base), definition);
+    }
+
+    static Provisional read(BinaryReader in) {
+        return new Provisional(in.number(), RegistryCodec.definition(in));
+    }
+}

@@ -1,0 +1,437 @@
+package io.mpreg.engine.registry.copy;
+
+import io.mpreg.api.ErrorCode;
+import io.mpreg.api.MpregException;
+import io.mpreg.api.NodeInfo;
+import io.mpreg.engine.log.LogText;
+import io.mpreg.engine.memory.MemoryAccount;
+import io.mpreg.engine.registry.spi.Definition;
+import io.mpreg.engine.registry.spi.DefinitionKind;
+import io.mpreg.engine.registry.spi.Registry;
+import io.mpreg.engine.registry.state.DefinitionKey;
+import io.mpreg.engine.registry.state.Definitions;
+import io.mpreg.engine.registry.state.Delta;
+import io.mpreg.engine.registry.state.Lineage;
+import io.mpreg.engine.registry.state.Proposal;
+import java.lang.System.Logger;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/**
+ * This node's copy of the registry, on its disk and in memory.
+ *
+ * <p><b>Threads.</b> Thread-safe. Lookups take no lock. Changes write to the disk and call the
+ * listeners under its lock.
+ */
+public final class RegistryCopy {
+    private static final Logger LOG = System.getLogger(RegistryCopy.class.getName());
+
+    /** The limit of a definition's ids; the first one and the latest stay. */
+    private static final int MAX_IDS = 16;
+
+    private static final String REMEDY = "move the folder 'registry' out of the data folder";
+
+    private final NodeInfo owner;
+    private final Optional<CopyLog> log;
+    private final MemoryAccount memory;
+    private final Map<String, DefinitionKind> kinds = new ConcurrentHashMap<>();
+    private final Map<String, Consumer<String>> listeners = new HashMap<>();
+    private volatile CopyContent content = new CopyContent(new Definitions());
+    private volatile long lapsedAt;
+    private volatile long storedIndex;
+    private volatile boolean unstored;
+    private boolean failing;
+    private long booked;
+
+    /**
+     * Reads the copy.
+     *
+     * @param disk empty if nothing is to be stored
+     * @param shared true in a cluster, where the copy of another node or cluster is refused
+     */
+    public RegistryCopy(
+            NodeInfo owner, Optional<RegistryDisk> disk, boolean shared, MemoryAccount memory) {
+        this.owner = owner;
+        this.log = disk.map(CopyLog::new);
+        this.memory = memory;
+        for (byte[] bytes : replay()) {
+            AtomicReference<NodeInfo> writer = new AtomicReference<>(owner);
+            CopyRecord record =
+                    CopyRecord.of(
+                            bytes,
+                            (cluster, node) ->
+                                    writer.set(new NodeInfo(node, cluster, owner.version())));
+            if (record.agreed().flatMap(Delta::whole).isPresent()) {
+                if (shared) {
+                    checkOwner(Objects.requireNonNull(writer.get()));
+                }
+                content = new CopyContent(new Definitions(record.agreed().get()));
+            }
+            content.apply(record);
+            lapsedAt = record.lapsedAt();
+        }
+        storedIndex = content.agreed.index();
+        book();
+    }
+
+    private List<byte[]> replay() {
+        try {
+            return log.map(CopyLog::replay).orElse(List.of());
+        } catch (MpregException e) {
+            throw withRemedy(e);
+        }
+    }
+
+    /** Returns a failure to open the journal, with the remedy if it is damaged. */
+    public static MpregException withRemedy(MpregException e) {
+        return e.code() != ErrorCode.STORAGE_CORRUPT
+                ? e
+                : MpregException.of(
+                        e.code(),
+                        "the journal of the registry is damaged; "
+                                + REMEDY
+                                + ". The node then gets the definitions from the other nodes, and keeps its queues and messages. The damage: "
+                                + e.getMessage(),
+                        e.details(),
+                        e);
+    }
+
+    private void checkOwner(NodeInfo writer) {
+        if (!writer.cluster().equals(owner.cluster()) || !writer.node().equals(owner.node())) {
+            throw MpregException.of(
+                    ErrorCode.BAD_CONFIGURATION,
+                    "the data folder is that of node '"
+                            + writer.node()
+                            + "' of cluster '"
+                            + writer.cluster()
+                            + "', but this is node '"
+                            + owner.node()
+                            + "' of cluster '"
+                            + owner.cluster()
+                            + "'; correct mpreg.node.data-dir, mpreg.node.id or mpreg.node.cluster. To bring its queues and messages into this cluster as this node's, "
+                            + REMEDY);
+        }
+    }
+
+    /** Returns the registry's content, as far as this node has it. */
+    public Definitions agreed() {
+        return content.agreed;
+    }
+
+    /** Returns the index of the last change that is on the disk. */
+    public long storedIndex() {
+        return storedIndex;
+    }
+
+    public long lapsedAt() {
+        return lapsedAt;
+    }
+
+    public Optional<Definition> find(DefinitionKey key) {
+        return content.find(key);
+    }
+
+    public boolean isDeleted(long id) {
+        return content.isDeleted(id);
+    }
+
+    /** Returns the number of definitions and deletions that the registry does not have yet. */
+    public int provisional() {
+        return content.provisional.size() + content.deleted.size();
+    }
+
+    public synchronized void watch(DefinitionKind kind, Consumer<String> listener) {
+        kinds.put(kind.name(), kind);
+        listeners.merge(kind.name(), listener, Consumer::andThen);
+        content.keys().stream()
+                .filter(key -> key.kind().equals(kind.name()))
+                .map(DefinitionKey::key)
+                .sorted()
+                .forEach(listener);
+    }
+
+    /**
+     * Applies changes of the registry. If they are its whole content and lack changes that this
+     * copy has, the copy is imported.
+     */
+    public synchronized void follow(Delta delta) {
+        Definitions present = agreed();
+        if (delta.whole().isPresent()) {
+            Lineage next = delta.whole().get();
+            replace(
+                    content.on(
+                            new Definitions(delta),
+                            present.lineage()
+                                    .filter(
+                                            mine ->
+                                                    !next.contains(
+                                                            delta.index(), mine, present.index()))
+                                    .isPresent()));
+        } else if (!delta.isEmpty()) {
+            applyAndStore(
+                    new CopyRecord(Optional.of(delta), Map.of(), List.of(), List.of(), lapsedAt));
+        }
+    }
+
+    /**
+     * Leaves the registry: all definitions become provisional, and are imported into the next one.
+     */
+    public synchronized void detach() {
+        if (agreed().lineage().isPresent()) {
+            replace(content.on(new Definitions(), true));
+        }
+    }
+
+    private void replace(CopyContent next) {
+        CopyContent before = content;
+        Set<DefinitionKey> keys = before.keys();
+        keys.addAll(next.keys());
+        keys.removeIf(key -> isSame(before.find(key), next.find(key)));
+        content = next;
+        storedIndex = 0;
+        report(keys);
+        unstored = true;
+        storeAgain();
+    }
+
+    private static boolean isSame(Optional<Definition> one, Optional<Definition> other) {
+        return one.map(Definition::version).equals(other.map(Definition::version))
+                && (one.isEmpty() || one.get().saysTheSame(other.orElseThrow()));
+    }
+
+    /**
+     * Changes a definition provisionally, and returns when that is on the disk.
+     *
+     * @param id the id of the definition if the edit creates it
+     */
+    public synchronized Registry.Update edit(DefinitionKey key, long id, Registry.Edit edit) {
+        Optional<Definition> present = find(key);
+        Optional<byte[]> wanted = edit.apply(present);
+        if (Arrays.equals(wanted.orElse(null), present.map(Definition::value).orElse(null))) {
+            return new Registry.Update(present, false);
+        }
+        List<Long> ids = present.map(Definition::ids).orElse(List.of(id));
+        CopyRecord record =
+                new CopyRecord(
+                        Optional.empty(),
+                        Map.of(
+                                key,
+                                wanted.map(
+                                        value ->
+                                                new Provisional(
+                                                        base(key), new Definition(ids, 0, value)))),
+                        wanted.isEmpty() ? ids : List.of(),
+                        List.of(),
+                        lapsedAt);
+        if (unstored || log.filter(CopyLog::needsCheckpoint).isPresent()) {
+            checkpoint();
+        }
+        log.ifPresent(disk -> disk.append(record.toBytes(owner), false));
+        report(content.apply(record));
+        return new Registry.Update(present, true);
+    }
+
+    private long base(DefinitionKey key) {
+        Provisional earlier = content.provisional.get(key);
+        return earlier != null
+                ? earlier.base()
+                : content.findAgreed(key).map(Definition::version).orElse(0L);
+    }
+
+    /**
+     * Adds definitions from the node's own stores to the provisional ones, merged with those of
+     * their keys.
+     */
+    public synchronized void offer(DefinitionKind kind, Map<String, Definition> found) {
+        Map<DefinitionKey, Optional<Provisional>> changes = new LinkedHashMap<>();
+        found.forEach(
+                (name, offered) -> {
+                    DefinitionKey key = new DefinitionKey(kind.name(), name);
+                    Optional<Definition> present = find(key);
+                    content.living(offered)
+                            .map(
+                                    arriving ->
+                                            present.map(known -> merge(key, known, arriving))
+                                                    .orElse(arriving))
+                            .filter(next -> present.filter(next::saysTheSame).isEmpty())
+                            .ifPresent(
+                                    next ->
+                                            changes.put(
+                                                    key,
+                                                    Optional.of(
+                                                            new Provisional(
+                                                                    base(key),
+                                                                    new Definition(
+                                                                            next.ids(),
+                                                                            0,
+                                                                            next.value())))));
+                });
+        if (!changes.isEmpty()) {
+            applyAndStore(
+                    new CopyRecord(Optional.empty(), changes, List.of(), List.of(), lapsedAt));
+        }
+    }
+
+    private Definition merge(DefinitionKey key, Definition present, Definition arriving) {
+        List<Long> ids =
+                new ArrayList<>(
+                        Stream.concat(present.ids().stream(), arriving.ids().stream())
+                                .distinct()
+                                .toList());
+        while (ids.size() > MAX_IDS) {
+            ids.remove(1);
+        }
+        return new Definition(
+                ids,
+                present.version(),
+                kinds.getOrDefault(key.kind(), DefinitionKind.of(key.kind()))
+                        .merger()
+                        .merge(present, arriving));
+    }
+
+    /** A part of the provisional definitions and deletions, with the proposal that imports it. */
+    public record ImportStep(Map<DefinitionKey, Provisional> definitions, Proposal proposal) {}
+
+    /** Returns the next part to import, whose proposal has about a size. Deletions go first. */
+    public synchronized ImportStep nextImport(int bytes) {
+        List<Long> deleted =
+                content.deleted.all().stream().limit(bytes / (2L * Long.BYTES)).toList();
+        Map<DefinitionKey, Provisional> part = new LinkedHashMap<>();
+        Map<DefinitionKey, Definition> writes = new LinkedHashMap<>();
+        long room = deleted.size() < content.deleted.size() ? 0 : bytes;
+        for (Iterator<Map.Entry<DefinitionKey, Provisional>> all =
+                        content.provisional.entrySet().iterator();
+                room > 0 && all.hasNext(); ) {
+            Map.Entry<DefinitionKey, Provisional> one = all.next();
+            part.put(one.getKey(), one.getValue());
+            Definition write = imported(one.getKey(), one.getValue()).orElse(null);
+            if (write != null) {
+                writes.put(one.getKey(), write);
+                room -= 2L * Long.SIZE + one.getKey().key().length() + write.value().length;
+            }
+        }
+        return new ImportStep(part, new Proposal(deleted, writes));
+    }
+
+    /* A definition that nobody else has changed meanwhile is replaced, so that removals from it count. */
+    private Optional<Definition> imported(DefinitionKey key, Provisional mine) {
+        Optional<Definition> theirs = content.findAgreed(key);
+        return content.living(mine.definition())
+                .map(
+                        arriving ->
+                                theirs.map(
+                                                present ->
+                                                        present.version() == mine.base()
+                                                                ? new Definition(
+                                                                        arriving.ids(),
+                                                                        present.version(),
+                                                                        arriving.value())
+                                                                : merge(key, present, arriving))
+                                        .orElse(arriving))
+                .filter(next -> theirs.filter(next::saysTheSame).isEmpty());
+    }
+
+    /**
+     * Ends the provisional state of a part whose proposal this copy has, apart from the refused
+     * writes.
+     */
+    public synchronized void imported(ImportStep step, List<DefinitionKey> refused) {
+        Map<DefinitionKey, Optional<Provisional>> done = new LinkedHashMap<>();
+        step.definitions.forEach(
+                (key, one) -> {
+                    if (one.equals(content.provisional.get(key)) && !refused.contains(key)) {
+                        done.put(key, Optional.empty());
+                    }
+                });
+        applyAndStore(
+                new CopyRecord(
+                        Optional.empty(), done, List.of(), step.proposal.deleted(), lapsedAt));
+    }
+
+    /** Stores the time since which the node may have missed changes; 0 for none. */
+    public synchronized void lapsedAt(long millis) {
+        lapsedAt = millis;
+        if (agreed().lineage().isPresent()) {
+            applyAndStore(new CopyRecord(Optional.empty(), Map.of(), List.of(), List.of(), millis));
+        }
+    }
+
+    /* The node goes on from memory while its disk fails. */
+    private void applyAndStore(CopyRecord record) {
+        report(content.apply(record));
+        tolerate(
+                () -> {
+                    if (unstored || log.filter(CopyLog::needsCheckpoint).isPresent()) {
+                        checkpoint();
+                    } else {
+                        log.ifPresent(disk -> disk.append(record.toBytes(owner), false));
+                        storedIndex = agreed().index();
+                    }
+                });
+    }
+
+    /** Stores the copy if an earlier write has failed. */
+    public synchronized void storeAgain() {
+        if (unstored) {
+            tolerate(this::checkpoint);
+        }
+    }
+
+    private void checkpoint() {
+        log.ifPresent(disk -> disk.append(content.whole(lapsedAt).toBytes(owner), true));
+        storedIndex = agreed().index();
+        unstored = false;
+    }
+
+    private void tolerate(Runnable write) {
+        try {
+            write.run();
+            failing = false;
+        } catch (MpregException e) {
+            unstored = true;
+            if (!failing) {
+                LOG.log(
+                        Logger.Level.WARNING,
+                        "this node cannot store its copy of the registry, and keeps trying; free space on its disk, or replace the disk: {0}",
+                        e.getMessage());
+            }
+            failing = true;
+        }
+    }
+
+    private void report(Set<DefinitionKey> keys) {
+        book();
+        for (DefinitionKey key : keys) {
+            try {
+                listeners.getOrDefault(key.kind(), name -> {}).accept(key.key());
+            } catch (RuntimeException e) {
+                LOG.log(
+                        Logger.Level.ERROR,
+                        "MPREG-1500: the "
+                                + key.kind()
+                                + " '"
+                                + LogText.of(key.key())
+                                + "' cannot be used here",
+                        LogText.of(e));
+            }
+        }
+    }
+
+    private void book() {
+        memory.release(booked);
+        booked = agreed().heapBytes();
+        memory.add(booked);
+    }
+}

@@ -1,0 +1,44 @@
+package io.mpreg.engine.registry.member;
+
+import io.mpreg.engine.consensus.spi.ReplicaCodec;
+import io.mpreg.engine.registry.state.Lineage;
+import io.mpreg.engine.registry.state.RegistryCodec;
+import io.mpreg.wire.bin.BinaryReader;
+import java.util.Optional;
+
+/**
+ * What a member tells the others of its part in the registry.
+ *
+ * @param lineage the registry of its copy
+ * @param index the index of its copy while it has no leader, else 0
+ * @param importing true while it has definitions that the registry lacks
+ * @param mayFound true if it has found enough of the nodes that it expects
+ * @param objects true if no registry may be founded until it has found all of them
+ */
+record Announcement(
+        Optional<Lineage> lineage,
+        long index,
+        boolean importing,
+        boolean mayFound,
+        boolean objects) {
+    byte[] toBytes() {
+        return ReplicaCodec.write(
+                out -> {
+                    RegistryCodec.putOptional(out, lineage, Lineage::write);
+                    out.number(index)
+                            .octet(importing ? 1 : 0)
+                            .octet(mayFound ? 1 : 0)
+                            .octet(objects ? 1 : 0);
+                });
+    }
+
+    static Announcement of(byte[] bytes) {
+        BinaryReader in = ReplicaCodec.read(bytes);
+        return new Announcement(
+                RegistryCodec.optional(in, Lineage::read),
+                in.number(),
+                in.octet() != 0,
+                in.octet() != 0,
+                in.octet() != 0);
+    }
+}

@@ -1,0 +1,320 @@
+package io.mpreg.engine.registry.member;
+
+import io.mpreg.api.ErrorCode;
+import io.mpreg.api.MpregException;
+import io.mpreg.engine.cluster.spi.Discovery;
+import io.mpreg.engine.cluster.spi.Member;
+import io.mpreg.engine.cluster.spi.Standing;
+import io.mpreg.engine.cluster.spi.WithoutMajority;
+import io.mpreg.engine.registry.state.Lineage;
+import io.mpreg.engine.registry.state.NodeRecord;
+import io.mpreg.engine.registry.state.Renewal;
+import io.mpreg.engine.time.Deadlines;
+import java.lang.System.Logger;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.BooleanSupplier;
+
+/**
+ * Whether this node is current, and what it does while it is not.
+ *
+ * <pre>
+ * a node is current while it
+ * has a lease                   a timed one from the leader, or the unlimited one of one or two voters
+ * has every member's catalog
+ * has imported                  its own provisional definitions, if there is a leader
+ * misses no import              of another member, when it is new in the registry
+ * </pre>
+ *
+ * <p><b>Threads.</b> Thread-safe. The loop reviews it.
+ */
+final class Currency implements Standing {
+    private static final Logger LOG = System.getLogger(Currency.class.getName());
+    private static final long RETRY_AFTER_MS = 1_000;
+    private static final String KEY = "mpreg.cluster.without-majority";
+
+    private final RegistryContext context;
+    private final LeaderFollower follower;
+    private final long startedAt;
+    private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
+    private final List<BooleanSupplier> lapseUsers = new CopyOnWriteArrayList<>();
+    private final ConcurrentLinkedQueue<Waiter> waiters = new ConcurrentLinkedQueue<>();
+
+    /** The view for which nothing but the lease can be missing. */
+    private volatile List<Member> cleared = List.of();
+
+    private volatile String obstacle = "it is starting";
+    private volatile boolean unlimited;
+    private volatile boolean alone;
+    private volatile boolean everCurrent;
+
+    // Used by the loop.
+    private long settledRun;
+    private long currentAt;
+    private boolean wasCurrent;
+    private String warned = "";
+
+    private record Waiter(long until, CompletableFuture<Void> current) {}
+
+    Currency(RegistryContext context, LeaderFollower follower) {
+        this.context = context;
+        this.follower = follower;
+        this.startedAt = context.now();
+        this.currentAt = startedAt;
+        this.settledRun = context.lineage().map(Lineage::run).orElse(0L);
+    }
+
+    /** Returns whether the node is current in fact, whatever its policy lets it do. */
+    @SuppressWarnings("ReferenceEquality") // Each view is a new list.
+    boolean missesNothing() {
+        return cleared == context.cluster.members()
+                && (unlimited || context.now() < follower.leaseEnd());
+    }
+
+    @Override
+    public boolean isCurrent() {
+        return missesNothing()
+                || (alone && context.settings.withoutMajority() == WithoutMajority.SERVE);
+    }
+
+    boolean actsAlone() {
+        return alone;
+    }
+
+    boolean hasBeenCurrent() {
+        return everCurrent;
+    }
+
+    boolean isStarting() {
+        return !everCurrent
+                && context.now() - startedAt < context.settings.patience().toMillis() / 2;
+    }
+
+    String obstacle() {
+        String known = obstacle;
+        return missesNothing()
+                ? ""
+                : known.isEmpty()
+                        ? "it waits for a lease, or for the catalog of a new member"
+                        : known;
+    }
+
+    /** Returns the refusal of a request that needs this node to be current. */
+    MpregException refusal() {
+        return MpregException.of(
+                ErrorCode.UNAVAILABLE,
+                "node '"
+                        + context.self()
+                        + "' is not current, so it cannot tell which queues, bindings and durable names exist: "
+                        + obstacle(),
+                Map.of("node", context.self(), "uncertain", false, "retryAfterMs", RETRY_AFTER_MS));
+    }
+
+    @Override
+    public CompletableFuture<Void> whenCurrent() {
+        if (isCurrent()) {
+            return CompletableFuture.completedFuture(null);
+        }
+        Waiter waiter =
+                new Waiter(
+                        Deadlines.after(context.now(), context.settings.patience()),
+                        new CompletableFuture<>());
+        waiters.add(waiter);
+        if (context.isClosed()) {
+            close();
+        }
+        context.wake();
+        return waiter.current;
+    }
+
+    @Override
+    public Set<String> nodes() {
+        Set<String> nodes = new TreeSet<>(context.copy.agreed().nodes().keySet());
+        context.cluster.members().forEach(member -> nodes.add(member.node()));
+        return nodes;
+    }
+
+    @Override
+    public Set<String> away() {
+        Set<String> nodes = new TreeSet<>(context.copy.agreed().nodes().keySet());
+        context.cluster.members().forEach(member -> nodes.remove(member.node()));
+        return nodes;
+    }
+
+    void onCurrent(Runnable listener) {
+        listeners.add(listener);
+    }
+
+    void keepLapseWhile(BooleanSupplier needed) {
+        lapseUsers.add(needed);
+    }
+
+    void review(Neighbours neighbours) {
+        long now = context.now();
+        // A node with an old copy may think its lease unlimited, so it first looks for the others.
+        unlimited =
+                context.copy.agreed().nodes().getOrDefault(context.self(), NodeRecord.NONE).lease()
+                                == NodeRecord.Lease.UNLIMITED
+                        && (everCurrent || (!isStarting() && follower.chosen().isEmpty()));
+        String found = obstacle(neighbours, now);
+        obstacle = found;
+        cleared = found.isEmpty() ? neighbours.view() : List.of();
+        if (found.isEmpty()) {
+            everCurrent = true;
+            currentAt = now;
+            settledRun = context.lineage().orElseThrow().run();
+        }
+        alone =
+                follower.chosen().isEmpty()
+                        && servesWithoutMajority(found.isEmpty())
+                        && (found.isEmpty()
+                                ? unlimited && !awayVoters().isEmpty()
+                                : now - currentAt >= context.settings.patience().toMillis());
+        keepLapse(neighbours, now);
+        report(found, now);
+        boolean current = isCurrent();
+        if (current && !wasCurrent) {
+            listeners.forEach(Runnable::run);
+        }
+        wasCurrent = current;
+        for (Waiter next = waiters.peek();
+                next != null && (current || now >= next.until);
+                next = waiters.peek()) {
+            waiters.remove(next);
+            CompletableFuture<Void> result = next.current;
+            MpregException refusal = current ? null : refusal();
+            context.execute(
+                    () -> {
+                        if (refusal == null) {
+                            result.complete(null);
+                        } else {
+                            result.completeExceptionally(refusal);
+                        }
+                    });
+        }
+    }
+
+    private String obstacle(Neighbours neighbours, long now) {
+        Lineage mine = context.lineage().orElse(null);
+        Optional<Member> leader = follower.chosen();
+        if (mine == null || !(unlimited || now < follower.leaseEnd())) {
+            return leader.map(
+                            member ->
+                                    "it waits for the registry's leader, node '"
+                                            + member.node()
+                                            + "'")
+                    .orElseGet(() -> withoutLeader(neighbours));
+        }
+        if (!neighbours.unheard().isEmpty()) {
+            return "it waits for the catalogs of the nodes " + neighbours.unheard();
+        }
+        if (!everCurrent
+                && context.copy.agreed().voters().size() == 1
+                && isStarting()
+                && !context.cluster.discovery().settled()) {
+            return "it is looking for other nodes";
+        }
+        if (leader.isPresent() && context.copy.provisional() > 0) {
+            return "it imports " + context.copy.provisional() + " definitions into the registry";
+        }
+        List<String> importing =
+                mine.run() == settledRun ? List.of() : neighbours.importingInto(mine);
+        return importing.isEmpty()
+                ? ""
+                : "it waits until the nodes " + importing + " have imported their definitions";
+    }
+
+    private String withoutLeader(Neighbours neighbours) {
+        Discovery found = context.cluster.discovery();
+        if (found.idTaken()) {
+            return "another node has its id; give each its own mpreg.node.id";
+        }
+        List<String> away = awayVoters();
+        if (!away.isEmpty()) {
+            return "the registry has no leader, and waits for its voters "
+                    + away
+                    + ". Start them; if they are gone for good, run 'mpreg cluster recover'. With "
+                    + KEY
+                    + "=serve a node goes on without them";
+        }
+        if (!neighbours.lineages().isEmpty()) {
+            return "it waits until the registry has a leader";
+        }
+        return "it has no registry yet, and waits for "
+                + (found.missing().isEmpty() ? "the other members" : found.missing())
+                + (found.olderRelease() ? ". Upgrade all nodes" : ". Start the other nodes")
+                + "; 'mpreg cluster recover' founds a registry without them, and with "
+                + KEY
+                + "=serve a node goes on without one";
+    }
+
+    private List<String> awayVoters() {
+        return context.copy.agreed().voters().stream()
+                .filter(node -> context.cluster.member(node).isEmpty())
+                .toList();
+    }
+
+    private boolean servesWithoutMajority(boolean current) {
+        Collection<NodeRecord> nodes = context.copy.agreed().nodes().values();
+        return switch (context.settings.withoutMajority()) {
+            case SERVE -> true;
+            case REFUSE -> false;
+            case AUTO ->
+                    current
+                            ? nodes.stream().filter(node -> !node.stopping()).count() <= 2
+                            : isPair(Math.max(nodes.size(), context.cluster.members().size()));
+        };
+    }
+
+    private boolean isPair(int known) {
+        Discovery found = context.cluster.discovery();
+        return Math.max(known, found.expected()) == 2 && !found.idTaken() && !found.olderRelease();
+    }
+
+    /* Even with an unlimited lease, a node may miss the provisional changes of the other. */
+    private void keepLapse(Neighbours neighbours, long now) {
+        long leaseEnd = Math.max(startedAt, follower.leaseEnd());
+        if (context.copy.lapsedAt() == 0) {
+            if (now >= leaseEnd && follower.stage() != LeaderFollower.Stage.CLOSING) {
+                context.copy.lapsedAt(context.millis() - (now - leaseEnd));
+            }
+        } else if (now < leaseEnd
+                && wasCurrent
+                && missesNothing()
+                && neighbours.importingInto(context.lineage().orElseThrow()).isEmpty()
+                && lapseUsers.stream().noneMatch(BooleanSupplier::getAsBoolean)) {
+            context.copy.lapsedAt(0);
+        }
+    }
+
+    private void report(String found, long now) {
+        if (found.isEmpty() && !warned.isEmpty()) {
+            warned = "";
+            LOG.log(Logger.Level.INFO, "node {0} is current", context.self());
+        } else if (!found.isEmpty()
+                && !found.equals(warned)
+                && now - currentAt >= Renewal.LEASE_MS
+                && follower.stage() == LeaderFollower.Stage.RUNNING) {
+            warned = found;
+            LOG.log(
+                    Logger.Level.WARNING,
+                    "MPREG-1503: node {0} is not current: {1}",
+                    context.self(),
+                    found);
+        }
+    }
+
+    /** Fails the waiting requests. */
+    void close() {
+        for (Waiter next = waiters.poll(); next != null; next = waiters.poll()) {
+            next.current.completeExceptionally(RegistryContext.stopping());
+        }
+    }
+}

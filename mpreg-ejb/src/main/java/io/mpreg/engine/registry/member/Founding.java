@@ -1,0 +1,240 @@
+package io.mpreg.engine.registry.member;
+
+import io.mpreg.engine.cluster.spi.Discovery;
+import io.mpreg.engine.cluster.spi.Member;
+import io.mpreg.engine.registry.spi.Definition;
+import io.mpreg.engine.registry.state.DefinitionKey;
+import io.mpreg.engine.registry.state.Delta;
+import io.mpreg.engine.registry.state.Lineage;
+import io.mpreg.engine.registry.state.NodeRecord;
+import io.mpreg.engine.registry.voter.RegistryMachine;
+import java.lang.System.Logger;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * The beginning of a registry, and its continuation when the voters have no majority.
+ *
+ * <pre>
+ * no member has a registry, and one has found enough nodes      the first member founds one
+ * all nodes are here, but most voters have lost their logs      the best copy continues it
+ * new nodes have taken the places of all absent ones            the same, after a longer wait
+ * </pre>
+ *
+ * <p>Anything else is for an operator to decide, because the absent voters may be serving.
+ *
+ * <p><b>Threads.</b> Used by the loop.
+ */
+final class Founding {
+    private static final Logger LOG = System.getLogger(Founding.class.getName());
+
+    /**
+     * The times without a leader after which the voters count as lost, as replaced, and as unable
+     * to elect one.
+     */
+    private static final long LOST_MS = 3_000;
+
+    private static final long REPLACED_MS = 15_000;
+    private static final long STUCK_MS = 30_000;
+
+    private final RegistryContext context;
+    private final Set<String> discarding = new HashSet<>();
+    private CompletableFuture<?> creation = CompletableFuture.completedFuture(true);
+    private List<Member> view = List.of();
+    private long leaderlessSince;
+    private boolean bringsData;
+
+    Founding(RegistryContext context) {
+        this.context = context;
+    }
+
+    /**
+     * Notes what the node's stores have offered. Its former cluster may have left more on any node.
+     */
+    void start() {
+        bringsData |= context.lineage().isEmpty() && context.copy.provisional() > 0;
+    }
+
+    void expectAllNodes() {
+        bringsData = true;
+    }
+
+    /**
+     * Returns whether this node waits for all nodes, and not just for most, before a registry is
+     * founded.
+     */
+    boolean objects(Discovery found) {
+        return (bringsData || found.olderRelease()) && !found.missing().isEmpty();
+    }
+
+    boolean mayFound(Discovery found) {
+        return found.settled() && found.sufficient() && !found.idTaken() && !objects(found);
+    }
+
+    /** Returns whether most voters of this node's registry are members and have their logs. */
+    boolean hasMajority() {
+        List<String> voters = context.copy.agreed().voters();
+        return context.lineage().stream()
+                        .flatMap(mine -> context.groups.directory().holders(mine.group()).stream())
+                        .filter(member -> voters.contains(member.node()))
+                        .count()
+                > voters.size() / 2;
+    }
+
+    /** Returns the nodes that are not members, and that may have changes which no member has. */
+    List<String> absent() {
+        return context.copy.agreed().nodes().entrySet().stream()
+                .filter(
+                        node ->
+                                context.cluster.member(node.getKey()).isEmpty()
+                                        && (node.getValue().voter()
+                                                || (node.getValue().lease() != NodeRecord.Lease.NONE
+                                                        && !node.getValue().stopping())))
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+
+    void step(Neighbours neighbours) {
+        discardOthers();
+        boolean led =
+                neighbours.lineages().stream()
+                        .anyMatch(
+                                one -> context.groups.directory().leader(one.group()).isPresent());
+        if (led
+                || !neighbours.view().equals(view)
+                || !neighbours.unheard().isEmpty()
+                || !creation.isDone()) {
+            view = neighbours.view();
+            leaderlessSince = context.now();
+        }
+        if (led || !neighbours.unheard().isEmpty() || !creation.isDone()) {
+            return;
+        }
+        if (neighbours.lineages().isEmpty()) {
+            Collection<Announcement> all = neighbours.heard().values();
+            if (view.get(0).equals(context.cluster.self())
+                    && all.stream().anyMatch(Announcement::mayFound)
+                    && all.stream().noneMatch(Announcement::objects)) {
+                recover();
+            }
+        } else if (neighbours.bestCopy().equals(Optional.of(context.cluster.self()))
+                && context.now() - leaderlessSince >= patience()) {
+            recover();
+        }
+    }
+
+    private long patience() {
+        int absent = absent().size();
+        if (absent == 0) {
+            return hasMajority() ? STUCK_MS : LOST_MS;
+        }
+        long newcomers =
+                view.stream()
+                        .filter(member -> !context.copy.agreed().nodes().containsKey(member.node()))
+                        .count();
+        return !hasMajority() && newcomers >= absent && mayFound(context.cluster.discovery())
+                ? REPLACED_MS
+                : Long.MAX_VALUE;
+    }
+
+    private void discardOthers() {
+        List<String> hosted = context.groups.hosted();
+        discarding.retainAll(hosted);
+        for (String group : hosted) {
+            if (!context.lineage().map(Lineage::group).equals(Optional.of(group))
+                    && discarding.add(group)) {
+                context.groups.discard(group);
+            }
+        }
+    }
+
+    /**
+     * Continues the registry from this node's copy, or founds one if it has none, with this node as
+     * the only voter.
+     */
+    CompletableFuture<?> recover() {
+        Lineage mine = context.lineage().orElse(null);
+        long index = context.copy.agreed().index();
+        if (mine == null) {
+            long id = context.nextId();
+            LOG.log(Logger.Level.INFO, "this node founds the registry of its cluster");
+            return begin(new Lineage(id, context.millis(), 0, id, 0, 0));
+        }
+        LOG.log(
+                Logger.Level.WARNING,
+                "the voters {0} of the registry have no majority; it continues from this node''s copy at index {1}",
+                context.copy.agreed().voters(),
+                String.valueOf(index));
+        return begin(
+                new Lineage(
+                        mine.id(),
+                        mine.founded(),
+                        mine.epoch() + 1,
+                        context.nextId(),
+                        mine.run(),
+                        index));
+    }
+
+    /**
+     * Continues the registry from this node's copy, because a leader has an older one. All nodes
+     * import theirs.
+     */
+    void recoverFromOlder(String leader) {
+        Lineage mine = context.lineage().orElseThrow();
+        LOG.log(
+                Logger.Level.WARNING,
+                "the journal of the registry on node ''{0}'' is outdated, as after a restore from a backup. The registry continues from this node''s copy; nothing needs to be done",
+                leader);
+        begin(new Lineage(mine.id(), mine.founded(), mine.epoch() + 1, context.nextId(), 0, 0));
+    }
+
+    private CompletableFuture<?> begin(Lineage lineage) {
+        Delta present = context.copy.agreed().whole();
+        long index = present.index() + 1;
+        Map<DefinitionKey, Optional<Definition>> entries = new LinkedHashMap<>(present.entries());
+        // The former leases are not this registry's to keep, but the first changes wait until timed
+        // ones have run out.
+        context.copy
+                .agreed()
+                .nodes()
+                .forEach(
+                        (node, record) ->
+                                entries.put(
+                                        NodeRecord.key(node),
+                                        node(
+                                                index,
+                                                new NodeRecord(
+                                                        record.incarnation(),
+                                                        record.stopping(),
+                                                        false,
+                                                        record.lease() == NodeRecord.Lease.NONE
+                                                                ? NodeRecord.Lease.NONE
+                                                                : NodeRecord.Lease.TIMED))));
+        entries.put(
+                NodeRecord.key(context.self()),
+                node(
+                        index,
+                        new NodeRecord(
+                                context.cluster.self().incarnation(),
+                                false,
+                                true,
+                                NodeRecord.Lease.TIMED)));
+        Delta whole = new Delta(Optional.of(lineage), index, entries, present.deleted());
+        context.copy.follow(whole);
+        creation =
+                context.groups
+                        .found(lineage.group(), index, RegistryMachine.image(whole))
+                        .whenComplete((done, failure) -> context.wake());
+        return creation;
+    }
+
+    private Optional<Definition> node(long index, NodeRecord record) {
+        return Optional.of(new Definition(List.of(context.nextId()), index, record.toBytes()));
+    }
+}

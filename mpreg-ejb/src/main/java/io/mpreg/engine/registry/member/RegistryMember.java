@@ -1,0 +1,258 @@
+package io.mpreg.engine.registry.member;
+
+import io.mpreg.engine.cluster.spi.Discovery;
+import io.mpreg.engine.cluster.spi.Member;
+import io.mpreg.engine.cluster.spi.Standing;
+import io.mpreg.engine.consensus.spi.ReplicaCodec;
+import io.mpreg.engine.registry.copy.RegistryCopy;
+import io.mpreg.engine.registry.spi.Registry;
+import io.mpreg.engine.registry.state.DefinitionKey;
+import io.mpreg.engine.registry.state.Lineage;
+import io.mpreg.engine.registry.state.Proposal;
+import io.mpreg.engine.registry.state.RegistryFrames;
+import io.mpreg.engine.registry.state.Renewal;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * This node as a member of its cluster's registry. Each step of its loop chooses a leader, reviews
+ * whether the node is current, renews the lease, and imports.
+ *
+ * <p><b>Threads.</b> Thread-safe.
+ */
+public final class RegistryMember {
+    /**
+     * The time between two steps while the node is not current. Otherwise the leader's answers
+     * drive them.
+     */
+    static final Duration TICK = Duration.ofMillis(200);
+
+    private static final Duration IDLE_TICK = Duration.ofSeconds(1);
+
+    /** Longer than a change can wait for a silent node's lease. */
+    private static final Duration ANSWER = Duration.ofMillis(2 * Renewal.LEASE_MS);
+
+    private static final int IMPORT_BYTES = 32 << 10;
+
+    final RegistryContext context;
+    final Founding founding;
+    final LeaderFollower follower;
+    final Currency currency;
+    private final AtomicBoolean outdated = new AtomicBoolean(true);
+    private volatile Neighbours neighbours = new Neighbours(List.of(), Map.of());
+    private volatile long changedAt = Long.MIN_VALUE;
+    private volatile boolean started;
+
+    // Used by the loop.
+    private @Nullable Announcement announced;
+    private long seenIndex;
+    private boolean importing;
+    private long tickAt = Long.MIN_VALUE;
+
+    public RegistryMember(Function<Runnable, RegistryContext> contexts) {
+        context = contexts.apply(this::step);
+        founding = new Founding(context);
+        follower = new LeaderFollower(context, founding);
+        currency = new Currency(context, follower);
+        seenIndex = context.copy.agreed().index();
+    }
+
+    public RegistryContext context() {
+        return context;
+    }
+
+    /**
+     * Starts the loop, after the node's stores have offered their definitions and before the
+     * cluster starts.
+     */
+    public void start() {
+        founding.start();
+        Runnable changed =
+                () -> {
+                    outdated.set(true);
+                    context.wake();
+                };
+        context.cluster.catalog().watch(Neighbours.KIND, (member, key, value) -> changed.run());
+        context.cluster.onJoined(member -> changed.run());
+        context.cluster.onLost(member -> changed.run());
+        context.groups.directory().onLeaderChange(group -> context.wake());
+        context.groups.start(
+                group -> context.lineage().map(Lineage::group).equals(Optional.of(group)));
+        announce();
+        started = true;
+        context.wake();
+    }
+
+    Neighbours neighbours() {
+        return neighbours;
+    }
+
+    private void step() {
+        if (!started) {
+            return;
+        }
+        context.copy.storeAgain();
+        if (context.copy.agreed().index() != seenIndex) {
+            seenIndex = context.copy.agreed().index();
+            changedAt = context.now();
+        }
+        announce();
+        follower.choose(neighbours);
+        founding.step(neighbours);
+        announce();
+        // The next request confirms the last changes, so their effects come first.
+        currency.review(neighbours);
+        follower.renew();
+        importNext();
+        tick();
+    }
+
+    @SuppressWarnings("ReferenceEquality") // Each view is a new list.
+    private void announce() {
+        Optional<Lineage> lineage = context.lineage();
+        Optional<Discovery> found =
+                lineage.isPresent() ? Optional.empty() : Optional.of(context.cluster.discovery());
+        Announcement now =
+                new Announcement(
+                        lineage,
+                        follower.chosen().isEmpty() ? context.copy.agreed().index() : 0,
+                        context.copy.provisional() > 0,
+                        found.filter(founding::mayFound).isPresent(),
+                        found.filter(founding::objects).isPresent());
+        if (!now.equals(announced)) {
+            announced = now;
+            context.cluster.catalog().put(Neighbours.KIND, "", now.toBytes());
+            outdated.set(true);
+        }
+        if (outdated.getAndSet(false) || neighbours.view() != context.cluster.members()) {
+            neighbours = Neighbours.of(context.cluster);
+        }
+    }
+
+    private void tick() {
+        Duration pause =
+                currency.missesNothing() && follower.leader().isPresent() ? IDLE_TICK : TICK;
+        long now = context.now();
+        if (now >= tickAt || now + pause.toMillis() < tickAt) {
+            tickAt = now + pause.toMillis();
+            context.schedule(pause, context::wake);
+        }
+    }
+
+    private void importNext() {
+        Member leader = follower.leader().orElse(null);
+        if (importing || leader == null || context.copy.provisional() == 0) {
+            return;
+        }
+        importing = true;
+        Optional<Lineage> into = context.lineage();
+        RegistryCopy.ImportStep part = context.copy.nextImport(IMPORT_BYTES);
+        propose(leader, part.proposal())
+                .whenComplete(
+                        (answer, failure) ->
+                                context.inLoop(
+                                        () -> {
+                                            if (failure == null
+                                                    && into.equals(context.lineage())
+                                                    && context.copy.agreed().index()
+                                                            >= answer.index()
+                                                    && !context.isClosed()) {
+                                                context.copy.imported(part, answer.refused());
+                                                importing = false;
+                                            } else {
+                                                context.schedule(
+                                                        TICK,
+                                                        () ->
+                                                                context.inLoop(
+                                                                        () -> importing = false));
+                                            }
+                                        }));
+    }
+
+    CompletableFuture<Proposal.Outcome> propose(Member leader, Proposal proposal) {
+        return context.ask(
+                        leader,
+                        RegistryFrames.PROPOSE,
+                        ReplicaCodec.write(
+                                out ->
+                                        proposal.write(
+                                                out.number(
+                                                        context.lineage()
+                                                                .map(Lineage::run)
+                                                                .orElse(0L)))),
+                        ANSWER)
+                .thenApply(Proposal.Outcome::of);
+    }
+
+    /** Returns whether the copy has a change that some current node may still lack. */
+    boolean hasChangedLately() {
+        return context.now() - Renewal.LEASE_MS <= changedAt;
+    }
+
+    /** Changes a definition; only a change for a client may be provisional. */
+    public CompletableFuture<Registry.Update> change(
+            DefinitionKey key, Registry.Edit edit, boolean forClient) {
+        return new DefinitionChange(this, key, edit, forClient)
+                .run()
+                .whenComplete(
+                        (update, failure) -> {
+                            if (context.copy.provisional() > 0) {
+                                context.wake();
+                            }
+                        });
+    }
+
+    public void expectAllNodes() {
+        founding.expectAllNodes();
+    }
+
+    public Standing standing() {
+        return currency;
+    }
+
+    /** Returns the leader that answers this node. */
+    public Optional<Member> leader() {
+        return follower.leader();
+    }
+
+    public boolean missesNothing() {
+        return currency.missesNothing();
+    }
+
+    public boolean hasBeenCurrent() {
+        return currency.hasBeenCurrent();
+    }
+
+    public boolean isStarting() {
+        return currency.isStarting();
+    }
+
+    public boolean actsAlone() {
+        return currency.actsAlone();
+    }
+
+    public String obstacle() {
+        return currency.obstacle();
+    }
+
+    public void onCurrent(Runnable listener) {
+        currency.onCurrent(listener);
+    }
+
+    public void keepLapseWhile(BooleanSupplier needed) {
+        currency.keepLapseWhile(needed);
+    }
+
+    /** Ends the loop, and fails the waiting requests. */
+    public void close() {
+        context.close();
+        currency.close();
+    }
+}

@@ -1,0 +1,87 @@
+package io.mpreg.engine.registry.member;
+
+import io.mpreg.engine.cluster.spi.Member;
+import io.mpreg.engine.registry.state.RegistryFrames;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * An operator's decisions about nodes that are gone for good.
+ *
+ * <p><b>Threads.</b> Thread-safe.
+ */
+public final class RegistryRepair {
+    private static final Duration ANSWER = Duration.ofSeconds(10);
+
+    private final RegistryMember member;
+    private final RegistryContext context;
+
+    public RegistryRepair(RegistryMember member) {
+        this.member = member;
+        this.context = member.context;
+        context.onRequest(
+                RegistryFrames.RECOVER,
+                (from, request) -> {
+                    CompletableFuture<Boolean> turn = new CompletableFuture<>();
+                    CompletableFuture<byte[]> reply =
+                            turn.thenCompose(
+                                    any ->
+                                            member.follower.chosen().isPresent()
+                                                    ? CompletableFuture.completedFuture(new byte[0])
+                                                    : member.founding
+                                                            .recover()
+                                                            .thenApply(done -> new byte[0]));
+                    context.inLoop(() -> turn.complete(true));
+                    return reply;
+                });
+    }
+
+    /** Returns the member from whose copy a recovery would go on; empty if none is needed. */
+    public Optional<Member> source() {
+        Neighbours neighbours = member.neighbours();
+        return member.follower.chosen().isPresent() || member.founding.hasMajority()
+                ? Optional.empty()
+                : neighbours.bestCopy().or(() -> neighbours.view().stream().findFirst());
+    }
+
+    /** Returns the nodes whose changes a recovery would miss until they return. */
+    public List<String> absent() {
+        return context.lineage().isEmpty()
+                ? context.cluster.discovery().missing()
+                : member.founding.absent();
+    }
+
+    /**
+     * Continues the registry from the best copy if that is needed, and completes when this node is
+     * current.
+     */
+    public CompletableFuture<?> recover() {
+        return source().map(best -> context.ask(best, RegistryFrames.RECOVER, new byte[0], ANSWER))
+                .orElseGet(() -> CompletableFuture.completedFuture(new byte[0]))
+                .thenCompose(
+                        begun ->
+                                context.until(
+                                        () ->
+                                                CompletableFuture.completedFuture(
+                                                        member.leader().isPresent()
+                                                                && member.missesNothing()),
+                                        ANSWER))
+                .thenAccept(
+                        current -> {
+                            if (!current) {
+                                throw member.currency.refusal();
+                            }
+                        });
+    }
+
+    /**
+     * Recovers the registry if a node that is to be forgotten is the only one that it waits for.
+     */
+    public CompletableFuture<?> recoverWithout(String node) {
+        return source().isPresent() && absent().equals(List.of(node))
+                ? recover()
+                : CompletableFuture.completedFuture(true);
+    }
+}

@@ -1,0 +1,44 @@
+package io.mpreg.engine.registry.spi;
+
+import java.util.OptionalLong;
+import java.util.function.BooleanSupplier;
+
+/**
+ * The registry of a cluster, with this node's relation to it.
+ *
+ * <p><b>Threads.</b> Thread-safe. No method blocks.
+ */
+public interface SharedRegistry extends Registry {
+    /**
+     * Returns whether the node has just started, and should wait for the others before it trusts
+     * its disk.
+     */
+    boolean isStarting();
+
+    /** Returns whether a change would now be agreed on by the cluster. */
+    boolean isWritable();
+
+    /** Returns whether a change would now be provisional. */
+    boolean actsAlone();
+
+    /** Returns what keeps this node from being current, and the remedy; empty if it is current. */
+    String obstacle();
+
+    /**
+     * Returns the time on this node's wall clock since which it may have missed changes; empty if
+     * it has caught up with all of them.
+     */
+    OptionalLong lapsedAt();
+
+    /** Keeps {@link #lapsedAt} while a condition says that a system still needs it. */
+    void keepLapseWhile(BooleanSupplier needed);
+
+    /**
+     * Makes the founding of a registry wait for all nodes, because any of them may hold this node's
+     * former definitions. Call it before the cluster starts.
+     */
+    void expectAllNodes();
+
+    /** Adds a listener for the moments at which this node becomes current. It must not block. */
+    void onCurrent(Runnable listener);
+}

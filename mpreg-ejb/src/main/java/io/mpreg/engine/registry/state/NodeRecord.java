@@ -1,0 +1,58 @@
+package io.mpreg.engine.registry.state;
+
+import io.mpreg.engine.cluster.spi.Member;
+import io.mpreg.engine.consensus.spi.ReplicaCodec;
+import io.mpreg.wire.bin.BinaryReader;
+
+/**
+ * A node that the cluster knows. Only the leader changes it.
+ *
+ * @param incarnation the run of the node that has last asked for a lease
+ * @param stopping true if that run has announced its stop
+ */
+public record NodeRecord(long incarnation, boolean stopping, boolean voter, Lease lease) {
+    public static final String KIND = "node";
+
+    /** The record of a node that the cluster does not know. */
+    public static final NodeRecord NONE = new NodeRecord(0, false, false, Lease.NONE);
+
+    /** The lease that a node may hold. The ordinals are stored. */
+    public enum Lease {
+        NONE,
+        /** A lease that it renews. A change waits for the node until that has run out. */
+        TIMED,
+        /** The lease of one or two voters. No change is complete until the node has stored it. */
+        UNLIMITED,
+        /** An unlimited lease whose end the node may not know yet. */
+        REVOKED;
+
+        /** Returns whether a change must wait for the node, however long it takes. */
+        public boolean isBinding() {
+            return this == UNLIMITED || this == REVOKED;
+        }
+    }
+
+    public static DefinitionKey key(String node) {
+        return new DefinitionKey(KIND, node);
+    }
+
+    /** Returns whether this record says that a run of its node is about to stop. */
+    public boolean stops(Member member) {
+        return stopping && incarnation == member.incarnation();
+    }
+
+    public byte[] toBytes() {
+        return ReplicaCodec.write(
+                out ->
+                        out.number(incarnation)
+                                .octet(stopping ? 1 : 0)
+                                .octet(voter ? 1 : 0)
+                                .octet(lease.ordinal()));
+    }
+
+    static NodeRecord of(byte[] bytes) {
+        BinaryReader in = ReplicaCodec.read(bytes);
+        return new NodeRecord(
+                in.number(), in.octet() != 0, in.octet() != 0, Lease.values()[in.octet()]);
+    }
+}

@@ -1,0 +1,225 @@
+package io.mpreg.engine.registry.voter;
+
+import io.mpreg.engine.cluster.Cluster;
+import io.mpreg.engine.cluster.spi.Member;
+import io.mpreg.engine.consensus.spi.ElasticMachine;
+import io.mpreg.engine.registry.spi.Definition;
+import io.mpreg.engine.registry.state.DefinitionKey;
+import io.mpreg.engine.registry.state.Definitions;
+import io.mpreg.engine.registry.state.NodeRecord;
+import io.mpreg.engine.registry.state.Proposal;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.LongSupplier;
+import java.util.stream.Stream;
+
+/**
+ * The leader's upkeep of the nodes that the cluster knows: their leases, their seats as voters, and
+ * their end.
+ *
+ * <p><b>Threads.</b> Guarded by the leader's lock.
+ */
+final class NodeKeeper {
+    /** The time for which a voter that has stopped in order keeps its seat. */
+    private static final long SEAT_MS = Duration.ofMinutes(2).toMillis();
+
+    /**
+     * The times for which the cluster remembers a node that has stopped in order, and one that has
+     * not.
+     */
+    private static final long STOPPED_MS = Duration.ofMinutes(10).toMillis();
+
+    private static final long AWAY_MS = Duration.ofHours(24).toMillis();
+
+    /** The limit of absent nodes; those that left first go first. */
+    private static final int MAX_ABSENT = 16;
+
+    private final Cluster cluster;
+    private final Definitions state;
+    private final Leases leases;
+    private final LongSupplier ids;
+    private final Map<String, Long> absentSince = new HashMap<>();
+    private List<String> voters;
+
+    NodeKeeper(
+            Cluster cluster,
+            Definitions state,
+            Leases leases,
+            LongSupplier ids,
+            List<String> voters) {
+        this.cluster = cluster;
+        this.state = state;
+        this.leases = leases;
+        this.ids = ids;
+        this.voters = voters;
+    }
+
+    void voters(List<String> committed) {
+        voters = committed;
+    }
+
+    /**
+     * Returns the voters that the registry should have; empty until the unlimited leases fit them.
+     */
+    Optional<ElasticMachine.VoterPlan> plan(long now) {
+        ElasticMachine.VoterPlan plan = choose(now);
+        boolean fits =
+                state.nodes().containsKey(cluster.self().node())
+                        && state.nodes().entrySet().stream()
+                                .allMatch(
+                                        node ->
+                                                node.getValue().lease().isBinding()
+                                                        == isUnlimited(node.getKey(), plan));
+        return Optional.of(plan).filter(any -> fits);
+    }
+
+    /** Returns whether the voters can do without a member that is stopping. */
+    boolean canSpare(Member member, long now) {
+        return record(member.node()).stops(member)
+                && plan(now)
+                        .filter(
+                                plan ->
+                                        Set.copyOf(plan.voters()).equals(Set.copyOf(voters))
+                                                && plan.leaders().contains(cluster.self().node())
+                                                && state.voters().size() == voters.size()
+                                                && state.voters().containsAll(voters))
+                        .isPresent();
+    }
+
+    private ElasticMachine.VoterPlan choose(long now) {
+        List<String> running = new ArrayList<>();
+        Set<String> stopping = new HashSet<>();
+        Set<String> expected = new HashSet<>();
+        for (Member member : cluster.members()) {
+            if (record(member.node()).stops(member)) {
+                stopping.add(member.node());
+            } else if (voters.contains(member.node())
+                    || (state.nodes().containsKey(member.node())
+                            && leases.of(member.node())
+                                    .filter(one -> one.follows() && one.member().equals(member))
+                                    .isPresent())) {
+                running.add(member.node());
+            }
+        }
+        state.nodes()
+                .forEach(
+                        (node, record) -> {
+                            if (!record.stopping() || absence(node, now) < SEAT_MS) {
+                                expected.add(node);
+                            }
+                        });
+        return new VoterChoice(voters, running, stopping, expected).plan();
+    }
+
+    /* One or two voters stay current without a leader, since no change can do without them. */
+    private boolean isUnlimited(String node, ElasticMachine.VoterPlan plan) {
+        return plan.voters().size() <= 2
+                && plan.voters().contains(node)
+                && voters.contains(node)
+                && (cluster.member(node).isPresent()
+                        || record(node).lease() == NodeRecord.Lease.UNLIMITED);
+    }
+
+    /** Returns the changes of the nodes' records that are due. */
+    Proposal due(long now) {
+        absentSince
+                .keySet()
+                .removeIf(
+                        node ->
+                                cluster.member(node).isPresent()
+                                        || !state.nodes().containsKey(node));
+        state.nodes().keySet().stream()
+                .filter(node -> cluster.member(node).isEmpty())
+                .forEach(node -> absentSince.putIfAbsent(node, now));
+        leases.tidy(state.nodes(), cluster.members()::contains, now);
+        ElasticMachine.VoterPlan plan = choose(now);
+        List<String> expired = expired(now);
+        Map<DefinitionKey, Definition> writes = new LinkedHashMap<>();
+        Stream.concat(
+                        state.nodes().keySet().stream(),
+                        leases.nodes().stream().filter(node -> cluster.member(node).isPresent()))
+                .distinct()
+                .filter(node -> !expired.contains(node))
+                .forEach(
+                        node -> {
+                            NodeRecord wanted = wanted(node, plan, now);
+                            Definition present = state.find(NodeRecord.key(node));
+                            if (present == null || !wanted.equals(record(node))) {
+                                writes.put(
+                                        NodeRecord.key(node),
+                                        present == null
+                                                ? Definition.provisional(
+                                                        ids.getAsLong(), wanted.toBytes())
+                                                : new Definition(
+                                                        present.ids(),
+                                                        present.version(),
+                                                        wanted.toBytes()));
+                            }
+                        });
+        return new Proposal(expired.stream().map(node -> definition(node).id()).toList(), writes);
+    }
+
+    private NodeRecord wanted(String node, ElasticMachine.VoterPlan plan, long now) {
+        NodeRecord present = record(node);
+        Optional<Leases.Holder> holder = leases.of(node);
+        NodeRecord.Lease lease;
+        if (isUnlimited(node, plan)) {
+            lease = NodeRecord.Lease.UNLIMITED;
+        } else if (present.lease() == NodeRecord.Lease.UNLIMITED
+                || (present.lease() == NodeRecord.Lease.REVOKED
+                        && !leases.hasStored(node, definition(node).version()))) {
+            lease = NodeRecord.Lease.REVOKED;
+        } else if (holder.isEmpty() && present.lease() == NodeRecord.Lease.NONE) {
+            lease = NodeRecord.Lease.NONE;
+        } else {
+            lease =
+                    cluster.member(node).isEmpty() && leases.hasRunOut(node, now)
+                            ? NodeRecord.Lease.NONE
+                            : NodeRecord.Lease.TIMED;
+        }
+        return new NodeRecord(
+                holder.map(one -> one.member().incarnation()).orElse(present.incarnation()),
+                holder.map(one -> one.renewal().stopping()).orElse(present.stopping()),
+                voters.contains(node),
+                lease);
+    }
+
+    private List<String> expired(long now) {
+        List<String> absent =
+                absentSince.keySet().stream()
+                        .filter(node -> record(node).lease() == NodeRecord.Lease.NONE)
+                        .sorted(
+                                Comparator.<String>comparingLong(node -> definition(node).version())
+                                        .reversed()
+                                        .thenComparing(node -> node))
+                        .toList();
+        return absent.stream()
+                .filter(
+                        node ->
+                                absent.indexOf(node) >= MAX_ABSENT
+                                        || absence(node, now)
+                                                >= (record(node).stopping() ? STOPPED_MS : AWAY_MS))
+                .toList();
+    }
+
+    private long absence(String node, long now) {
+        return now - absentSince.getOrDefault(node, now);
+    }
+
+    private NodeRecord record(String node) {
+        return state.nodes().getOrDefault(node, NodeRecord.NONE);
+    }
+
+    private Definition definition(String node) {
+        return Objects.requireNonNull(state.find(NodeRecord.key(node)));
+    }
+}

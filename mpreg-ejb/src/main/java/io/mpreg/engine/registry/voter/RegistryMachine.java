@@ -1,0 +1,149 @@
+package io.mpreg.engine.registry.voter;
+
+import io.mpreg.engine.cluster.Cluster;
+import io.mpreg.engine.consensus.spi.ElasticMachine;
+import io.mpreg.engine.consensus.spi.EntryContent;
+import io.mpreg.engine.consensus.spi.Leadership;
+import io.mpreg.engine.consensus.spi.MachineImage;
+import io.mpreg.engine.consensus.spi.ReplicaCodec;
+import io.mpreg.engine.memory.MemoryAccount;
+import io.mpreg.engine.registry.state.Definitions;
+import io.mpreg.engine.registry.state.Delta;
+import io.mpreg.engine.registry.state.Proposal;
+import io.mpreg.engine.time.Platform;
+import io.mpreg.wire.bin.BinaryReader;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The registry on one voter. A log entry holds proposals, and the leader tells the nodes their
+ * effects.
+ *
+ * <p><b>Threads.</b> Used by the replica's thread. While it leads, its state is guarded by the
+ * leader's lock.
+ */
+public final class RegistryMachine implements ElasticMachine {
+    private static final int VERSION = 1;
+
+    private final Cluster cluster;
+    private final Platform platform;
+    private final LongSupplier ids;
+    private final MemoryAccount memory;
+    private final AtomicReference<@Nullable RegistryLeader> leading;
+    private Definitions state = new Definitions();
+    private @Nullable RegistryLeader leader;
+    private long booked;
+
+    /**
+     * Creates a voter.
+     *
+     * @param leading holds the leader while this node is one
+     */
+    public RegistryMachine(
+            Cluster cluster,
+            Platform platform,
+            LongSupplier ids,
+            MemoryAccount memory,
+            AtomicReference<@Nullable RegistryLeader> leading) {
+        this.cluster = cluster;
+        this.platform = platform;
+        this.ids = ids;
+        this.memory = memory;
+        this.leading = leading;
+    }
+
+    /** Returns the image of a voter that has a whole content. */
+    public static MachineImage image(Delta whole) {
+        return new MachineImage(
+                new long[0], ReplicaCodec.write(out -> whole.write(out.octet(VERSION))));
+    }
+
+    @Override
+    public void appended(long index, byte[] commands) {
+        // A definition exists only once it is committed.
+    }
+
+    @Override
+    public void apply(long index, byte @Nullable [] commands) {
+        if (commands == null) {
+            return;
+        }
+        List<Proposal> proposals = ReplicaCodec.list(ReplicaCodec.read(commands), Proposal::read);
+        if (leader == null) {
+            proposals.forEach(proposal -> state.execute(index, proposal, refused -> {}));
+        } else {
+            leader.apply(index, proposals);
+        }
+        book(state.heapBytes());
+    }
+
+    @Override
+    public MachineImage snapshot() {
+        return image(state.whole());
+    }
+
+    @Override
+    public void restore(@Nullable MachineImage image) {
+        state = new Definitions();
+        if (image != null) {
+            BinaryReader in = ReplicaCodec.read(image.state());
+            int version = in.octet();
+            if (version != VERSION) {
+                throw ReplicaCodec.unknown("registry version", version);
+            }
+            state = new Definitions(Delta.read(in));
+        }
+        book(state.heapBytes());
+    }
+
+    private void book(long bytes) {
+        memory.release(booked);
+        memory.add(bytes);
+        booked = bytes;
+    }
+
+    @Override
+    public int attachments() {
+        return 0;
+    }
+
+    @Override
+    public void lead(Leadership leadership) {
+        leader = new RegistryLeader(cluster, platform, ids, leadership, state);
+        leading.set(leader);
+        leadership.ready();
+        leadership.review();
+    }
+
+    @Override
+    public Optional<VoterPlan> plan(List<String> voters) {
+        return Objects.requireNonNull(leader).plan(voters);
+    }
+
+    @Override
+    public @Nullable EntryContent nextEntry(boolean onlyFull) {
+        return onlyFull ? null : Objects.requireNonNull(leader).nextEntry();
+    }
+
+    @Override
+    public boolean quiesce(boolean patient) {
+        return Objects.requireNonNull(leader).seal();
+    }
+
+    @Override
+    public void follow() {
+        RegistryLeader former = Objects.requireNonNull(leader);
+        leader = null;
+        leading.compareAndSet(former, null);
+        former.end();
+    }
+
+    @Override
+    public void close(boolean removed) {
+        book(0);
+    }
+}

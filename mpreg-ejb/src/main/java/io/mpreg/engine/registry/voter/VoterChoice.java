@@ -1,0 +1,51 @@
+package io.mpreg.engine.registry.voter;
+
+import io.mpreg.engine.consensus.spi.ElasticMachine;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * The rule by which the voters follow the membership.
+ *
+ * <p>There are one, two, three or five. A voter that is absent keeps its seat unless a member can
+ * take it, so that any majority may return first. The seats of absent voters are given up only if
+ * an orderly stop would otherwise cost the majority.
+ *
+ * @param voters the present voters
+ * @param running the members that are not stopping, and that vote or could
+ * @param stopping the members that are stopping
+ * @param expected the other nodes that may return
+ */
+record VoterChoice(
+        List<String> voters, List<String> running, Set<String> stopping, Set<String> expected) {
+    ElasticMachine.VoterPlan plan() {
+        if (running.isEmpty()) {
+            return new ElasticMachine.VoterPlan(voters, voters);
+        }
+        List<String> candidates =
+                Stream.of(
+                                voters.stream().filter(running::contains),
+                                running.stream(),
+                                voters.stream()
+                                        .filter(
+                                                voter ->
+                                                        stopping.contains(voter)
+                                                                || expected.contains(voter)))
+                        .flatMap(nodes -> nodes)
+                        .distinct()
+                        .toList();
+        int seats =
+                Math.max(seats(running.size()), seats(Math.min(candidates.size(), voters.size())));
+        if (running.size() <= seats / 2 && voters.stream().anyMatch(stopping::contains)) {
+            seats = seats(running.size());
+        }
+        List<String> wanted = candidates.subList(0, seats);
+        return new ElasticMachine.VoterPlan(
+                wanted, wanted.stream().filter(running::contains).toList());
+    }
+
+    private static int seats(int nodes) {
+        return nodes >= 5 ? 5 : Math.min(nodes, 3);
+    }
+}
