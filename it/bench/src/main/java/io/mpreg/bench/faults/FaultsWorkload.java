@@ -90,7 +90,7 @@ public final class FaultsWorkload implements Workload {
 
     private static Duration hold(Fault fault, Random random) {
         boolean excluding = random.nextDouble() < LONG_SHARE;
-        Duration hold = Duration.ofMillis(random.nextInt(1_500) + (excluding ? 6_000L : 200L));
+        Duration hold = Duration.ofMillis(random.nextInt(1_500) + (excluding ? 7_000L : 200L));
         return random.nextBoolean() && fault.endsProcess() ? Duration.ZERO : hold;
     }
 

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
@@ -17,24 +18,27 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 
 /**
- * One connection to one node, which records its sends, deliveries and acknowledgements in an audit.
- * The result of a send tells whether the node has confirmed it. Thread-safe.
+ * A client of one node, which records its sends, deliveries and acknowledgements in an audit. The
+ * result of a send tells whether the node has confirmed it. Thread-safe.
  */
 public final class AuditedClient implements AutoCloseable {
     private static final int WINDOW = 32;
     private static final Executor LATER =
             CompletableFuture.delayedExecutor(250, TimeUnit.MILLISECONDS);
-    private static final AtomicInteger CONNECTIONS = new AtomicInteger();
+    private static final AtomicInteger CLIENTS = new AtomicInteger();
 
-    private final String name = "connection" + CONNECTIONS.incrementAndGet();
+    private final String name = "client" + CLIENTS.incrementAndGet();
     private final RigNode node;
     private final DeliveryAudit audit;
-    private final NodeProbe probe;
+    private final NodeProbe sending;
+
+    /** A connection of its own, because an attachment that waits holds back the later requests. */
+    private final NodeProbe receiving;
 
     /** The receivers by the ids of their consumers and subscriptions. */
     private final Map<String, Receiver> attached = new ConcurrentHashMap<>();
 
-    /** For each durable name, the highest number that it had delivered before this connection. */
+    /** For each durable name, the highest number that it had delivered before this client. */
     private final Map<Receiver, Integer> readBefore = new ConcurrentHashMap<>();
 
     /** The numbers of unanswered sends by queue or topic. */
@@ -45,8 +49,14 @@ public final class AuditedClient implements AutoCloseable {
     public AuditedClient(RigNode node, DeliveryAudit audit) {
         this.node = node;
         this.audit = audit;
-        this.probe = new NodeProbe(node.spec());
-        probe.onPush(this::take);
+        sending = new NodeProbe(node.spec());
+        try {
+            receiving = new NodeProbe(node.spec());
+        } catch (CompletionException e) {
+            sending.close();
+            throw e;
+        }
+        receiving.onPush(this::take);
     }
 
     RigNode node() {
@@ -54,7 +64,7 @@ public final class AuditedClient implements AutoCloseable {
     }
 
     boolean isOpen() {
-        return probe.isOpen();
+        return sending.isOpen() && receiving.isOpen();
     }
 
     /** Returns whether so few sends to a queue or topic are unanswered that another may follow. */
@@ -101,7 +111,7 @@ public final class AuditedClient implements AutoCloseable {
         return record(
                 number,
                 to.name(),
-                probe.request("queue.send", fields),
+                sending.request("queue.send", fields),
                 receipt ->
                         to.replicated() && isolated.getAsBoolean()
                                 ? Optional.of("for " + to.name() + " while it was cut off")
@@ -114,7 +124,7 @@ public final class AuditedClient implements AutoCloseable {
         return record(
                 number,
                 topic,
-                probe.request(
+                sending.request(
                         "publish",
                         Map.of("topic", topic, "payload", number, "guarantee", "AT_LEAST_ONCE")),
                 receipt ->
@@ -158,13 +168,14 @@ public final class AuditedClient implements AutoCloseable {
      * if the node refuses.
      */
     public void attach(Receiver receiver) {
-        probe.ask(attachOperation(receiver), prepare(receiver));
+        receiving.ask(attachOperation(receiver), prepare(receiver));
     }
 
-    /** Attaches a receiver as soon as the node agrees, while this connection lasts. */
+    /** Attaches a receiver as soon as the node agrees, while this client lasts. */
     public void attachWhenPossible(Receiver receiver) {
         var unused =
-                probe.request(attachOperation(receiver), prepare(receiver))
+                receiving
+                        .request(attachOperation(receiver), prepare(receiver))
                         .whenComplete(
                                 (reply, failure) -> {
                                     if (failure != null && isOpen()) {
@@ -177,9 +188,9 @@ public final class AuditedClient implements AutoCloseable {
     /** Detaches a group or a durable name, which goes on collecting messages. */
     public void detach(Receiver receiver) {
         if (receiver.kind() == Receiver.Kind.DURABLE) {
-            probe.ask("unsubscribe", Map.of("subscription", id(receiver)));
+            receiving.ask("unsubscribe", Map.of("subscription", id(receiver)));
         } else {
-            probe.ask("queue.cancel", Map.of("consumer", id(receiver)));
+            receiving.ask("queue.cancel", Map.of("consumer", id(receiver)));
         }
     }
 
@@ -249,7 +260,8 @@ public final class AuditedClient implements AutoCloseable {
 
     private void acknowledge(Receiver receiver, int number, Fields delivery) {
         var unused =
-                probe.request("queue.ack", Map.of("delivery", delivery.text("delivery")))
+                receiving
+                        .request("queue.ack", Map.of("delivery", delivery.text("delivery")))
                         .thenAccept(
                                 reply -> {
                                     if (reply.integer("acknowledged") > 0) {
@@ -260,6 +272,7 @@ public final class AuditedClient implements AutoCloseable {
 
     @Override
     public void close() {
-        probe.close();
+        sending.close();
+        receiving.close();
     }
 }

@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executors;
@@ -102,11 +102,16 @@ public final class RecordedLoad implements AutoCloseable {
     private void connect(RigNode node) {
         if (open().stream().noneMatch(client -> client.node().equals(node))) {
             try {
+                latest(node).ifPresent(AuditedClient::close);
                 adopt(new AuditedClient(node, audit));
             } catch (CompletionException e) {
                 // The node is down; the next attempt follows.
             }
         }
+    }
+
+    private synchronized Optional<AuditedClient> latest(RigNode node) {
+        return Optional.ofNullable(clients.get(node));
     }
 
     private synchronized void adopt(AuditedClient client) {
@@ -122,9 +127,9 @@ public final class RecordedLoad implements AutoCloseable {
         return clients.values().stream().filter(AuditedClient::isOpen).toList();
     }
 
-    /** Returns the latest connection to a node. */
-    public synchronized AuditedClient client(RigNode node) {
-        return Objects.requireNonNull(clients.get(node));
+    /** Returns the latest client of a node. */
+    public AuditedClient client(RigNode node) {
+        return latest(node).orElseThrow();
     }
 
     private synchronized void send() {

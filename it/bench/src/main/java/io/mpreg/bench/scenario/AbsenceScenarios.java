@@ -140,6 +140,8 @@ final class AbsenceScenarios {
         String doomed = stage.create(owner, "doomed", 1, Map.of()).name();
         owner.ask("queue.bind", Map.of("queue", doomed, "patterns", List.of(feed.topic())));
         Await.until(() -> node + " to know the queue", () -> Stage.lists(node, doomed));
+        // A node may store what it knows in the background, and not right after its start.
+        TimeUnit.SECONDS.sleep(ALONE_SECONDS);
         stage.rig.stop(node);
         owner.ask("queue.delete", Map.of("queue", doomed));
         stage.rig.stop(owner);
