@@ -1093,33 +1093,68 @@ export class Mpreg {
     }
   }
 
-  /* A refused registration does not stop the others. */
+  /* A refused registration does not stop the others. One that the node cannot take yet is repeated. */
   async #restore() {
-    const all = [];
-    const again = (op, fields, placed, refused = (failure) => this.#refused(op, failure)) => {
-      all.push(this.#ask(op, fields, this.#options.timeoutMs, true, placed).catch(refused));
+    const socket = this.#socket;
+    const postponed = [];
+    let warned = false;
+    const attempt = async (registration) => {
+      const { op, fields, placed } = registration;
+      try {
+        await this.#ask(op, fields, this.#options.timeoutMs, true, placed);
+      } catch (failure) {
+        if (this.#socket !== socket) {
+          return true;
+        }
+        if (failure.code === UNAVAILABLE || failure.code === TIMED_OUT) {
+          if (!warned) {
+            warned = true;
+            console.warn(`MPREG: ${op} is not restored yet; the client keeps trying: ${failure.message}`);
+          }
+          postponed.push(registration);
+          return false;
+        }
+        if (op === "queue.consume" && failure.code === "MPREG-1404") {
+          this.#endConsumer(fields.consumer, failure);
+        } else {
+          console.warn(`MPREG: ${op} was refused after a reconnection: ${failure.message}`);
+        }
+      }
+      return true;
+    };
+    // One at a time, because each may hold up the other requests of the connection.
+    const repeat = async () => {
+      for (let done = false; postponed.length > 0; ) {
+        if (!done) {
+          await new Promise((resolve) => setTimeout(resolve, Math.min(1000, this.#options.longestRetryMs)));
+        }
+        if (this.#socket !== socket) {
+          return;
+        }
+        const next = postponed.shift();
+        done = !next.wanted() || (await attempt(next));
+      }
     };
     this.#providers.clear();
-    for (const { fields, last } of this.#subscriptions.values()) {
-      const past = last && (fields.backlogSeconds || fields.sinceMessageId);
-      again("subscribe", past ? { ...fields, backlogSeconds: undefined, sinceMessageId: last } : fields);
-    }
-    for (const { fields } of this.#consumers.values()) {
-      again("queue.consume", fields, undefined, (failure) =>
-        failure.code === "MPREG-1404" ? this.#endConsumer(fields.consumer, failure) : this.#refused("queue.consume", failure),
-      );
-    }
-    for (const provided of this.#functions.values()) {
-      again("rpc.register", provided.fields, (reply) => this.#placed(provided, reply));
-    }
-    await Promise.all(all);
+    await Promise.all(this.#registrations().map(attempt));
+    repeat();
   }
 
-  #refused(op, failure) {
-    if (failure.code === UNAVAILABLE) {
-      throw failure;
-    }
-    console.warn(`MPREG: ${op} was refused after a reconnection: ${failure.message}`);
+  /* The requests that restore this client's subscriptions, consumers and functions. */
+  #registrations() {
+    const of = (kept, request) => [...kept].map(([id, one]) => ({ ...request(one), wanted: () => kept.get(id) === one }));
+    return [
+      ...of(this.#subscriptions, ({ fields, last }) => {
+        const past = last && (fields.backlogSeconds || fields.sinceMessageId);
+        return { op: "subscribe", fields: past ? { ...fields, backlogSeconds: undefined, sinceMessageId: last } : fields };
+      }),
+      ...of(this.#consumers, ({ fields }) => ({ op: "queue.consume", fields })),
+      ...of(this.#functions, (provided) => ({
+        op: "rpc.register",
+        fields: provided.fields,
+        placed: (reply) => this.#placed(provided, reply),
+      })),
+    ];
   }
 
   #placed(provided, reply) {

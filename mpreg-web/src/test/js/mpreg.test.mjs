@@ -419,6 +419,23 @@ test("reads and writes the cache", async () => {
   mpreg.close();
 });
 
+test("repeats a registration that the node cannot take yet, on the same connection", async () => {
+  let refusals = 0;
+  const it = node({
+    subscribe: (frame, socket) =>
+      refusals-- > 0 ? socket.push({ op: "error", id: frame.id, code: "MPREG-1503", message: "not current" }) : {},
+  });
+  const mpreg = await it.connect();
+  await mpreg.subscribe(["a"], () => {});
+  refusals = 3;
+  it.last().end(1006);
+  while (it.of("subscribe").length < 5) {
+    await tick();
+  }
+  assert.equal(it.sockets.length, 2);
+  assert.equal(mpreg.state, "connected");
+});
+
 test("gives up when no node answers", async () => {
   const it = node();
   it.refuse = true;

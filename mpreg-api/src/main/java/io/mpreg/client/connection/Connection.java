@@ -431,7 +431,10 @@ public final class Connection implements AutoCloseable {
                             .unlessEmpty("features", made.isBinary() ? Feature.ALL : List.of());
             direct(hello)
                     .thenAccept(this::greeted)
-                    .thenCompose(ignored -> registrations.restoreAll(connector.target()))
+                    .thenCompose(
+                            ignored ->
+                                    registrations.restoreAll(
+                                            connector.target(), threads, () -> !over))
                     .whenComplete(
                             (done, failure) -> {
                                 if (failure == null) {

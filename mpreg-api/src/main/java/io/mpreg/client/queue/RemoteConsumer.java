@@ -121,6 +121,8 @@ final class RemoteConsumer<T> implements Consumer, Restorable {
         }
         if (isTaken(failure) && left > 0) {
             retryLater(link, left - 1);
+        } else if (ClientFailures.unwrapped(failure).code() == ErrorCode.UNAVAILABLE) {
+            retryLater(link, left);
         } else {
             LOG.log(
                     System.Logger.Level.WARNING,

@@ -3,6 +3,7 @@ package io.mpreg.client.connection;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.mpreg.api.Attachment;
+import io.mpreg.client.ConnectionState;
 import io.mpreg.client.link.Connector;
 import io.mpreg.client.link.Link;
 import io.mpreg.client.request.Request;
@@ -55,6 +56,46 @@ class ChangeOfLinksTest implements Connector, Link {
 
     private CompletionStage<Fields> ask(String op) {
         return connection.request(Request.op(op));
+    }
+
+    @Test
+    void aRegistrationThatTheNodeCannotTakeYetIsRepeatedUntilItCan() {
+        connection
+                .registrations()
+                .add(
+                        new Restorable() {
+                            @Override
+                            public CompletionStage<?> restore() {
+                                return connection.requestEarly(Request.op("subscribe"));
+                            }
+
+                            @Override
+                            public String name() {
+                                return "subscription 's'";
+                            }
+                        });
+        connection.start(PushHandler.NONE);
+        answer("hello");
+        for (int i = 0; i < 3; i++) {
+            links.get(0)
+                    .frame(
+                            Json.write(
+                                    Map.of(
+                                            "op",
+                                            "error",
+                                            "id",
+                                            sent.remove("subscribe"),
+                                            "code",
+                                            "MPREG-1503",
+                                            "message",
+                                            "not current")));
+            assertThat(connection.state()).isEqualTo(ConnectionState.CONNECTED);
+            threads.pass(Duration.ofSeconds(1));
+        }
+        answer("subscribe");
+        sent.clear();
+        threads.pass(Duration.ofSeconds(2));
+        assertThat(sent).doesNotContainKey("subscribe");
     }
 
     private void answer(String op) {

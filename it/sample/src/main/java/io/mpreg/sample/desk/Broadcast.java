@@ -17,6 +17,7 @@ import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
 
 /**
  * Publishes the feed once, when the application has started. In a cluster every desk does so, under
@@ -27,7 +28,7 @@ public class Broadcast {
 
     private static final Logger LOG = System.getLogger(Broadcast.class.getName());
 
-    private static final int ATTEMPTS = 6;
+    private static final Duration PAUSE = Duration.ofSeconds(1);
 
     /**
      * The lead over the desk. The whole feed at once would wait for seconds, and raise a latency
@@ -70,8 +71,7 @@ public class Broadcast {
 
     private void run() {
         try {
-            awaitNode();
-            int replayed = desk.open();
+            int replayed = whenAvailable(desk::open);
             List<Quake> quakes = feed.quakes();
             total = quakes.size();
             boolean paced = true;
@@ -84,7 +84,8 @@ public class Broadcast {
                                 .header("node", mpreg.node().node())
                                 .messageId(quake.messageId())
                                 .guarantee(Guarantee.EXACTLY_ONCE);
-                if (!ledger.has(quake.id()) && !mpreg.topics().publish(once).duplicate()) {
+                if (!ledger.has(quake.id())
+                        && !whenAvailable(() -> mpreg.topics().publish(once)).duplicate()) {
                     published.incrementAndGet();
                 }
             }
@@ -97,14 +98,19 @@ public class Broadcast {
         }
     }
 
-    /* Several servers on one machine may start more slowly than the client waits for its node. */
-    private void awaitNode() {
-        for (int attempt = 1; attempt < ATTEMPTS && !stopping; attempt++) {
+    /* The node may start after the desk, and then waits for the other nodes of its cluster. */
+    private <T> T whenAvailable(Supplier<T> step) throws InterruptedException {
+        for (boolean first = true; ; first = false) {
             try {
-                mpreg.node();
-                return;
+                return step.get();
             } catch (MpregUnavailableException e) {
-                LOG.log(Level.INFO, "the desk still waits for its node");
+                if (stopping) {
+                    throw e;
+                }
+                if (first) {
+                    LOG.log(Level.INFO, "the desk waits for its node: {0}", e.getMessage());
+                }
+                Thread.sleep(PAUSE.toMillis());
             }
         }
     }

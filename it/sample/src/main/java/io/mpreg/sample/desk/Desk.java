@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.mpreg.api.Message;
 import io.mpreg.api.MpregClient;
+import io.mpreg.api.MpregException;
 import io.mpreg.api.Registration;
 import io.mpreg.api.queue.Delivery;
 import io.mpreg.api.queue.QueueMessage;
@@ -48,11 +49,22 @@ public class Desk {
     @Inject Ledger ledger;
 
     /**
-     * Provides the functions, then consumes alerts, then subscribes to earthquakes.
+     * Provides the functions, then consumes alerts, then subscribes to earthquakes. It can be
+     * repeated after a failure.
      *
      * @return the number of earthquakes that other desks have published before
      */
     int open() {
+        mpreg.queues().create(QueueSpec.named(ALERTS));
+        try {
+            return register();
+        } catch (MpregException e) {
+            close();
+            throw e;
+        }
+    }
+
+    private int register() {
         open.push(
                 mpreg.rpc()
                         .register(
@@ -87,7 +99,6 @@ public class Desk {
                                 replyTopic(),
                                 String.class,
                                 reply -> ledger.alertAcknowledged(requireNonNull(reply.body()))));
-        mpreg.queues().create(QueueSpec.named(ALERTS));
         open.push(mpreg.queues().consume(ALERTS, Quake.class, this::alert));
         Subscription quakes =
                 mpreg.topics()

@@ -277,15 +277,22 @@ public final class ServedMethods {
         RequestScope requests = new RequestScope(manager);
         observers.forEach(
                 observer -> receivers.add(observer.tracked(requests, running, node.callers())));
+        List<TrackedRegistration<?>> persistent = new ArrayList<>();
         for (ServedMethod served : found) {
             BeanInvoker invoker =
                     BeanInvoker.of(manager, served.bean(), served.signature().method(), requests)
                             .orElseThrow();
             invokers.add(invoker);
-            (served instanceof ConsumerMethod ? consumers : receivers)
-                    .add(served.tracked(invoker, running, node));
+            TrackedRegistration<?> tracked = served.tracked(invoker, running, node);
+            (served instanceof ConsumerMethod ? consumers : receivers).add(tracked);
+            if (served instanceof SubscriberMethod subscriber && subscriber.isPersistent()) {
+                persistent.add(tracked);
+            }
         }
+        // Those that may wait for the cluster's registry come last, so that they delay no others.
         List<TrackedRegistration<?>> all = new ArrayList<>(receivers);
+        all.removeAll(persistent);
+        all.addAll(persistent);
         all.addAll(consumers);
         node.registerLater(all);
     }

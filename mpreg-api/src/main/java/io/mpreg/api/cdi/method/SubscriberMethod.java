@@ -48,6 +48,10 @@ record SubscriberMethod(
                                                         node.callers())));
     }
 
+    boolean isPersistent() {
+        return DeclaredSubscription.of(annotation, options).persistent();
+    }
+
     private void deliver(
             Message<Object> message,
             MethodSignature.PayloadParameter payload,

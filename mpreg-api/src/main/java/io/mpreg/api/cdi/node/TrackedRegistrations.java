@@ -25,6 +25,7 @@ final class TrackedRegistrations {
     private final List<TrackedRegistration<?>> all = new CopyOnWriteArrayList<>();
     private final Set<String> logged = ConcurrentHashMap.newKeySet();
     private final AtomicBoolean retrying = new AtomicBoolean();
+    private final AtomicBoolean waiting = new AtomicBoolean();
     private volatile Duration retry = FIRST_RETRY;
     private volatile boolean closed;
 
@@ -47,12 +48,18 @@ final class TrackedRegistrations {
     /** Makes the registrations that the node lacks, and schedules a retry if one fails. */
     void registerWith(AttachedNode at) {
         boolean complete = true;
+        boolean postponed = false;
         for (TrackedRegistration<?> tracked : all) {
             try {
                 tracked.registerWith(at, node::isCurrent);
                 logged.remove(tracked.description());
             } catch (MpregUnavailableException e) {
                 complete = false;
+                if (isNotCurrent(e)) {
+                    postponed = true;
+                    logWaiting(e);
+                    continue;
+                }
                 logOnce(tracked, e);
                 if (!e.details().containsKey("queue")) {
                     // Each remaining registration would wait just as long for the node.
@@ -63,8 +70,13 @@ final class TrackedRegistrations {
                 logOnce(tracked, e);
             }
         }
-        if (complete) {
+        if (complete || postponed) {
+            // A node that is not current holds each attempt back itself, so a longer pause only
+            // delays.
             retry = FIRST_RETRY;
+        }
+        if (complete) {
+            waiting.set(false);
         } else if (!closed && retrying.compareAndSet(false, true)) {
             Duration delay = retry;
             Duration twice = delay.multipliedBy(2);
@@ -76,6 +88,24 @@ final class TrackedRegistrations {
     private void retryNow() {
         retrying.set(false);
         node.refresh();
+    }
+
+    /** Returns whether the node has answered, and cannot change any definition at present. */
+    private static boolean isNotCurrent(MpregUnavailableException failure) {
+        return failure.details().containsKey("node")
+                && failure.details().containsKey("retryAfterMs")
+                && !failure.details().containsKey("queue");
+    }
+
+    private void logWaiting(MpregException cause) {
+        if (!closed && waiting.compareAndSet(false, true)) {
+            LOG.log(
+                    System.Logger.Level.WARNING,
+                    "application ''{0}'' registers its remaining consumers and subscribers as soon as its node is current: {1} {2}",
+                    node.application().name(),
+                    cause.code().id(),
+                    cause.getMessage());
+        }
     }
 
     /** Returns whether a retry at the same node would fail again. */

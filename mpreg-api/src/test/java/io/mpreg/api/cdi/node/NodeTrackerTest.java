@@ -20,8 +20,10 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -120,6 +122,35 @@ class NodeTrackerTest {
             assertThat(here.registered()).containsExactly("function free", "function taken");
             threads.passTime();
             assertThat(threads.later).isEmpty();
+        }
+    }
+
+    @Test
+    void aNodeThatIsNotCurrentIsAskedEverySecondAndHoldsBackNoOtherRegistration() {
+        AtomicBoolean current = new AtomicBoolean();
+        TrackedRegistration<Registration> defining =
+                new TrackedRegistration<>(
+                        "consumer",
+                        (client, id) -> {
+                            if (!current.get()) {
+                                throw MpregException.of(
+                                        ErrorCode.UNAVAILABLE,
+                                        "not current",
+                                        Map.of("node", "here", "retryAfterMs", 1000));
+                            }
+                            return client.rpc().register(FunctionSpec.named("late"), context -> 1);
+                        });
+        try (MemoryNode here = MemoryNode.published("here")) {
+            node.registerLater(List.of(defining, function("free")));
+            threads.runAll();
+            threads.passTime();
+            threads.passTime();
+            assertThat(here.registered()).containsExactly("function free");
+            assertThat(threads.delays).containsOnly(Duration.ofSeconds(1));
+
+            current.set(true);
+            threads.passTime();
+            assertThat(here.registered()).containsExactly("function free", "function late");
         }
     }
 
