@@ -47,7 +47,7 @@ public final class DeferredPublications {
             return;
         }
         CompletableFuture<PublishReceipt> outcome =
-                guaranteed.publish(context, Optional.empty(), publication, true);
+                guaranteed.publish(context, Optional.empty(), publication);
         publisher.awaitOthers(outcome);
         try {
             outcome.join();

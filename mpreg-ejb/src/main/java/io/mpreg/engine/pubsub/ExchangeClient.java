@@ -18,7 +18,9 @@ import io.mpreg.engine.gate.UserLimits;
 import io.mpreg.engine.memory.IdIndex;
 import io.mpreg.engine.pubsub.deliver.SubscriptionHandle;
 import io.mpreg.engine.pubsub.publish.GuaranteedPublisher;
+import io.mpreg.engine.pubsub.publish.HeldPublications;
 import io.mpreg.engine.pubsub.publish.Publisher;
+import io.mpreg.engine.pubsub.spi.OrderedPublisher;
 import io.mpreg.engine.pubsub.spi.SubscriptionTerms;
 import io.mpreg.engine.topic.TopicPattern;
 import java.lang.reflect.Type;
@@ -35,7 +37,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p><b>Threads.</b> Safe for use by any number of threads.
  */
-final class ExchangeClient implements TopicClient {
+final class ExchangeClient implements TopicClient, OrderedPublisher {
 
     /** Minimum number of ids at which ended subscriptions are purged. */
     private static final int MIN_PURGE_SIZE = 64;
@@ -44,6 +46,7 @@ final class ExchangeClient implements TopicClient {
     private final Publisher publisher;
     private final GuaranteedPublisher guaranteed;
     private final ClientContext context;
+    private final HeldPublications order;
     private final IdIndex<SubscriptionHandle> subscriptions = new IdIndex<>(SubscriptionHandle::id);
     private volatile Optional<QueueClient> queues = Optional.empty();
 
@@ -59,13 +62,19 @@ final class ExchangeClient implements TopicClient {
         this.publisher = publisher;
         this.guaranteed = guaranteed;
         this.context = context;
+        this.order = guaranteed.order();
     }
 
     @Override
     public PublishReceipt publish(Publication publication) {
         if (publication.guarantee() != Guarantee.FIRE_AND_FORGET) {
             CompletableFuture<PublishReceipt> outcome =
-                    guaranteed.publish(context, queues(), publication, true);
+                    guaranteed.publish(context, queues(), publication);
+            publisher.awaitOthers(outcome);
+            return await(outcome);
+        }
+        if (order.delays()) {
+            CompletableFuture<PublishReceipt> outcome = order.follow(context, publication);
             publisher.awaitOthers(outcome);
             return await(outcome);
         }
@@ -73,13 +82,20 @@ final class ExchangeClient implements TopicClient {
     }
 
     @Override
+    public boolean holdsBack() {
+        return order.holds();
+    }
+
+    @Override
     public CompletionStage<PublishReceipt> publishAsync(Publication publication) {
         try {
             if (publication.guarantee() != Guarantee.FIRE_AND_FORGET) {
-                return onCallbacks(guaranteed.publish(context, queues(), publication, false));
+                return onCallbacks(guaranteed.publishAsync(context, queues(), publication, order));
             }
             CompletableFuture<PublishReceipt> outcome =
-                    publisher.publishAsync(context, publication);
+                    order.holds()
+                            ? order.follow(context, publication)
+                            : publisher.publishAsync(context, publication);
             return outcome.isDone() ? outcome : onCallbacks(outcome);
         } catch (MpregException e) {
             return CompletableFuture.failedFuture(e);

@@ -11,7 +11,6 @@ import io.mpreg.engine.consensus.spi.ReplicaDisk;
 import io.mpreg.engine.gate.Permissions;
 import io.mpreg.engine.queue.replica.LocalReplicas;
 import io.mpreg.engine.queue.replica.ReplicatedQueues;
-import io.mpreg.engine.queue.spi.LostGroup;
 import io.mpreg.engine.registry.spi.SharedRegistry;
 import java.util.List;
 import java.util.Optional;
@@ -75,12 +74,12 @@ public final class QueueReplicas implements AutoCloseable {
 
     /** Returns the groups that hold queues and have no majority among the members. It blocks. */
     public List<LostGroup> lost() {
-        return queues.map(all -> all.lost().find()).orElse(List.of());
+        return queues.map(all -> new LostGroups(all, all.definitions()).find()).orElse(List.of());
     }
 
     /** Continues a group from its best replica; without one, its queues start empty. It blocks. */
     public void recover(LostGroup group) {
-        queues.ifPresent(all -> all.lost().recover(group));
+        queues.ifPresent(all -> new LostGroups(all, all.definitions()).recover(group));
     }
 
     /** Returns the groups that have, or are to have, a replica on a node. */

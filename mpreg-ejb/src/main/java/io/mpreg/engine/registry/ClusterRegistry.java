@@ -331,7 +331,7 @@ public final class ClusterRegistry implements SharedRegistry, AutoCloseable {
     }
 
     /**
-     * What a recovery of the registry would do.
+     * The plan of a recovery of the registry.
      *
      * @param source the node from whose copy it goes on
      * @param absent the nodes whose changes it misses until they return

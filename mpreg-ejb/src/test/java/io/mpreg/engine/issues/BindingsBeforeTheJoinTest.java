@@ -66,7 +66,7 @@ class BindingsBeforeTheJoinTest {
         lab.start("b");
         var topics = lab.nodes.client("b").topics();
         assertThat(fails(ErrorCode.UNAVAILABLE, () -> topics.publish(kept(0))))
-                .hasMessageContaining("and 1 more");
+                .hasMessageContaining("waits for its voters [a, c]");
         lab.start("a");
         assertThat(topics.publish(kept(1)).queues()).containsExactlyInAnyOrder("q", "r");
     }

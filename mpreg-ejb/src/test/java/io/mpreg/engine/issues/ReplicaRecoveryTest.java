@@ -116,7 +116,9 @@ class ReplicaRecoveryTest {
 
     @Test
     void mergedDeduplicationKeysSurviveAnElection() {
-        try (ReplicaLab lab = new ReplicaLab(1, Map.of()).start("a", "b", "c", "d")) {
+        try (ReplicaLab lab =
+                new ReplicaLab(1, Map.of("mpreg.cluster.without-majority", "serve"))
+                        .start("a", "b", "c", "d")) {
             lab.nodes.network().isolate("d");
             lab.advance(8_000);
             lab.queues("a").create(QueueSpec.builder(QUEUE).replicas(3).build());

@@ -14,8 +14,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * How many of the nodes that the seed sources name are members. A node founds a registry only when
- * that is a majority of its seeds, or all listed nodes that answer.
+ * The count of the members among the nodes that the seed sources name. A node founds a registry
+ * only when that is a majority of its seeds, or all listed nodes that answer.
  *
  * <p><b>Threads.</b> Safe for use by any number of threads.
  */

@@ -3,7 +3,7 @@ package io.mpreg.engine.cluster.spi;
 import java.util.List;
 
 /**
- * How far this node has found the nodes that its configuration names.
+ * The state of this node's search for the nodes that its configuration names.
  *
  * @param settled true if it has tried every address, and all nodes that answered are in its view
  * @param sufficient true if its view has enough of them to found a registry

@@ -88,23 +88,39 @@ public final class GuaranteedPublisher {
         }
     }
 
+    /** Creates the order of one client's publications. */
+    public HeldPublications order() {
+        return new HeldPublications(shared, publisher);
+    }
+
     /**
-     * Publishes a message.
+     * Publishes a message without blocking; the result completes on the thread of the last outcome.
+     */
+    public CompletableFuture<PublishReceipt> publishAsync(
+            ClientContext context,
+            Optional<QueueClient> queues,
+            Publication given,
+            HeldPublications order) {
+        UnifiedMessage message = publisher.message(context, given);
+        ClusterGate gate = cluster;
+        return gate == null || (!order.holds() && gate.isOpen(message.topic()))
+                ? route(context, queues, given, message, false)
+                : order.hold(
+                        routing -> gate.pass(message, routing),
+                        () -> route(context, queues, given, message, false));
+    }
+
+    /**
+     * Publishes a message for a caller that will block for the outcome.
      *
      * @param queues the publisher's queue client; empty if the node has no queues
-     * @param waits whether the calling thread will block for the outcome
      * @return a future that completes on the thread of the last outcome
      */
     public CompletableFuture<PublishReceipt> publish(
-            ClientContext context, Optional<QueueClient> queues, Publication given, boolean waits) {
+            ClientContext context, Optional<QueueClient> queues, Publication given) {
         UnifiedMessage message = publisher.message(context, given);
-        ClusterGate gate = cluster;
-        if (waits) {
-            awaitReceivers(message);
-        } else if (gate != null && !gate.isOpen(message.topic())) {
-            return gate.pass(message, () -> route(context, queues, given, message, false));
-        }
-        return route(context, queues, given, message, waits);
+        awaitReceivers(message);
+        return route(context, queues, given, message, true);
     }
 
     private CompletableFuture<PublishReceipt> route(

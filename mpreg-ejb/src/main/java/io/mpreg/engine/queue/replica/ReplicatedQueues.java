@@ -127,8 +127,8 @@ public final class ReplicatedQueues implements QueueReplication {
         return groups;
     }
 
-    public LostGroups lost() {
-        return new LostGroups(this, definitions);
+    public QueueDefinitions definitions() {
+        return definitions;
     }
 
     Optional<String> groupOf(String queue) {

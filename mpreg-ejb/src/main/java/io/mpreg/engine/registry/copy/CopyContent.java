@@ -15,7 +15,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * What a node knows: the registry's content, and on top of it the provisional definitions and
+ * The knowledge of a node: the registry's content, and on top of it the provisional definitions and
  * deletions.
  *
  * <p><b>Threads.</b> Changed under the copy's lock; any thread may look up.

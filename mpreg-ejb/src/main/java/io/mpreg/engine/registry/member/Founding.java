@@ -117,10 +117,10 @@ final class Founding {
             return;
         }
         if (neighbours.lineages().isEmpty()) {
-            Collection<Announcement> all = neighbours.heard().values();
+            Collection<MemberReport> all = neighbours.heard().values();
             if (view.get(0).equals(context.cluster.self())
-                    && all.stream().anyMatch(Announcement::mayFound)
-                    && all.stream().noneMatch(Announcement::objects)) {
+                    && all.stream().anyMatch(MemberReport::mayFound)
+                    && all.stream().noneMatch(MemberReport::objects)) {
                 recover();
             }
         } else if (neighbours.bestCopy().equals(Optional.of(context.cluster.self()))

@@ -14,7 +14,7 @@ import java.util.Optional;
  *
  * @param heard the announcements in the order of the view, this node's included
  */
-record Neighbours(List<Member> view, Map<Member, Announcement> heard) {
+record Neighbours(List<Member> view, Map<Member, MemberReport> heard) {
     static final String KIND = "registry";
 
     /**
@@ -23,12 +23,12 @@ record Neighbours(List<Member> view, Map<Member, Announcement> heard) {
      */
     static Neighbours of(Cluster cluster) {
         List<Member> view = cluster.members();
-        Map<Member, Announcement> heard = new LinkedHashMap<>();
+        Map<Member, MemberReport> heard = new LinkedHashMap<>();
         for (Member member : view) {
             cluster.catalog()
                     .entries(member, KIND)
                     .values()
-                    .forEach(bytes -> heard.put(member, Announcement.of(bytes)));
+                    .forEach(bytes -> heard.put(member, MemberReport.of(bytes)));
         }
         return new Neighbours(view, heard);
     }

@@ -51,7 +51,7 @@ public final class RegistryMember {
     private volatile boolean started;
 
     // Used by the loop.
-    private @Nullable Announcement announced;
+    private @Nullable MemberReport announced;
     private long seenIndex;
     private boolean importing;
     private long tickAt = Long.MIN_VALUE;
@@ -119,8 +119,8 @@ public final class RegistryMember {
         Optional<Lineage> lineage = context.lineage();
         Optional<Discovery> found =
                 lineage.isPresent() ? Optional.empty() : Optional.of(context.cluster.discovery());
-        Announcement now =
-                new Announcement(
+        MemberReport now =
+                new MemberReport(
                         lineage,
                         follower.chosen().isEmpty() ? context.copy.agreed().index() : 0,
                         context.copy.provisional() > 0,

@@ -11,7 +11,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * What a leader knows of each node: the changes that it has, and until when it may think itself
+ * A leader's knowledge of each node: the changes that it has, and until when it may think itself
  * current. A node that has not asked this leader may hold a lease of an earlier one.
  *
  * <p><b>Threads.</b> Guarded by the leader's lock.

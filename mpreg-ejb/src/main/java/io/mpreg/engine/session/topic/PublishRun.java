@@ -6,6 +6,7 @@ import io.mpreg.api.Ulid;
 import io.mpreg.api.topic.Publication;
 import io.mpreg.api.topic.PublishReceipt;
 import io.mpreg.engine.pubsub.Burst;
+import io.mpreg.engine.pubsub.spi.OrderedPublisher;
 import io.mpreg.engine.session.core.SessionCore;
 import java.util.ArrayList;
 import java.util.List;
@@ -54,7 +55,9 @@ public final class PublishRun {
      * @param runs whether the client accepts one reply for several requests
      */
     public void add(long number, Publication publication, boolean runs) {
-        if (publication.guarantee() != Guarantee.FIRE_AND_FORGET) {
+        if (publication.guarantee() != Guarantee.FIRE_AND_FORGET
+                || (session.client().topics() instanceof OrderedPublisher ordered
+                        && ordered.holdsBack())) {
             // A guaranteed publication waits for storage and must not hold up the burst.
             end();
             TopicOperations.publish(session, number, publication);

@@ -261,7 +261,7 @@ class ClusterCacheTest {
     }
 
     @Test
-    void aMinorityRefusesUntilTheQuorumTimeHasPassed() {
+    void aMinorityRefusesUntilTheRegistryIsRecovered() {
         replicate();
         nodes.node("c").prepareToLeave();
         nodes.node("c").stay();
@@ -277,6 +277,8 @@ class ClusterCacheTest {
         nodes.kill("a");
         nodes.kill("b");
         pass(302_000);
+        assertThatThrownBy(() -> increment("c")).hasMessageContaining("is not current");
+        nodes.node("c").repair().orElseThrow().recover();
         assertThat(increment("c")).isEqualTo(3);
     }
 

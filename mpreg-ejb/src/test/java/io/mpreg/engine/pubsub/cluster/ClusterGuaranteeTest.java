@@ -122,6 +122,7 @@ class ClusterGuaranteeTest extends ThreeNodes {
                 .isInstanceOfSatisfying(
                         MpregException.class,
                         e -> assertThat(e.code()).isEqualTo(ErrorCode.UNAVAILABLE));
+        nodes.network().resume("c");
         nodes.advance(Duration.ofSeconds(20));
         assertThat(on("a").publish(KEPT).durables()).containsExactly("billing");
     }

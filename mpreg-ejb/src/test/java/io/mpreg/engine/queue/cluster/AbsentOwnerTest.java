@@ -13,6 +13,7 @@ import io.mpreg.api.queue.QueueBinding;
 import io.mpreg.api.queue.QueueMessage;
 import io.mpreg.api.queue.QueueSpec;
 import io.mpreg.api.queue.SendReceipt;
+import io.mpreg.api.queue.SendStrategy;
 import io.mpreg.api.topic.Publication;
 import io.mpreg.api.transaction.DeferredOperations;
 import io.mpreg.api.transaction.TransactionClient;
@@ -50,7 +51,7 @@ class AbsentOwnerTest {
                     .containsKey("retryAfterMs");
             fails(ErrorCode.UNAVAILABLE, () -> lab.at(id).sendVia("t", 1));
             fails(ErrorCode.UNAVAILABLE, () -> lab.nodes.client(id).topics().publish(KEPT));
-            fails(ErrorCode.UNAVAILABLE, () -> lab.at(id).delete("q"));
+            fails(ErrorCode.UNAVAILABLE, () -> lab.at(id).purge("q"));
             assertThat(lab.at(id).create(QueueSpec.named("q"))).isFalse();
             assertThat(lab.nodes.client(id).explain("t").excluded())
                     .singleElement()
@@ -134,9 +135,9 @@ class AbsentOwnerTest {
         lab.send("a", "q", 0, 1);
         lab.kill("a");
         lab.pass(31_000);
-        lab.at("c").sendVia("t", 1);
+        lab.nodes.await(lab.at("c").sendViaAsync("t", QueueMessage.of(1), SendStrategy.FANOUT_ALL));
         lab.start("a");
-        assertThat(lab.waiting("c", "q")).containsExactly(0, 1);
+        assertThat(lab.waiting("c", "q")).containsExactly(1, 0);
     }
 
     @Test

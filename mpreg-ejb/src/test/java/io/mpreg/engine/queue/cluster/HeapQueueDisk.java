@@ -26,7 +26,7 @@ import java.util.TreeMap;
  * The disk of a simulated node. A write takes a millisecond, so a kill loses those that are not
  * confirmed.
  */
-final class HeapQueueDisk {
+public final class HeapQueueDisk {
     private static final Duration FORCE = Duration.ofMillis(1);
     private final Map<Integer, byte[]> queues = new TreeMap<>();
     private final Map<Long, StoredMessage> messages = new TreeMap<>();
@@ -41,7 +41,18 @@ final class HeapQueueDisk {
         return messages.size();
     }
 
-    QueueStore open(Timers timers) {
+    /** Returns the disk as the next start finds it, which the node's last steps do not reach. */
+    public HeapQueueDisk copy() {
+        HeapQueueDisk next = new HeapQueueDisk();
+        next.queues.putAll(queues);
+        next.messages.putAll(messages);
+        next.copies.putAll(copies);
+        next.marks.addAll(marks);
+        next.refs = refs;
+        return next;
+    }
+
+    public QueueStore open(Timers timers) {
         return new Store(timers);
     }
 
@@ -102,6 +113,17 @@ final class HeapQueueDisk {
         public void putAndDrive(StoredMessage message, Durability level, Progress progress) {
             messages.put(++refs, message);
             progress.reached(refs, level);
+        }
+
+        @Override
+        public void finish(long ref, List<StoredMark> keys, Durability level, Progress progress) {
+            write(
+                    ref,
+                    progress,
+                    () -> {
+                        marks.addAll(keys);
+                        messages.remove(ref);
+                    });
         }
 
         @Override

@@ -69,7 +69,7 @@ public class OwnerLab implements AutoCloseable {
                                         s.cache(),
                                         read.monitor(),
                                         s.session(),
-                                        s.cluster()));
+                                        read.cluster()));
         IDS.forEach(this::launch);
         pass(100);
         nodes.settle();
@@ -103,6 +103,18 @@ public class OwnerLab implements AutoCloseable {
     public void kill(String id) {
         nodes.kill(id);
         pass(2_000);
+    }
+
+    /** Gives a node that does not run an empty disk. */
+    public void wipe(String id) {
+        disks.remove(id);
+        replicas.remove(id);
+        nodes.registryDisk(id, new HeapDisk(256 << 10));
+    }
+
+    /** Creates a lab whose nodes make provisional definitions while they are cut off. */
+    public static OwnerLab serving() {
+        return new OwnerLab(1, "mpreg.cluster.without-majority", "serve");
     }
 
     public void isolate(String id) {
@@ -140,7 +152,7 @@ public class OwnerLab implements AutoCloseable {
                 .toList();
     }
 
-    RoutedReceipt route(String id, String topic, SendStrategy strategy) {
+    public RoutedReceipt route(String id, String topic, SendStrategy strategy) {
         return nodes.await(at(id).sendViaAsync(topic, QueueMessage.of(0), strategy));
     }
 

@@ -102,7 +102,13 @@ class OwnerSimulationTest {
         private int sent;
 
         Load(long seed, int replicas, boolean park) {
-            lab = new OwnerLab(seed, "mpreg.queue.park", String.valueOf(park));
+            lab =
+                    new OwnerLab(
+                            seed,
+                            "mpreg.queue.park",
+                            String.valueOf(park),
+                            "mpreg.cluster.without-majority",
+                            "serve");
             random = new SplittableRandom(seed);
             lab.at(anyNode()).create(QueueSpec.builder("q").replicas(replicas).build());
             OwnerLab.IDS.forEach(this::join);

@@ -21,6 +21,7 @@ import io.mpreg.api.queue.QueueMessage;
 import io.mpreg.api.queue.QueueSettings;
 import io.mpreg.api.queue.QueueSpec;
 import io.mpreg.api.queue.Refusal;
+import io.mpreg.api.queue.SendStrategy;
 import io.mpreg.api.topic.Publication;
 import io.mpreg.engine.queue.SessionConsumers;
 import io.mpreg.engine.queue.spi.DeliveryTerms;
@@ -155,23 +156,23 @@ class QueueMovesTest {
     }
 
     @Test
-    void twoOwnersAfterACutMergeIntoTheOlder() {
-        lab.isolate("c");
-        lab.create("c", "q", "left");
-        lab.send("c", "q", 0, 3);
-        lab.create("a", "q", "right");
-        lab.send("b", "q", 4, 6);
-        QueueMessage both = QueueMessage.of(3).guarantee(Guarantee.EXACTLY_ONCE).dedupeId("once");
-        a.send("q", both);
-        c.send("q", both);
-        a.pause("q");
-        List<Integer> got = lab.consume("a", SPEC.group("g"));
-        lab.heal();
-        assertThat(lab.holders("q")).containsExactly("c");
-        a.sendVia("left", 6);
-        a.sendVia("right", 7);
-        lab.pass(20);
-        assertThat(got).isEqualTo(numbers(0, 8));
+    void aProvisionalQueueMergesIntoThatOfTheMajority() {
+        try (OwnerLab apart = OwnerLab.serving()) {
+            apart.isolate("c");
+            apart.create("c", "q", "left");
+            apart.send("c", "q", 4, 7);
+            apart.create("a", "q", "right");
+            apart.send("b", "q", 0, 3);
+            QueueMessage both =
+                    QueueMessage.of(3).guarantee(Guarantee.EXACTLY_ONCE).dedupeId("once");
+            apart.at("a").send("q", both);
+            apart.at("c").send("q", both);
+            apart.heal();
+            assertThat(apart.holders("q")).containsExactly("a");
+            apart.route("c", "left", SendStrategy.FANOUT_ALL);
+            apart.route("b", "right", SendStrategy.FANOUT_ALL);
+            assertThat(apart.waiting("c", "q")).containsExactly(0, 1, 2, 3, 4, 5, 6, 0, 0);
+        }
     }
 
     @Test
@@ -209,13 +210,15 @@ class QueueMovesTest {
 
     @Test
     void aQueueWithoutReplicasMergesIntoAReplicatedOne() {
-        lab.start("d");
-        lab.isolate("d");
-        lab.send("d", "q", 0, 3);
-        a.create(QueueSpec.builder("q").replicas(3).build());
-        lab.heal();
-        assertThat(lab.waiting("d", "q")).containsExactly(0, 1, 2);
-        assertThat(lab.disk("d").size()).isZero();
+        try (OwnerLab apart = OwnerLab.serving()) {
+            apart.start("d");
+            apart.isolate("d");
+            apart.send("d", "q", 0, 3);
+            apart.at("a").create(QueueSpec.builder("q").replicas(3).build());
+            apart.heal();
+            assertThat(apart.waiting("d", "q")).containsExactly(0, 1, 2);
+            assertThat(apart.disk("d").size()).isZero();
+        }
     }
 
     @Test
@@ -228,8 +231,9 @@ class QueueMovesTest {
         }
         lab.start("a");
         lab.start("b");
-        assertThat(fails(ErrorCode.UNAVAILABLE, () -> lab.at("a").send("q", 9)).details())
-                .containsEntry("node", "c");
+        fails(ErrorCode.UNAVAILABLE, () -> lab.at("a").send("q", 9));
+        assertThat(lab.nodes.node("a").registry().orElseThrow().obstacle())
+                .contains("waits for its voters [c]");
         lab.start("c");
         assertThat(lab.waiting("a", "q")).containsExactly(0, 1, 2);
     }

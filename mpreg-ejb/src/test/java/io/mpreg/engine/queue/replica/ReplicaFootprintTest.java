@@ -4,13 +4,20 @@ import static io.mpreg.engine.queue.replica.ReplicaLab.QUEUE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.mpreg.api.Payload;
+import io.mpreg.api.codec.Codecs;
 import io.mpreg.api.queue.ConsumerSpec;
 import io.mpreg.api.queue.QueueClient;
 import io.mpreg.api.queue.QueueMessage;
 import io.mpreg.api.queue.QueueSpec;
 import io.mpreg.api.queue.SendReceipt;
+import io.mpreg.engine.cluster.SimulatedNetwork;
 import io.mpreg.engine.node.LocalNode;
+import io.mpreg.engine.node.NodeIdentity;
+import io.mpreg.engine.node.NodeSettings;
+import io.mpreg.engine.node.NodeStores;
 import io.mpreg.engine.node.SimulatedNodes;
+import io.mpreg.engine.queue.MemoryStore;
+import io.mpreg.test.UnsavedDurables;
 import java.lang.ref.WeakReference;
 import java.net.URL;
 import java.net.URLClassLoader;
@@ -35,10 +42,24 @@ class ReplicaFootprintTest {
     private static final int MESSAGES = 400;
     private static final int BYTES = 32 << 10;
 
-    /** The life of a cluster with one queue of a given number of replicas. */
+    /**
+     * The life of a node that is alone, or of a cluster, with one queue of a given number of
+     * replicas.
+     */
     public static final class OneQueue implements IntConsumer {
         @Override
         public void accept(int replicas) {
+            if (replicas == 1) {
+                try (LocalNode alone =
+                        LocalNode.start(
+                                NodeSettings.defaults(
+                                        new NodeIdentity("a", "lab"), Path.of("unused")),
+                                new SimulatedNetwork(1).group("a").platform(),
+                                new NodeStores(new MemoryStore(), new UnsavedDurables()))) {
+                    alone.client("test", Codecs.plain()).queues().create(QueueSpec.named(QUEUE));
+                }
+                return;
+            }
             try (SimulatedNodes nodes =
                     new SimulatedNodes(1, Path.of("unused")).inMemory().start("a", "b", "c")) {
                 nodes.client("a")
@@ -52,7 +73,7 @@ class ReplicaFootprintTest {
     }
 
     @Test
-    void microRaftIsLoadedWithTheFirstReplicatedQueue() throws Exception {
+    void microRaftIsLoadedOnlyInACluster() throws Exception {
         Set<String> asked = ConcurrentHashMap.newKeySet();
         URL[] engine =
                 Stream.of(LocalNode.class, OneQueue.class)

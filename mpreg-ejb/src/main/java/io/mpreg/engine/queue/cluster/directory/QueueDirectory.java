@@ -54,8 +54,7 @@ public final class QueueDirectory {
                     }
                 });
         host.replication().watch(this::refresh);
-        cluster.onJoined(this::refreshAt);
-        cluster.onLost(this::refreshAt);
+        hosts.start(this::refreshAt);
         definitions.names().forEach(this::refresh);
     }
 
@@ -222,7 +221,7 @@ public final class QueueDirectory {
         Member owner =
                 (home.replicated()
                                 ? host.replication().leader(known.name())
-                                : cluster.member(home.id()))
+                                : hosts.member(home.id()))
                         .orElse(null);
         QueueLocation.State state =
                 owner != null

@@ -4,7 +4,9 @@ import io.mpreg.engine.cluster.Cluster;
 import io.mpreg.engine.cluster.spi.Member;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 
 /**
  * The members that take the queues of others, which are those that are not stopping.
@@ -24,13 +26,31 @@ public final class QueueHosts {
     QueueHosts(Cluster cluster) {
         this.cluster = cluster;
         leaving(false);
+    }
+
+    /** Follows the catalog, and reports each member that arrives or leaves. */
+    void start(Consumer<Member> listener) {
         cluster.catalog()
                 .watch(
                         KIND,
-                        (member, key, value) ->
-                                others.compute(
-                                        member,
-                                        (same, before) -> value == null ? null : value[0] != 0));
+                        (member, key, value) -> {
+                            Boolean before =
+                                    value == null
+                                            ? others.remove(member)
+                                            : others.put(member, value[0] != 0);
+                            if (before == null || value == null) {
+                                listener.accept(member);
+                            }
+                        });
+    }
+
+    /**
+     * Returns a node's member once its catalog has arrived. Before that it may still discard
+     * frames.
+     */
+    Optional<Member> member(String node) {
+        return cluster.member(node)
+                .filter(member -> member.equals(cluster.self()) || others.containsKey(member));
     }
 
     /** Returns the other members that take queues. */

@@ -69,6 +69,7 @@ public final class QueueKeeper {
     /** The queues that are being handed to this node. */
     private final Set<String> arriving = ConcurrentHashMap.newKeySet();
 
+    private final AtomicBoolean counted = new AtomicBoolean();
     private final AtomicBoolean surveyed = new AtomicBoolean();
     private volatile Consumer<String> merger = name -> {};
     private volatile boolean closed;
@@ -135,19 +136,27 @@ public final class QueueKeeper {
         closed = true;
     }
 
-    private void checkAll() {
+    /**
+     * Returns the queues that this node owns and does not have, and reports them once after the
+     * start.
+     */
+    private List<String> missing() {
         List<String> missing =
                 definitions.at(context.here()).stream()
                         .filter(name -> context.host().own(name) == null)
                         .toList();
-        if (!surveyed.get() && !missing.isEmpty()) {
+        if (!counted.getAndSet(true) && !missing.isEmpty()) {
             LOG.log(
                     Logger.Level.WARNING,
                     "this node''s data folder lacks {0} queues that it owns, such as ''{1}''. They start empty, with their settings, groups and bindings",
                     missing.size(),
                     missing.get(0));
         }
-        missing.forEach(this::check);
+        return missing;
+    }
+
+    private void checkAll() {
+        missing().forEach(this::check);
         context.host().allOwn().forEach(queue -> check(queue.name()));
         context.host().replication().all().forEach(queue -> check(queue.name()));
         retry();
@@ -261,6 +270,9 @@ public final class QueueKeeper {
                     .create(known.home().id(), empty)
                     .exceptionally(failure -> postponed.add(known.name()));
         } else {
+            if (!counted.get()) {
+                missing();
+            }
             context.host().adopt(empty);
         }
     }

@@ -87,8 +87,11 @@ public final class QueueMoves {
         }
         // The answers tell which members are stopping too.
         context.awaitDone(context.cluster().catalog().propagated(), ROLL_CALL);
-        if (!directory.hosts().successors().isEmpty()
-                && !context.await(context.until(context.registry()::isWritable, ELECTION))) {
+        if (directory.hosts().successors().isEmpty()) {
+            return;
+        }
+        context.awaitDone(context.until(context.registry()::isWritable, ELECTION), ELECTION);
+        if (!context.registry().isWritable()) {
             LOG.log(
                     Logger.Level.WARNING,
                     "this node keeps its queues, because the registry has no leader; they wait for its return");

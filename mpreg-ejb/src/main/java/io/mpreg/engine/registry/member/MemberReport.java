@@ -7,7 +7,7 @@ import io.mpreg.wire.bin.BinaryReader;
 import java.util.Optional;
 
 /**
- * What a member tells the others of its part in the registry.
+ * A member's part in the registry, as its catalog shows it.
  *
  * @param lineage the registry of its copy
  * @param index the index of its copy while it has no leader, else 0
@@ -15,7 +15,7 @@ import java.util.Optional;
  * @param mayFound true if it has found enough of the nodes that it expects
  * @param objects true if no registry may be founded until it has found all of them
  */
-record Announcement(
+record MemberReport(
         Optional<Lineage> lineage,
         long index,
         boolean importing,
@@ -32,9 +32,9 @@ record Announcement(
                 });
     }
 
-    static Announcement of(byte[] bytes) {
+    static MemberReport of(byte[] bytes) {
         BinaryReader in = ReplicaCodec.read(bytes);
-        return new Announcement(
+        return new MemberReport(
                 RegistryCodec.optional(in, Lineage::read),
                 in.number(),
                 in.octet() != 0,

@@ -1,10 +1,10 @@
-package io.mpreg.engine.queue.replica;
+package io.mpreg.engine.queue;
 
 import io.mpreg.engine.consensus.ConsensusGroups;
 import io.mpreg.engine.queue.definition.KnownQueue;
 import io.mpreg.engine.queue.definition.QueueDefinitions;
 import io.mpreg.engine.queue.definition.QueueHome;
-import io.mpreg.engine.queue.spi.LostGroup;
+import io.mpreg.engine.queue.replica.ReplicatedQueues;
 import java.lang.System.Logger;
 import java.util.List;
 import java.util.stream.Stream;
@@ -14,11 +14,11 @@ import java.util.stream.Stream;
  *
  * <p><b>Threads.</b> Thread-safe. Every method blocks.
  */
-public record LostGroups(ReplicatedQueues replicas, QueueDefinitions definitions) {
+record LostGroups(ReplicatedQueues replicas, QueueDefinitions definitions) {
     private static final Logger LOG = System.getLogger(LostGroups.class.getName());
 
     /** Returns the groups that need a recovery. */
-    public List<LostGroup> find() {
+    List<LostGroup> find() {
         ConsensusGroups groups = replicas.groups();
         return definitions.homes().stream()
                 .filter(QueueHome::replicated)
@@ -34,7 +34,7 @@ public record LostGroups(ReplicatedQueues replicas, QueueDefinitions definitions
                                 new LostGroup(
                                         group,
                                         groups.recovery().best(group),
-                                        replicas.queuesOf(group)))
+                                        definitions.at(QueueHome.group(group))))
                 .toList();
     }
 
@@ -46,7 +46,7 @@ public record LostGroups(ReplicatedQueues replicas, QueueDefinitions definitions
     }
 
     private Stream<KnownQueue> queues(String group) {
-        return replicas.queuesOf(group).stream()
+        return definitions.at(QueueHome.group(group)).stream()
                 .flatMap(name -> Stream.ofNullable(definitions.find(name)))
                 .filter(queue -> queue.home().equals(QueueHome.group(group)));
     }
@@ -55,7 +55,7 @@ public record LostGroups(ReplicatedQueues replicas, QueueDefinitions definitions
      * Continues a group from its best replica; without one, its queues start empty in another
      * group.
      */
-    public void recover(LostGroup group) {
+    void recover(LostGroup group) {
         List<KnownQueue> queues = queues(group.id()).toList();
         if (queues.isEmpty()) {
             return;

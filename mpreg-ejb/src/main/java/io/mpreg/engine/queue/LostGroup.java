@@ -1,4 +1,4 @@
-package io.mpreg.engine.queue.spi;
+package io.mpreg.engine.queue;
 
 import io.mpreg.engine.cluster.spi.Member;
 import java.util.List;

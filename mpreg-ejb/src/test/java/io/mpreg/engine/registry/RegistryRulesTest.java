@@ -1,0 +1,295 @@
+package io.mpreg.engine.registry;
+
+import static io.mpreg.engine.queue.cluster.OwnerLab.fails;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.mpreg.api.ErrorCode;
+import io.mpreg.api.Guarantee;
+import io.mpreg.api.queue.ConsumerSpec;
+import io.mpreg.api.queue.Durability;
+import io.mpreg.api.queue.QueueBinding;
+import io.mpreg.api.queue.QueueMessage;
+import io.mpreg.api.queue.QueueSettings;
+import io.mpreg.api.queue.QueueSpec;
+import io.mpreg.api.queue.QueueType;
+import io.mpreg.api.queue.SendReceipt;
+import io.mpreg.api.topic.Publication;
+import io.mpreg.api.topic.PublishReceipt;
+import io.mpreg.api.topic.SubscriptionSpec;
+import io.mpreg.api.topic.TopicClient;
+import io.mpreg.engine.consensus.HeapDisk;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletionStage;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The rules by which nodes that were slow, away or apart confirm nothing on a guess. */
+class RegistryRulesTest {
+    private static final QueueMessage ONCE =
+            QueueMessage.of(1).guarantee(Guarantee.EXACTLY_ONCE).dedupeId("night");
+
+    private RegistryLab lab = new RegistryLab(1).form("a", "b", "c");
+
+    @AfterEach
+    void stop() {
+        lab.close();
+    }
+
+    private void serveWithoutMajority() {
+        lab.close();
+        lab = new RegistryLab(1, "mpreg.cluster.without-majority", "serve").form("a", "b", "c");
+    }
+
+    @Test
+    void aSlowStartMakesNoSecondQueue() {
+        lab.at("a").create(QueueSpec.builder("q").maxRetries(9).build());
+        lab.send("a", "q", ONCE);
+        lab.drain("a", "q", "billing");
+        lab.drain("a", "q", "audit");
+        lab.stop("c");
+        lab.nodes.network().isolate("c");
+        lab.launch("c");
+        lab.pass(6_000);
+
+        var again = lab.at("c").sendAsync("q", ONCE);
+        var next = lab.at("c").sendAsync("q", QueueMessage.of(2));
+        lab.heal();
+
+        assertThat(lab.nodes.await(again).duplicate()).isTrue();
+        assertThat(lab.nodes.await(next).duplicate()).isFalse();
+        assertThat(lab.drain("c", "q", "billing")).containsExactly(2);
+        assertThat(lab.drain("c", "q", "audit")).containsExactly(2);
+        assertThat(lab.at("c").info("q").orElseThrow().settings().maxRetries()).isEqualTo(9);
+    }
+
+    @Test
+    void aJobThatEveryNodeSendsAtItsFirstStartRunsOnce() {
+        lab.close();
+        lab = new RegistryLab(1);
+        lab.nodes.network().seeds("a", "b", "c");
+        List<CompletionStage<SendReceipt>> sent = new ArrayList<>();
+        for (String id : List.of("a", "b", "c")) {
+            lab.launch(id);
+            sent.add(lab.at(id).sendAsync("jobs", ONCE));
+            lab.pass(6_000);
+        }
+        assertThat(sent.stream().map(lab.nodes::await))
+                .filteredOn(receipt -> !receipt.duplicate())
+                .hasSize(1);
+    }
+
+    @Test
+    void aDefinitionBindsANodeThatSleptThroughIt() {
+        lab.nodes.network().pause("c");
+        lab.create("a", "q");
+        lab.collect("a", "name", "q");
+        lab.nodes.network().resume("c");
+
+        PublishReceipt receipt = lab.publish("c", "q", 1);
+
+        assertThat(receipt.queues()).containsExactly("q");
+        assertThat(receipt.durables()).containsExactly("name");
+    }
+
+    @Test
+    void aMinorityHoldsBackWhatNeedsAllDefinitionsAndServesTheRest() {
+        lab.create("c", "own");
+        lab.drain("c", "own", "g");
+        List<Integer> heard = new ArrayList<>();
+        lab.client("c")
+                .topics()
+                .<Integer>subscribe(
+                        SubscriptionSpec.of("own"),
+                        Integer.class,
+                        message -> heard.add(message.body()));
+        lab.isolate("c");
+
+        for (ThrowingCallable held :
+                List.<ThrowingCallable>of(
+                        () -> lab.publish("c", "own", 1),
+                        () -> lab.at("c").sendVia("own", 1),
+                        () -> lab.at("c").create(QueueSpec.named("new")),
+                        () -> lab.send("c", "new", QueueMessage.of(1)),
+                        () -> lab.at("c").bind(QueueBinding.of("own", "more")),
+                        () -> lab.at("c").delete("own"),
+                        () -> lab.drain("c", "own", "other"))) {
+            assertThat(fails(ErrorCode.UNAVAILABLE, held))
+                    .hasMessageContaining("waits for its voters [a, b]");
+        }
+        lab.client("c").topics().publish("own", 2);
+        lab.send("c", "own", QueueMessage.of(3));
+
+        assertThat(lab.drain("c", "own", "g")).containsExactly(3);
+        assertThat(heard).containsExactly(2);
+    }
+
+    @Test
+    void aPlainPublicationOvertakesNoHeldOneOfItsClient() {
+        List<Integer> heard = new ArrayList<>();
+        lab.stop("c");
+        lab.launch("c");
+        TopicClient topics = lab.client("c").topics();
+        topics.<Integer>subscribe(
+                SubscriptionSpec.of("t"), Integer.class, message -> heard.add(message.body()));
+        for (int n = 0; n < 4; n++) {
+            topics.publishAsync(
+                    Publication.on("t")
+                            .payload(n)
+                            .guarantee(
+                                    n % 2 == 0
+                                            ? Guarantee.AT_LEAST_ONCE
+                                            : Guarantee.FIRE_AND_FORGET));
+        }
+        lab.pass(1_000);
+        assertThat(heard).containsExactly(0, 1, 2, 3);
+
+        lab.isolate("c");
+        var held =
+                topics.publishAsync(
+                        Publication.on("t").payload(4).guarantee(Guarantee.AT_LEAST_ONCE));
+        topics.publish("t", 5);
+        fails(ErrorCode.UNAVAILABLE, () -> lab.nodes.await(held));
+        lab.heal();
+        assertThat(heard).containsExactly(0, 1, 2, 3, 5);
+    }
+
+    @Test
+    void aDeletedQueueStaysDeletedWhenANodeReturnsThatKnewIt() {
+        lab.create("a", "q");
+        lab.stop("c");
+        lab.at("a").delete("q");
+        lab.stop("a");
+        lab.start("c").pass(Duration.ofMinutes(11).toMillis());
+
+        assertThat(lab.at("c").list()).isEmpty();
+        assertThat(lab.publish("c", "q", 1).queues()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aQueueIsDeletedWhileItsOwnerIsAway(boolean withoutItsRegistry) {
+        lab.create("a", "q");
+        lab.publish("a", "q", 1);
+        lab.kill("a");
+        lab.pass(6_000);
+
+        assertThat(lab.at("b").delete("q")).isTrue();
+        lab.at("b").create(QueueSpec.named("q"));
+        lab.send("b", "q", QueueMessage.of(2));
+        if (withoutItsRegistry) {
+            lab.nodes.registryDisk("a", new HeapDisk(256 << 10));
+        }
+        lab.start("a").pass(3_000);
+
+        assertThat(lab.waiting("a", "q")).containsExactly(2);
+        assertThat(lab.publish("a", "q", 3).queues()).isEmpty();
+        assertThat(lab.nodes.node("a").queues().gauges()).isEmpty();
+    }
+
+    @Test
+    void whatACutOffOwnerConfirmsReachesTheQueueThatHasTheNameNow() {
+        lab.create("c", "q");
+        lab.publish("c", "q", 1);
+        lab.isolate("c");
+        lab.at("a").delete("q");
+        lab.create("a", "q");
+        lab.send("c", "q", QueueMessage.of(2));
+        lab.kill("c");
+        lab.nodes.network().heal();
+        lab.start("c").pass(3_000);
+
+        assertThat(lab.waiting("b", "q")).containsExactly(2);
+    }
+
+    @Test
+    void aGroupGetsWhatItsCutOffOwnerHasConfirmedSince() {
+        lab.create("c", "q");
+        lab.drain("c", "q", "first");
+        lab.publish("c", "q", 1);
+        lab.isolate("c");
+        lab.drain("a", "q", "second");
+        lab.send("c", "q", QueueMessage.of(2));
+        lab.heal();
+
+        assertThat(lab.drain("a", "q", "second")).containsExactly(2);
+        assertThat(lab.drain("a", "q", "first")).containsExactly(1, 2);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"a,c", "c,a"})
+    void inAMergeEveryGroupGetsEveryWaitingMessageAndChosenSettingsWin(
+            String chosen, String accidental) {
+        serveWithoutMajority();
+        lab.isolate("c");
+        lab.at(chosen)
+                .create(
+                        QueueSpec.builder("q")
+                                .type(QueueType.PRIORITY)
+                                .durability(Durability.OS)
+                                .maxRetries(9)
+                                .build());
+        lab.drain(chosen, "q", "audit");
+        lab.drain(chosen, "q", "both");
+        lab.send(chosen, "q", ONCE);
+        lab.send(chosen, "q", QueueMessage.of(2));
+        lab.at(accidental).create(QueueSpec.builder("q").maxDepth(77).build());
+        lab.drain(accidental, "q", "billing");
+        lab.drain(accidental, "q", "both");
+        lab.send(accidental, "q", ONCE);
+        lab.send(accidental, "q", QueueMessage.of(3));
+        assertThat(lab.nodes.node("c").queues().isProvisional("q")).isTrue();
+
+        lab.heal();
+
+        lab.assertOneRegistry();
+        for (String group : List.of("audit", "billing", "both")) {
+            assertThat(lab.drain("b", "q", group)).as(group).containsExactlyInAnyOrder(1, 2, 3);
+        }
+        assertThat(lab.send("b", "q", ONCE).duplicate()).isTrue();
+        assertThat(lab.at("b").info("q").orElseThrow().settings())
+                .extracting(
+                        QueueSettings::type,
+                        QueueSettings::durability,
+                        QueueSettings::maxRetries,
+                        QueueSettings::maxDepth)
+                .containsExactly(QueueType.PRIORITY, Durability.OS, 9, 77);
+    }
+
+    @Test
+    void provisionalRemovalsCountAfterTheImport() {
+        serveWithoutMajority();
+        lab.create("a", "unbound");
+        lab.create("a", "deleted");
+        lab.isolate("c");
+        lab.at("c").unbind("unbound", List.of());
+        lab.at("c").delete("deleted");
+        lab.heal();
+
+        assertThat(lab.at("a").list()).containsExactly("unbound");
+        assertThat(lab.publish("a", "unbound", 1).queues()).isEmpty();
+    }
+
+    @Test
+    void anAbandonedGroupLeavesTheRegistry() {
+        lab.close();
+        lab = new RegistryLab(1, "mpreg.queue.group-time", "5s").form("a", "b", "c");
+        lab.create("a", "q");
+        lab.at("b")
+                .<Integer>consume(
+                        ConsumerSpec.of("q").group("staying").autoAck(true),
+                        Integer.class,
+                        delivery -> {});
+        lab.drain("a", "q", "gone");
+        lab.pass(8_000);
+        lab.stop("a");
+        lab.publish("c", "q", 1);
+
+        assertThat(lab.drain("c", "q", "gone")).isEmpty();
+    }
+}
