@@ -15,6 +15,12 @@ groups:
         keep_firing_for: 2m
         labels: {severity: critical}
         annotations: {summary: "{{ $labels.instance }} does not see all running nodes"}
+      - alert: MpregReplicaMissing
+        expr: mpreg_incomplete_groups > 0
+        for: 5m
+        keep_firing_for: 2m
+        labels: {severity: warning}
+        annotations: {summary: "{{ $labels.instance }} sees replica groups that lack a current replica"}
       - alert: MpregCriticalAlert
         expr: mpreg_alerts{severity="critical"} > 0
         for: 1m

@@ -5,9 +5,9 @@ import { html } from "../preact.js";
 import { href } from "../route.js";
 
 const TONES = {
-  good: /^(HEALTHY|SUCCEEDED|CLOSED|UP)$/,
-  warn: /^(DEGRADED|WARNING|HALF_OPEN|JOINING|RUNNING)$/,
-  bad: /^(CRITICAL|SILENT|FAILED|TIMED_OUT|OPEN|DOWN)$/,
+  good: /^(HEALTHY|SUCCEEDED|CLOSED|UP|CURRENT)$/,
+  warn: /^(DEGRADED|WARNING|HALF_OPEN|JOINING|RUNNING|BEHIND|STOPPING)$/,
+  bad: /^(CRITICAL|SILENT|FAILED|TIMED_OUT|OPEN|DOWN|AWAY)$/,
 };
 
 export const tone = (constant) => Object.keys(TONES).find((name) => TONES[name].test(constant));

@@ -10,6 +10,7 @@ import { clusterMap, federationMap, nodeStatus } from "./maps.js";
 const NODES = [
   text("Node", "node", (node, { self }) => html`${link("cluster", node)} ${self && html`<small>this one</small>`}`),
   derived("State", (row) => html`${state(nodeStatus(row))} <small>${list(row.reasons?.slice(0, 2))}</small>`, "prose"),
+  text("Registry", "standing", (standing) => standing && state(standing)),
   numeric("Memory", "memoryBytes", (used, row) => percent(used / row.memoryLimitBytes)),
   numeric("Disk free", "diskFreeBytes", bytes),
   numeric("Clients", "connections"),

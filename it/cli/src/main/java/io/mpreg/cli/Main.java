@@ -6,6 +6,7 @@ import io.mpreg.api.Guarantee;
 import io.mpreg.cli.command.BenchCommand;
 import io.mpreg.cli.command.CacheCommands;
 import io.mpreg.cli.command.CallCommand;
+import io.mpreg.cli.command.ClusterCommands;
 import io.mpreg.cli.command.ContextCommands;
 import io.mpreg.cli.command.DeadLetterCommands;
 import io.mpreg.cli.command.JournalCommands;
@@ -117,7 +118,8 @@ public final class Main {
                 .addSubcommand(new CacheCommands(connector))
                 .addSubcommand(new TopCommand(connector));
         new MonitorCommands(connector).all().forEach(root::addSubcommand);
-        root.addSubcommand(new ReplicaCommands(connector))
+        root.addSubcommand(new ClusterCommands(connector))
+                .addSubcommand(new ReplicaCommands(connector))
                 .addSubcommand(new LinkCommands(connector));
         ListCommand.nouns(connector).forEach(root::addSubcommand);
         return root.addSubcommand(new JournalCommands(terminal))

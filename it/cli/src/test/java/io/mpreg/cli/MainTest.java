@@ -211,6 +211,48 @@ class MainTest {
     }
 
     @Test
+    void theExitCodeSaysWhetherANodeIsSafeToStop() {
+        replies.add("{'node':'a','safe':true}");
+        replies.add("{'code':'MPREG-1503','detail':'group g1 has no leader'}");
+        assertThat(run("check", "--safe-to-stop").exit).isZero();
+        Result unsafe = run("check", "--safe-to-stop", "b");
+        assertThat(unsafe.exit).isEqualTo(1);
+        assertThat(unsafe.out).contains("group g1 has no leader");
+        assertThat(requests.get(0)).contains("/safe-to-stop ");
+        assertThat(requests.get(1)).contains("/safe-to-stop?node=b ");
+    }
+
+    @Test
+    void aRecoverySaysWhatMayBeLostAndActsOnlyWithConsent() {
+        String plan =
+                "{'registry':{'source':'a','absent':['b','c']},'groups':[{'group':'g1','queues':['mail']}]}";
+        replies.addAll(List.of(plan, plan, plan));
+        Result refused = run("cluster", "recover");
+        assertThat(refused.exit).isNotZero();
+        assertThat(refused.err).contains("b, c", "start empty: mail");
+        assertThat(requests).singleElement().asString().contains("dryRun");
+
+        assertThat(run("cluster", "recover", "--yes").out).contains("Recovered group g1");
+        assertThat(requests.get(2)).startsWith("POST").doesNotContain("dryRun");
+    }
+
+    @Test
+    void forgettingANodeNeedsConsentAndListsTheEmptiedQueues() {
+        assertThat(run("node", "forget", "b").exit).isNotZero();
+        replies.add("{'emptied':['mail'],'replaced':[],'incomplete':[]}");
+        assertThat(run("node", "forget", "b", "--yes").out).containsPattern("emptied +mail");
+        assertThat(requests).singleElement().asString().startsWith("DELETE /mpreg/api/v1/nodes/b ");
+    }
+
+    @Test
+    void theRegistryIsShownWithItsNodes() {
+        replies.add("{'registry':'r','index':7,'nodes':[{'node':'b','state':'AWAY','index':0}]}");
+        assertThat(run("cluster", "registry").out)
+                .containsPattern("leader +none")
+                .containsPattern("b +AWAY");
+    }
+
+    @Test
     void aServerWithoutTheWebSocketIsUnreachable() {
         assertThat(run("pub", "a", "1").exit).isEqualTo(3);
     }

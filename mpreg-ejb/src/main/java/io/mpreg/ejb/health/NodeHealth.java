@@ -15,9 +15,10 @@ import org.eclipse.microprofile.health.Startup;
 /**
  * The three health checks of a node.
  *
- * <p>Started: the configuration is valid and the data is recovered. Ready: the node accepts
- * requests and a test write succeeds; full storage counts as ready, because consumers can still
- * free it. Live: always, because a failing client or application is no reason to restart a server.
+ * <p>Started: the configuration is valid and the data is recovered. Ready: the node has been
+ * current since its start, accepts requests and a test write succeeds; full storage counts as
+ * ready, because consumers can still free it. Live: always, because a failing client or application
+ * is no reason to restart a server.
  */
 @ApplicationScoped
 public class NodeHealth {
@@ -45,7 +46,12 @@ public class NodeHealth {
     @Readiness
     HealthCheck ready() {
         return () ->
-                check("mpreg-ready", vitals.find().filter(Vitals::isStorageUsable).isPresent());
+                check(
+                        "mpreg-ready",
+                        vitals.find()
+                                .filter(Vitals::hasJoined)
+                                .filter(Vitals::isStorageUsable)
+                                .isPresent());
     }
 
     @Produces

@@ -11,6 +11,12 @@ public interface Vitals {
     /** Returns the monitor's health report. */
     HealthReport report();
 
+    /**
+     * Returns whether the node has been current since its start, or serves without that by its
+     * policy.
+     */
+    boolean hasJoined();
+
     /** Returns the storage state for display. */
     String storage();
 

@@ -47,6 +47,11 @@ public final class LocalVitals implements Vitals {
     }
 
     @Override
+    public boolean hasJoined() {
+        return local.isReady();
+    }
+
+    @Override
     public String storage() {
         return state().name();
     }

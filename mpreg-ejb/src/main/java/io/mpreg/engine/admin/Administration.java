@@ -140,6 +140,8 @@ public final class Administration implements AutoCloseable {
                                     result,
                                     "purged",
                                     "invalidated",
+                                    "recovered",
+                                    "replaced",
                                     "messageId",
                                     "task",
                                     "state",

@@ -9,7 +9,7 @@ import java.util.Map;
  * @param thresholds the thresholds that differ from the defaults
  * @param hysteresis the share by which a value must fall below a threshold to lower its alert
  * @param clearAfter the time for which it must stay there
- * @param forgetMembers the time after which a missing member is no longer expected
+ * @param forgetMembers the time after which the alert for a missing member ends by itself
  */
 public record AlertSettings(
         Map<AlertType, Thresholds> thresholds,
@@ -33,7 +33,7 @@ public record AlertSettings(
     }
 
     public static AlertSettings defaults() {
-        return new AlertSettings(Map.of(), 0.1, Duration.ofSeconds(10), Duration.ofHours(24));
+        return new AlertSettings(Map.of(), 0.1, Duration.ofSeconds(10), Duration.ofDays(365));
     }
 
     public Thresholds of(AlertType type) {

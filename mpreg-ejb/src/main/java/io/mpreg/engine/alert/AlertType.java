@@ -42,6 +42,27 @@ public enum AlertType {
             60,
             900,
             "A replica of group {subject} has been missing or behind for {value}"),
+    OWNER_MISSING(
+            "queue", Unit.SECONDS, 10, 60, "No node has served queue '{subject}' for {value}"),
+    REGISTRY_LEADER_MISSING(
+            "registry",
+            Unit.SECONDS,
+            10,
+            60,
+            "The registry of cluster '{subject}' has had no leader for {value}"),
+    NOT_CURRENT("node", Unit.SECONDS, 10, 60, "Node '{subject}' has not been current for {value}"),
+    ID_TAKEN(
+            "node",
+            Unit.SECONDS,
+            10,
+            60,
+            "Node '{subject}' has been kept out of its cluster for {value}, because another node has its id"),
+    PROVISIONAL_DEFINITIONS(
+            "node",
+            Unit.SECONDS,
+            10,
+            3600,
+            "Node '{subject}' has had provisional definitions for {value}"),
     STORAGE(
             "node",
             Unit.SHARE,
@@ -93,6 +114,7 @@ public enum AlertType {
         return this == LINK_DOWN
                 || this == MEMBER_MISSING
                 || this == LEADER_MISSING
+                || this == REGISTRY_LEADER_MISSING
                 || (this == STORAGE && value >= 1);
     }
 

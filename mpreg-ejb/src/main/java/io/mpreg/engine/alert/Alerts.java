@@ -3,6 +3,7 @@ package io.mpreg.engine.alert;
 import io.mpreg.api.monitor.Alert;
 import io.mpreg.engine.time.Clock;
 import io.mpreg.engine.time.UlidSource;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.HashMap;
@@ -83,6 +84,14 @@ public final class Alerts {
 
     /** Adds a source of subjects with a fault. The value is the time since it first named them. */
     public void watchDuration(AlertType type, Supplier<List<String>> faulty) {
+        watchDuration(type, faulty, Duration.ofNanos(Long.MAX_VALUE));
+    }
+
+    /**
+     * Adds a source of subjects with a fault, whose alerts end once the fault has lasted for a
+     * limit.
+     */
+    public void watchDuration(AlertType type, Supplier<List<String>> faulty, Duration limit) {
         Map<String, Long> starts = new HashMap<>();
         watch(
                 readings -> {
@@ -91,7 +100,11 @@ public final class Alerts {
                     starts.keySet().retainAll(subjects);
                     subjects.forEach(subject -> starts.putIfAbsent(subject, now));
                     starts.forEach(
-                            (subject, since) -> readings.add(type, subject, (now - since) / 1e9));
+                            (subject, since) -> {
+                                if (now - since < limit.toNanos()) {
+                                    readings.add(type, subject, (now - since) / 1e9);
+                                }
+                            });
                 });
     }
 

@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
@@ -124,6 +125,19 @@ public final class GroupDirectory {
     /** Returns the members that announce a replica of a group. */
     public synchronized Set<Member> holders(String id) {
         return new LinkedHashSet<>(announcements.getOrDefault(id, Map.of()).keySet());
+    }
+
+    /**
+     * Returns the nodes whose replicas are not current. Only a leader knows who is catching up, but
+     * every node sees who is absent.
+     */
+    public List<String> behind(KnownGroup group) {
+        Set<String> behind = new TreeSet<>(group.status.nodes());
+        holders(group.status.id()).stream()
+                .filter(cluster.members()::contains)
+                .forEach(member -> behind.remove(member.node()));
+        behind.addAll(group.status.behind());
+        return List.copyOf(behind);
     }
 
     /** Returns all groups, sorted by id. */

@@ -24,6 +24,7 @@ final class RoleDefaults {
                             "route.policies",
                             "cluster.members",
                             "cluster.catalog",
+                            "cluster.registry",
                             "federation.status",
                             "federation.rules",
                             "queue.list",

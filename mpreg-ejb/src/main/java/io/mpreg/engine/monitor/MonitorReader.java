@@ -56,7 +56,7 @@ public final class MonitorReader implements MonitorClient {
                 health.addUnknown(system);
             }
         }
-        return health.report(monitor.shortages(), monitor.alerts().outages());
+        return health.report(monitor.shortages(), monitor.outages());
     }
 
     @Override

@@ -19,6 +19,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -44,6 +45,7 @@ public final class NodeMonitor implements Monitor, AutoCloseable {
     private final Interactions interactions = new Interactions();
     private final Map<String, Supplier<? extends Number>> gauges = new ConcurrentHashMap<>();
     private final List<Supplier<Optional<String>>> shortages = new CopyOnWriteArrayList<>();
+    private final List<Supplier<List<String>>> outages = new CopyOnWriteArrayList<>();
     private final List<Meter> watchedCounters = new CopyOnWriteArrayList<>();
     private final MonitorReader client;
     private final Activities activities = new Activities();
@@ -250,6 +252,21 @@ public final class NodeMonitor implements Monitor, AutoCloseable {
         meter.alsoCounts(counter);
         watchedCounters.add(meter);
         return () -> meter.read().recent() > 0;
+    }
+
+    /**
+     * Registers a source of sentences that degrade the node's health at once, without an alert. It
+     * must not block.
+     */
+    public void outage(Supplier<List<String>> source) {
+        outages.add(source);
+    }
+
+    List<String> outages() {
+        return Stream.concat(
+                        outages.stream().flatMap(source -> source.get().stream()),
+                        alerts().outages().stream())
+                .toList();
     }
 
     List<String> shortages() {

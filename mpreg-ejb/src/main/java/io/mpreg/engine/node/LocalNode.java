@@ -69,6 +69,7 @@ public final class LocalNode implements MpregNode, AutoCloseable {
                         systems.memory(),
                         this::sessionClient);
         SystemMetrics.register(systems, sessions);
+        ClusterWatch.register(systems, settings.monitor().alerts().forgetMembers());
         systems.cluster().ifPresent(sessions::join);
 
         systems.queries().findRequestsIn(sessions::requests);
@@ -178,6 +179,14 @@ public final class LocalNode implements MpregNode, AutoCloseable {
         return ClusterRepair.of(systems);
     }
 
+    /**
+     * Returns whether the node has been current since its start, or serves without that by its
+     * policy.
+     */
+    public boolean isReady() {
+        return registry().map(ClusterRegistry::isReady).orElse(true);
+    }
+
     /** Returns the federation; empty unless it is configured. */
     public Optional<FederationPort> federation() {
         return systems.federation();
@@ -259,7 +268,6 @@ public final class LocalNode implements MpregNode, AutoCloseable {
     /** Takes clients and queues again after {@link #prepareToLeave}. */
     public void stay() {
         systems.federation().ifPresent(links -> links.leaving(false));
-        systems.queries().announce(false);
         systems.sharedRegistry().ifPresent(ClusterRegistry::stay);
         systems.replicas().stay();
         systems.queues().stay();
@@ -271,7 +279,6 @@ public final class LocalNode implements MpregNode, AutoCloseable {
     private void handOver() {
         systems.queues().announceLeaving();
         systems.cache().leave();
-        systems.queries().announce(true);
         systems.replicas().leave();
         systems.queues().handOver();
         systems.exchange().leave();

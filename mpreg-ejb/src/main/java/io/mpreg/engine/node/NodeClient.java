@@ -23,6 +23,7 @@ import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.gate.Permissions;
 import io.mpreg.engine.pubsub.Burst;
 import io.mpreg.engine.route.MessageKind;
+import io.mpreg.engine.session.spi.ClusterAdministration;
 import io.mpreg.engine.session.spi.SessionClient;
 import io.mpreg.engine.topic.TopicName;
 import io.mpreg.engine.transaction.LocalTransactions;
@@ -106,6 +107,21 @@ final class NodeClient implements SessionClient {
     @Override
     public Optional<Cluster> cluster() {
         return systems.cluster();
+    }
+
+    @Override
+    public ClusterAdministration clusterAdministration() {
+        return new LocalClusterAdministration(systems, permissions);
+    }
+
+    @Override
+    public boolean isProvisionalQueue(String queue) {
+        return systems.queues().isProvisional(queue);
+    }
+
+    @Override
+    public boolean isProvisionalName(String durable) {
+        return systems.exchange().isProvisional(context.caller(), durable);
     }
 
     @Override

@@ -121,10 +121,7 @@ final class Systems implements AutoCloseable {
                     sharedRegistry.isPresent()
                             ? sharedRegistry.get()
                             : track(NodeRegistries.lone(settings, platform, ulids, stores, memory));
-            queries =
-                    track(
-                            new MonitorQueries(
-                                    monitor, settings.monitor(), info, platform, gate, cluster));
+            queries = new MonitorQueries(monitor, info, platform, gate, cluster);
             router = new UnifiedRouter(info, settings.router(), platform.clock());
             cluster.ifPresent(members -> router.expectCluster());
             FederationEngine.Starting federating =

@@ -16,9 +16,11 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -42,11 +44,11 @@ final class MemberPoll {
     }
 
     private final Optional<Cluster> cluster;
-    private final MissingMembers missing;
+    private final Supplier<Set<String>> missing;
     private final Map<String, Function<Fields, CompletableFuture<Fields>>> handlers =
             new ConcurrentHashMap<>();
 
-    MemberPoll(Optional<Cluster> cluster, MissingMembers missing) {
+    MemberPoll(Optional<Cluster> cluster, Supplier<Set<String>> missing) {
         this.cluster = cluster;
         this.missing = missing;
         cluster.ifPresent(
@@ -106,7 +108,7 @@ final class MemberPoll {
                                                 .toList(),
                                         Stream.concat(
                                                         others.unanswered().stream(),
-                                                        missing.seconds().keySet().stream())
+                                                        missing.get().stream())
                                                 .distinct()
                                                 .sorted()
                                                 .toList()));

@@ -6,12 +6,10 @@ import io.mpreg.api.monitor.ActiveOperation;
 import io.mpreg.api.monitor.MemberFigures;
 import io.mpreg.api.monitor.MonitorClient;
 import io.mpreg.api.monitor.RecentRequest;
-import io.mpreg.engine.alert.AlertType;
 import io.mpreg.engine.cluster.Cluster;
 import io.mpreg.engine.gate.Gate;
 import io.mpreg.engine.gate.Permissions;
 import io.mpreg.engine.monitor.Activity;
-import io.mpreg.engine.monitor.MonitorSettings;
 import io.mpreg.engine.monitor.NodeMonitor;
 import io.mpreg.engine.time.Platform;
 import io.mpreg.wire.Fields;
@@ -23,6 +21,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.PriorityQueue;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -31,7 +30,7 @@ import java.util.stream.Stream;
  *
  * <p><b>Threads.</b> Thread-safe.
  */
-public final class MonitorQueries implements AutoCloseable {
+public final class MonitorQueries {
 
     /** The request histories of this node's connections. */
     @FunctionalInterface
@@ -47,16 +46,14 @@ public final class MonitorQueries implements AutoCloseable {
     private final NodeMonitor monitor;
     private final NodeInfo node;
     private final Gate gate;
-    private final Optional<Cluster> cluster;
-    private final MissingMembers missing;
     private final MemberPoll poll;
     private final Timelines timelines;
+    private volatile Supplier<List<String>> missing = List::of;
     private volatile RequestHistories histories = (session, reader) -> Optional.empty();
 
     /** Creates the queries of a node whose cluster has not started yet. */
     public MonitorQueries(
             NodeMonitor monitor,
-            MonitorSettings settings,
             NodeInfo node,
             Platform platform,
             Gate gate,
@@ -64,22 +61,9 @@ public final class MonitorQueries implements AutoCloseable {
         this.monitor = monitor;
         this.node = node;
         this.gate = gate;
-        this.cluster = cluster;
-        this.missing = new MissingMembers(platform.clock(), settings.alerts().forgetMembers());
-        this.poll = new MemberPoll(cluster, missing);
+        this.poll = new MemberPoll(cluster, this::missingMembers);
         this.timelines = new Timelines(monitor, node, poll, platform.workers());
-        cluster.ifPresent(missing::watch);
         cluster.map(Cluster::clock).ifPresent(monitor::orderBy);
-        monitor.alerts()
-                .watch(
-                        readings ->
-                                missing.seconds()
-                                        .forEach(
-                                                (member, seconds) ->
-                                                        readings.add(
-                                                                AlertType.MEMBER_MISSING,
-                                                                member,
-                                                                seconds)));
         poll.serve("search", this::search);
         poll.serve("active", this::active);
         poll.serve("requests", this::requests);
@@ -99,6 +83,11 @@ public final class MonitorQueries implements AutoCloseable {
 
     public void findRequestsIn(RequestHistories source) {
         histories = source;
+    }
+
+    /** Sets the source of {@link #missingMembers}. */
+    public void findMissingIn(Supplier<List<String>> source) {
+        missing = source;
     }
 
     private MemberFigures figures() {
@@ -166,20 +155,8 @@ public final class MonitorQueries implements AutoCloseable {
                                         node.node()));
     }
 
-    /**
-     * Tells the other members whether this node is about to stop, so that they will not miss it.
-     */
-    public void announce(boolean stops) {
-        cluster.ifPresent(members -> MissingMembers.announce(members, stops));
-    }
-
-    @Override
-    public void close() {
-        announce(true);
-    }
-
     /** Returns the nodes that have left the cluster without an orderly stop. */
     public Set<String> missingMembers() {
-        return Set.copyOf(missing.seconds().keySet());
+        return Set.copyOf(missing.get());
     }
 }

@@ -3,6 +3,7 @@ package io.mpreg.engine.queue;
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.replica.ReplicaClient;
+import io.mpreg.api.replica.ReplicaGroup;
 import io.mpreg.engine.cluster.Cluster;
 import io.mpreg.engine.consensus.ConsensusGroups;
 import io.mpreg.engine.consensus.GroupDirectory;
@@ -62,14 +63,22 @@ public final class QueueReplicas implements AutoCloseable {
     public List<String> incomplete() {
         return groups(
                 group ->
-                        group.status().nodes().stream()
-                                        .filter(node -> !group.status().behind().contains(node))
+                        group.nodes().stream()
+                                        .filter(node -> !group.behind().contains(node))
                                         .count()
-                                < group.status().size());
+                                < group.size());
     }
 
-    private List<String> groups(Predicate<GroupDirectory.KnownGroup> test) {
-        return queues.map(all -> all.groupsInUse(test)).orElse(List.of());
+    private List<String> groups(Predicate<ReplicaGroup> test) {
+        return inUse().stream().filter(test).map(ReplicaGroup::id).toList();
+    }
+
+    /** Returns the groups that hold queues, sorted by id. */
+    public List<ReplicaGroup> inUse() {
+        return queues.stream()
+                .flatMap(all -> LocalReplicas.describe(all, queue -> true).stream())
+                .filter(group -> !group.queues().isEmpty())
+                .toList();
     }
 
     /** Returns the groups that hold queues and have no majority among the members. It blocks. */

@@ -43,6 +43,8 @@ class RestAccessTest extends RestFixture {
                         "DELETE /sessions/s",
                         "POST /breakers/s/open",
                         "POST /breakers/link:x/open",
+                        "DELETE /nodes/b",
+                        "POST /cluster/recover",
                         "POST /replicas/rebalance")) {
             send(403, line);
         }

@@ -64,6 +64,15 @@ class AlertsTest {
     }
 
     @Test
+    void anAlertWithALimitEndsThoughItsFaultLasts() {
+        alerts.watchDuration(AlertType.MEMBER_MISSING, () -> List.of("b"), Duration.ofSeconds(12));
+        measure(0, 0, 0);
+        assertThat(changes).containsExactly("warning");
+        measure(0, 0, 0);
+        assertThat(changes).containsExactly("warning", "resolved");
+    }
+
+    @Test
     void aLinkIsAnOutageOnlyIfItStaysDown() {
         Map<String, Boolean> links = new HashMap<>(Map.of("east", false, "west", false));
         alerts.watchLinks(() -> links);

@@ -24,6 +24,8 @@ import java.util.SplittableRandom;
  * <p><b>Threads.</b> Any thread may send. One thread advances the time and injects faults.
  */
 public final class SimulatedNetwork {
+    private final Set<String> takenIds = new HashSet<>();
+
     /** The time after which the views reflect any fault or repair. */
     public static final Duration DETECTION = Duration.ofSeconds(4);
 
@@ -90,7 +92,7 @@ public final class SimulatedNetwork {
                 named.size(),
                 missing,
                 false,
-                false);
+                takenIds.contains(of.self().node()));
     }
 
     /** Sets the share of packets that need a retransmission. */
@@ -303,5 +305,10 @@ public final class SimulatedNetwork {
                 to.run(() -> to.listener.receive(from.self(), message, 0, message.length));
             }
         }
+    }
+
+    /** Lets a node's discovery report that another node has its id. */
+    public synchronized void takeId(String node) {
+        takenIds.add(node);
     }
 }

@@ -219,6 +219,13 @@ class WireConformanceMonitorTest {
         WirePeer peer = node.peer();
         peer.ok("rpc.register", "'function':'cat.f'");
         peer.ok("queue.create", "'queue':'cat-q'");
+        assertThat(peer.ok("cluster.registry", ""))
+                .containsEntry("current", true)
+                .containsEntry("provisional", 0L)
+                .containsKey("leader");
+        assertThat(peer.ok("cluster.recover", "")).containsEntry("recovered", false);
+        assertThat(peer.reply(peer.ask("cluster.forget", "'node':'other'")))
+                .containsEntry("code", "MPREG-1404");
         assertThat(list(peer.ok("cluster.members", ""), "members").toString())
                 .contains("wire", "lab");
         assertThat(peer.ok("cluster.catalog", "").toString()).contains("cat.f", "cat-q");

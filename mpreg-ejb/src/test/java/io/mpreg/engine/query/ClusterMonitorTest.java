@@ -258,10 +258,11 @@ class ClusterMonitorTest {
         nodes.advance(Duration.ofSeconds(20));
         assertThat(monitor("a").health().status()).isEqualTo(HealthStatus.DEGRADED);
         assertThat(monitor("a").health().reasons())
-                .singleElement()
-                .asString()
-                .startsWith("Member 'b' has been missing for 20 s (since ");
-        assertThat(monitor("a").alerts().items()).extracting(Alert::subject).containsExactly("b");
+                .anyMatch(reason -> reason.startsWith("Member 'b' has been missing for "));
+        assertThat(monitor("a").alerts().items())
+                .filteredOn(alert -> alert.type().equals("member_missing"))
+                .extracting(Alert::subject)
+                .containsExactly("b");
 
         nodes.start("b").advance(Duration.ofSeconds(20));
         assertThat(monitor("a").health().status()).isEqualTo(HealthStatus.HEALTHY);

@@ -13,11 +13,11 @@ import io.mpreg.engine.monitor.NodeMonitor;
 import io.mpreg.engine.time.Platform;
 import io.mpreg.engine.time.UlidSource;
 import io.mpreg.engine.time.VirtualTime;
-import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -45,8 +45,7 @@ class TimelinesTest {
                     new Timelines(
                             monitor,
                             node,
-                            new MemberPoll(
-                                    Optional.empty(), new MissingMembers(time, Duration.ZERO)),
+                            new MemberPoll(Optional.empty(), Set::of),
                             Runnable::run);
             own.follow(
                     (to, question, timeout) ->

@@ -35,6 +35,7 @@ import io.mpreg.engine.route.PolicyBook;
 import io.mpreg.engine.route.UnifiedRouter;
 import io.mpreg.engine.rpc.RpcEngine;
 import io.mpreg.engine.rpc.spi.RpcSettings;
+import io.mpreg.engine.session.spi.ClusterAdministration;
 import io.mpreg.engine.session.spi.SessionClient;
 import io.mpreg.engine.session.spi.SessionSettings;
 import io.mpreg.engine.time.Platform;
@@ -181,6 +182,10 @@ public final class SessionNode implements AutoCloseable {
 
     /** The engines for one session. */
     private final class Client implements SessionClient {
+        @Override
+        public ClusterAdministration clusterAdministration() {
+            throw new UnsupportedOperationException();
+        }
 
         private final ClientContext context;
         private final RpcClient calls;

@@ -218,7 +218,7 @@ final class MajorityScenarios {
         stage.rig.makeWhole();
         Set<String> ids =
                 stage.rig.nodes().stream()
-                        .map(node -> registry(node).text("id"))
+                        .map(node -> registry(node).text("registry"))
                         .collect(Collectors.toSet());
         expect(ids.size() == 1, "the nodes have the registries " + ids);
         awaitVoters(stage);

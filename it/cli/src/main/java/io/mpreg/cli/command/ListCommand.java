@@ -20,7 +20,7 @@ public final class ListCommand extends BaseCommand implements Runnable {
                     .number("clients", "connections")
                     .number("msg/s", "messagesPerSecond")
                     .number("up", "uptimeMs", Formats::duration)
-                    .texts("version");
+                    .texts("version", "standing");
 
     @Mixin ListOptions options = new ListOptions();
 
@@ -36,7 +36,8 @@ public final class ListCommand extends BaseCommand implements Runnable {
     /** Returns a command for each noun. */
     public static List<CommandLine> nouns(Connector connector) {
         return List.of(
-                noun(connector, "node", "Members of the cluster.", NODES),
+                noun(connector, "node", "Members of the cluster.", NODES)
+                        .addSubcommand(new ClusterCommands.Forget(connector)),
                 noun(
                         connector,
                         "alert",

@@ -122,9 +122,27 @@ public final class MonitorCommands extends BaseCommand {
                     "Checks health and alerts as a Nagios plugin: 0 OK, 1 WARNING, 2 CRITICAL, 3 UNKNOWN.",
             exitCodeOnInvalidInput = 3)
     final class Check implements Callable<Integer> {
+        @Option(
+                names = "--safe-to-stop",
+                arity = "0..1",
+                paramLabel = "NODE",
+                description =
+                        "Checks instead whether a node may stop now; by default the one that answers.")
+        @Nullable String stopping;
+
         @Override
         public Integer call() {
             try {
+                if (stopping != null) {
+                    Row answer =
+                            rest().get(
+                                            "safe-to-stop",
+                                            Row.of("node", stopping.isEmpty() ? null : stopping));
+                    return verdict(
+                            CheckState.OK,
+                            "node '" + answer.text("node") + "' is safe to stop",
+                            "");
+                }
                 Row health = rest().get("health");
                 List<Row> alerts =
                         rest().list("alerts", Row.of("sort", "severity"), MAX_REASONS)

@@ -159,6 +159,7 @@ final class NodeResource {
             }
         }
         Handlers.Gathered all = handlers.gather("nodes.part", in);
+        Map<String, String> standings = standings(in);
         return NODES.page(
                 in,
                 members.stream()
@@ -171,7 +172,10 @@ final class NodeResource {
                                                             "state", "version", "url")
                                                     .with(
                                                             "clockOffsetMs",
-                                                            member.get("clockOffset"));
+                                                            member.get("clockOffset"))
+                                                    .with(
+                                                            "standing",
+                                                            standings.get(member.text("node")));
                                     row.putAll(
                                             all.byNode()
                                                     .getOrDefault(
@@ -180,6 +184,17 @@ final class NodeResource {
                                     return row;
                                 }),
                 all.unanswered());
+    }
+
+    /** Returns each node's state in the registry, if the caller may see it. */
+    private static Map<String, String> standings(Inquiry in) {
+        Map<String, String> states = new HashMap<>();
+        if (in.permissions().allows(Action.MONITOR, "cluster.registry")) {
+            in.run("cluster.registry", new Row())
+                    .rows("nodes")
+                    .forEach(node -> states.put(node.text("node"), node.text("state")));
+        }
+        return states;
     }
 
     private Row ownFigures(Inquiry in) {

@@ -31,5 +31,6 @@ public final class Resources {
         MessageResource.register(handlers);
         TopicResource.register(handlers);
         ReplicaResource.register(handlers);
+        ClusterResource.register(handlers);
     }
 }

@@ -11,7 +11,11 @@ import io.mpreg.engine.consensus.spi.Placement;
 import io.mpreg.engine.gate.Action;
 import io.mpreg.engine.gate.Permissions;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.function.Predicate;
 
 /**
  * One caller's view of the replicas, and its commands.
@@ -23,24 +27,44 @@ public record LocalReplicas(Optional<ReplicatedQueues> queues, Permissions permi
     @Override
     public List<ReplicaGroup> groups() {
         permissions.authorize(Action.MONITOR, "cluster.replicas");
-        return queues.map(all -> all.groups().directory().all()).orElse(List.of()).stream()
-                .map(this::describe)
-                .toList();
+        return queues.map(all -> describe(all, permissions::seesQueue)).orElse(List.of());
     }
 
-    private ReplicaGroup describe(GroupDirectory.KnownGroup group) {
-        GroupStatus status = group.status();
-        return new ReplicaGroup(
-                status.id(),
-                status.size(),
-                group.leader().map(Member::node),
-                status.term(),
-                status.nodes(),
-                status.behind(),
-                status.moving().nodes(),
-                queues.orElseThrow().queuesOf(status.id()).stream()
-                        .filter(permissions::seesQueue)
-                        .toList());
+    /** Returns all groups sorted by id, also those in use whose replicas are all away. */
+    public static List<ReplicaGroup> describe(ReplicatedQueues all, Predicate<String> visible) {
+        Function<String, List<String>> queuesOf =
+                id -> all.queuesOf(id).stream().filter(visible).toList();
+        GroupDirectory directory = all.groups().directory();
+        Map<String, ReplicaGroup> groups = new TreeMap<>();
+        for (GroupDirectory.KnownGroup group : directory.all()) {
+            GroupStatus status = group.status();
+            groups.put(
+                    status.id(),
+                    new ReplicaGroup(
+                            status.id(),
+                            status.size(),
+                            group.leader().map(Member::node),
+                            status.term(),
+                            status.nodes(),
+                            directory.behind(group),
+                            status.moving().nodes(),
+                            queuesOf.apply(status.id())));
+        }
+        for (String id : all.groupsInUse()) {
+            groups.computeIfAbsent(
+                    id,
+                    unheard ->
+                            new ReplicaGroup(
+                                    id,
+                                    all.sizeOf(id),
+                                    Optional.empty(),
+                                    0,
+                                    List.of(),
+                                    List.of(),
+                                    List.of(),
+                                    queuesOf.apply(id)));
+        }
+        return List.copyOf(groups.values());
     }
 
     @Override

@@ -25,13 +25,13 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -140,12 +140,21 @@ public final class ReplicatedQueues implements QueueReplication {
         return queue != null && queue.home().replicated() ? queue.home().id() : null;
     }
 
-    /** Returns the ids of the groups that pass a test and hold a queue. */
-    public List<String> groupsInUse(Predicate<GroupDirectory.KnownGroup> test) {
-        return groups.directory().all().stream()
-                .filter(test)
-                .map(group -> group.status().id())
-                .filter(id -> !queuesOf(id).isEmpty())
+    /** Returns the number of replicas that the queues of a group are defined with. */
+    int sizeOf(String group) {
+        return queuesOf(group).stream()
+                .map(definitions::find)
+                .filter(Objects::nonNull)
+                .mapToInt(queue -> queue.definition().settings().replicas())
+                .findFirst()
+                .orElse(0);
+    }
+
+    /** Returns the groups that the registry names as the home of a queue. */
+    List<String> groupsInUse() {
+        return definitions.homes().stream()
+                .filter(QueueHome::replicated)
+                .map(QueueHome::id)
                 .toList();
     }
 

@@ -12,6 +12,7 @@ import io.mpreg.engine.session.core.PendingReply;
 import io.mpreg.engine.session.core.RequestFields;
 import io.mpreg.engine.session.core.SessionCore;
 import io.mpreg.engine.session.core.WireValues;
+import io.mpreg.engine.session.spi.ClusterAdministration;
 import io.mpreg.engine.session.spi.SessionClient;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -21,8 +22,9 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
-/** The operations that show the members of the cluster and what each has. */
+/** The operations that show the members of the cluster and what each has, and that repair it. */
 public final class ClusterOperations {
     private static final String FUNCTION = "function";
     private static final String QUEUE = "queue";
@@ -34,7 +36,29 @@ public final class ClusterOperations {
 
     public static void operations(OperationRegistry<SessionCore> registry) {
         registry.blocking("cluster.members", ClusterOperations::members)
-                .blocking("cluster.catalog", ClusterOperations::catalog);
+                .blocking("cluster.catalog", ClusterOperations::catalog)
+                .blocking(
+                        "cluster.registry",
+                        (session, fields, answer) -> reply(answer, of(session).registry()))
+                .blocking(
+                        "cluster.forget",
+                        (session, fields, answer) ->
+                                reply(answer, of(session).forget(fields.text("node").strip())))
+                .blocking(
+                        "cluster.recover",
+                        (session, fields, answer) ->
+                                reply(answer, of(session).recover(fields.flag("dryRun", false))));
+    }
+
+    private static ClusterAdministration of(SessionCore session) {
+        return session.client().clusterAdministration();
+    }
+
+    private static void reply(PendingReply answer, Map<String, ?> fields) {
+        answer.ok(
+                fields.entrySet().stream()
+                        .flatMap(field -> Stream.of(field.getKey(), field.getValue()))
+                        .toArray());
     }
 
     private static void members(SessionCore session, RequestFields fields, PendingReply answer) {

@@ -9,6 +9,7 @@ import io.mpreg.engine.transport.SizeEstimate;
 import io.mpreg.wire.bin.BinaryWriter;
 import io.mpreg.wire.bin.CallForm;
 import io.mpreg.wire.json.JsonWriter;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.CompletionStage;
@@ -63,6 +64,20 @@ public final class PendingReply implements Outgoing {
 
     long started() {
         return started;
+    }
+
+    /**
+     * Returns the fields of a reply, with {@code provisional: true} if its definition is
+     * provisional.
+     */
+    public static @Nullable Object[] marked(boolean provisional, @Nullable Object... fields) {
+        if (!provisional) {
+            return fields;
+        }
+        @Nullable Object[] more = Arrays.copyOf(fields, fields.length + 2);
+        more[fields.length] = "provisional";
+        more[fields.length + 1] = true;
+        return more;
     }
 
     /** Replies with success. The fields alternate between names and values. */

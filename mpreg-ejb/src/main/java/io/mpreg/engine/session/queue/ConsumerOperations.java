@@ -71,9 +71,9 @@ public final class ConsumerOperations {
             before.abort();
         }
         if (prefetch > 0) {
-            answer.ok("consumer", id, "prefetch", prefetch);
+            answer.ok(QueueOperations.about(session, fields, "consumer", id, "prefetch", prefetch));
         } else {
-            answer.ok("consumer", id);
+            answer.ok(QueueOperations.about(session, fields, "consumer", id));
         }
         feed.open();
         if (session.isClosed()) {

@@ -34,6 +34,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.OptionalInt;
+import org.jspecify.annotations.Nullable;
 
 /** Operations that administer, browse and send to queues. */
 public final class QueueOperations {
@@ -72,6 +73,12 @@ public final class QueueOperations {
         return fields.text("queue");
     }
 
+    /** Returns the fields of a reply about the request's queue. */
+    static @Nullable Object[] about(
+            SessionCore session, RequestFields request, @Nullable Object... fields) {
+        return PendingReply.marked(session.client().isProvisionalQueue(queue(request)), fields);
+    }
+
     private static QueueSpec spec(RequestFields fields) {
         return new QueueSpec(
                 queue(fields),
@@ -91,7 +98,7 @@ public final class QueueOperations {
     }
 
     private static void configure(SessionCore session, RequestFields fields, PendingReply answer) {
-        answer.ok("config", settings(of(session).configure(spec(fields))));
+        answer.ok(about(session, fields, "config", settings(of(session).configure(spec(fields)))));
     }
 
     private static void create(SessionCore session, RequestFields fields, PendingReply answer) {
@@ -116,7 +123,7 @@ public final class QueueOperations {
                                                 "replicas",
                                                 existing.map(QueueSettings::replicas)
                                                         .orElse(asked))));
-        answer.ok(reply.toArray());
+        answer.ok(about(session, fields, reply.toArray()));
     }
 
     /*
@@ -240,7 +247,9 @@ public final class QueueOperations {
                                 fields.flag("enabled", true),
                                 guarantee));
         // An older node ignores the field, which a client can tell by its absence here.
-        guarantee.ifPresentOrElse(given -> answer.ok("guarantee", given), () -> answer.ok());
+        guarantee.ifPresentOrElse(
+                given -> answer.ok(about(session, fields, "guarantee", given)),
+                () -> answer.ok(about(session, fields)));
     }
 
     private static void unbind(SessionCore session, RequestFields fields, PendingReply answer) {
@@ -267,22 +276,22 @@ public final class QueueOperations {
     }
 
     private static void send(SessionCore session, RequestFields fields, PendingReply answer) {
+        String queue = queue(fields);
         answer.okWhenDone(
-                of(session)
-                        .sendAsync(queue(fields), session.principalHeader().stamp(message(fields))),
+                of(session).sendAsync(queue, session.principalHeader().stamp(message(fields))),
                 receipt ->
-                        new Object[] {
-                            "messageId",
-                            receipt.messageId(),
-                            "correlationId",
-                            receipt.correlationId(),
-                            "duplicate",
-                            receipt.duplicate(),
-                            "durability",
-                            receipt.durability(),
-                            "parked",
-                            receipt.parked()
-                        });
+                        PendingReply.marked(
+                                session.client().isProvisionalQueue(queue),
+                                "messageId",
+                                receipt.messageId(),
+                                "correlationId",
+                                receipt.correlationId(),
+                                "duplicate",
+                                receipt.duplicate(),
+                                "durability",
+                                receipt.durability(),
+                                "parked",
+                                receipt.parked()));
     }
 
     /** Handles a compact send. */

@@ -47,7 +47,8 @@ public final class OperationActions {
         put(table, Action.MONITOR, "monitor.alerts monitor.members transport.requests");
         put(table, Action.MONITOR, "queue.list rpc.list rpc.active rpc.analytics");
         put(table, Action.MONITOR, "route.explain route.stats route.policies");
-        put(table, Action.MONITOR, "cluster.members cluster.catalog");
+        put(table, Action.MONITOR, "cluster.members cluster.catalog cluster.registry");
+        put(table, Action.TRANSPORT, "cluster.forget cluster.recover");
         put(table, Action.MONITOR, "federation.status federation.rules federation.plan");
         put(table, Action.TRANSPORT, "federation.rule.put federation.rule.remove");
         put(table, Action.TRANSPORT, "federation.breaker");

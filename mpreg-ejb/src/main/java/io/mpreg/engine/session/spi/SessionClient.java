@@ -30,6 +30,19 @@ public interface SessionClient extends MpregClient {
         return Optional.empty();
     }
 
+    /** Returns the registry of the cluster and its repairs, also for a node that is alone. */
+    ClusterAdministration clusterAdministration();
+
+    /** Returns whether a queue's definition is known to this node alone. */
+    default boolean isProvisionalQueue(String queue) {
+        return false;
+    }
+
+    /** Returns whether one of the caller's persistent names is known to this node alone. */
+    default boolean isProvisionalName(String durable) {
+        return false;
+    }
+
     /** Returns a burst, which groups consecutive publications of this session. */
     Burst burst();
 

@@ -152,7 +152,18 @@ public final class TopicOperations {
         feed.subscribed(subscription);
         Runnable confirm =
                 () -> {
-                    answer.ok("subscription", id, "replayed", subscription.replayed());
+                    boolean provisional =
+                            spec.persistent()
+                                    && spec.durable()
+                                            .filter(session.client()::isProvisionalName)
+                                            .isPresent();
+                    answer.ok(
+                            PendingReply.marked(
+                                    provisional,
+                                    "subscription",
+                                    id,
+                                    "replayed",
+                                    subscription.replayed()));
                     feed.open();
                 };
         if (subscription instanceof LocalSubscription local && local.pending().isPresent()) {

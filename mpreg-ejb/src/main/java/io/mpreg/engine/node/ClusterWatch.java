@@ -1,0 +1,131 @@
+package io.mpreg.engine.node;
+
+import io.mpreg.engine.alert.AlertType;
+import io.mpreg.engine.alert.Alerts;
+import io.mpreg.engine.metric.Metric;
+import io.mpreg.engine.metric.MetricSink;
+import io.mpreg.engine.registry.ClusterRegistry;
+import io.mpreg.engine.registry.spi.RegistryStatus;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+
+/**
+ * Feeds health, alerts and metrics with the state of the registry, the nodes and the queues'
+ * owners.
+ */
+final class ClusterWatch {
+    /** The limit of alerts for queues without an owner; one lost node may have owned thousands. */
+    private static final int MAX_QUEUE_ALERTS = 100;
+
+    private final Systems systems;
+
+    private ClusterWatch(Systems systems) {
+        this.systems = systems;
+    }
+
+    /**
+     * Adds the sources.
+     *
+     * @param memberAlertLimit the time after which the alert for a missing member ends
+     */
+    static void register(Systems systems, Duration memberAlertLimit) {
+        ClusterWatch watch = new ClusterWatch(systems);
+        systems.metrics().add(watch::report);
+        if (systems.cluster().isPresent()) {
+            systems.queries().findMissingIn(watch::away);
+            systems.monitor().outage(watch::healthReasons);
+            watch.feed(systems.monitor().alerts(), memberAlertLimit);
+        }
+    }
+
+    /**
+     * Returns the registry as this node knows it by itself. A node that is alone is its only voter.
+     */
+    static RegistryStatus status(Systems systems) {
+        String self = systems.info().node();
+        return systems.sharedRegistry()
+                .map(ClusterRegistry::status)
+                .orElseGet(
+                        () ->
+                                new RegistryStatus(
+                                        "",
+                                        Optional.of(self),
+                                        List.of(self),
+                                        0,
+                                        true,
+                                        0,
+                                        "",
+                                        List.of(
+                                                new RegistryStatus.Node(
+                                                        self, RegistryStatus.State.CURRENT, 0))));
+    }
+
+    private void feed(Alerts alerts, Duration memberAlertLimit) {
+        String self = systems.info().node();
+        alerts.watchDuration(AlertType.MEMBER_MISSING, this::away, memberAlertLimit);
+        alerts.watchDuration(
+                AlertType.OWNER_MISSING,
+                () -> systems.queues().ownerless().stream().limit(MAX_QUEUE_ALERTS).toList());
+        watch(
+                alerts,
+                AlertType.REGISTRY_LEADER_MISSING,
+                systems.info().cluster(),
+                () -> status(systems).leader().isEmpty());
+        watch(alerts, AlertType.NOT_CURRENT, self, () -> !status(systems).current());
+        watch(alerts, AlertType.ID_TAKEN, self, this::isIdTaken);
+        watch(
+                alerts,
+                AlertType.PROVISIONAL_DEFINITIONS,
+                self,
+                () -> status(systems).provisional() > 0);
+    }
+
+    private static void watch(
+            Alerts alerts, AlertType type, String subject, BooleanSupplier faulty) {
+        alerts.watchDuration(type, () -> faulty.getAsBoolean() ? List.of(subject) : List.of());
+    }
+
+    private List<String> away() {
+        return status(systems).nodes().stream()
+                .filter(node -> node.state() == RegistryStatus.State.AWAY)
+                .map(RegistryStatus.Node::node)
+                .toList();
+    }
+
+    private boolean isIdTaken() {
+        return systems.cluster().filter(cluster -> cluster.discovery().idTaken()).isPresent();
+    }
+
+    private List<String> healthReasons() {
+        RegistryStatus status = status(systems);
+        List<String> reasons = new ArrayList<>();
+        if (!status.current()) {
+            reasons.add("The node is not current: " + status.obstacle());
+        }
+        if (status.provisional() > 0) {
+            reasons.add(
+                    "Provisional definitions, which wait for "
+                            + (status.leader().isPresent()
+                                    ? "their import"
+                                    : "a majority of the cluster's nodes")
+                            + ": "
+                            + status.provisional());
+        }
+        return reasons;
+    }
+
+    private void report(MetricSink out) {
+        RegistryStatus status = status(systems);
+        out.value(Metric.NODE_CURRENT, status.current() ? 1 : 0);
+        out.value(Metric.NODE_ID_TAKEN, isIdTaken() ? 1 : 0);
+        out.value(Metric.NODES_AWAY, away().size());
+        out.value(Metric.REGISTRY_HAS_LEADER, status.leader().isPresent() ? 1 : 0);
+        out.value(Metric.PROVISIONAL_DEFINITIONS, status.provisional());
+        out.value(Metric.OWNERLESS_QUEUES, systems.queues().ownerless().size());
+        out.value(Metric.LEADERLESS_GROUPS, systems.replicas().leaderless().size());
+        out.value(Metric.INCOMPLETE_GROUPS, systems.replicas().incomplete().size());
+    }
+}

@@ -1,0 +1,167 @@
+package io.mpreg.engine.node;
+
+import io.mpreg.api.ErrorCode;
+import io.mpreg.api.MpregException;
+import io.mpreg.api.MpregRequestException;
+import io.mpreg.api.replica.ReplicaGroup;
+import io.mpreg.engine.gate.Permissions;
+import io.mpreg.engine.log.LogText;
+import io.mpreg.engine.queue.LostGroup;
+import io.mpreg.engine.registry.spi.RegistryStatus;
+import io.mpreg.engine.registry.spi.RegistryStatus.State;
+import io.mpreg.engine.session.spi.ClusterAdministration;
+import java.lang.System.Logger;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** The administration of this node's cluster. A node that is alone answers as a cluster of one. */
+record LocalClusterAdministration(Systems systems, Permissions permissions)
+        implements ClusterAdministration {
+    private static final Logger LOG = System.getLogger(LocalClusterAdministration.class.getName());
+
+    @Override
+    public Map<String, ?> registry() {
+        RegistryStatus status = survey();
+        Map<String, Object> reply = new LinkedHashMap<>();
+        reply.put("registry", status.id());
+        status.leader().ifPresent(leader -> reply.put("leader", leader));
+        reply.put("voters", status.voters());
+        reply.put("index", status.index());
+        reply.put("current", status.current());
+        reply.put("provisional", status.provisional());
+        if (!status.obstacle().isEmpty()) {
+            reply.put("obstacle", status.obstacle());
+        }
+        reply.put("nodes", status.nodes().stream().map(LocalClusterAdministration::row).toList());
+        return reply;
+    }
+
+    private static Map<String, ?> row(RegistryStatus.Node node) {
+        return Map.of("node", node.node(), "state", node.state().name(), "index", node.index());
+    }
+
+    private RegistryStatus survey() {
+        return systems.sharedRegistry()
+                .map(registry -> registry.await(registry.survey()))
+                .orElseGet(() -> ClusterWatch.status(systems));
+    }
+
+    @Override
+    public Map<String, ?> forget(String node) {
+        ClusterRepair.Forgotten effects =
+                ClusterRepair.of(systems).orElseThrow(() -> refusalAlone(node)).forget(node);
+        LOG.log(
+                Logger.Level.INFO,
+                "{0} has removed node ''{1}'' from the cluster; {2} queues start empty",
+                user(),
+                LogText.of(node),
+                effects.emptied().size());
+        return Map.of(
+                "emptied",
+                visible(effects.emptied()),
+                "replaced",
+                effects.replaced(),
+                "incomplete",
+                effects.incomplete());
+    }
+
+    private MpregException refusalAlone(String node) {
+        return node.equals(systems.info().node())
+                ? MpregException.of(
+                        ErrorCode.CONFLICT,
+                        "node '" + node + "' is running, and has no cluster",
+                        Map.of("node", node))
+                : MpregRequestException.notFound("node", node);
+    }
+
+    @Override
+    public Map<String, ?> recover(boolean dryRun) {
+        ClusterRepair.Losses losses =
+                ClusterRepair.of(systems)
+                        .map(repair -> dryRun ? repair.losses() : repair.recover())
+                        .orElse(new ClusterRepair.Losses(Optional.empty(), List.of()));
+        boolean recovered =
+                !dryRun && (losses.registry().isPresent() || !losses.groups().isEmpty());
+        if (recovered) {
+            LOG.log(
+                    Logger.Level.INFO,
+                    "{0} has recovered {1}the groups {2}",
+                    user(),
+                    losses.registry().isPresent() ? "the registry and " : "",
+                    losses.groups().stream().map(LostGroup::id).toList());
+        }
+        Map<String, Object> reply = new LinkedHashMap<>();
+        reply.put("recovered", recovered);
+        losses.registry()
+                .ifPresent(
+                        lost ->
+                                reply.put(
+                                        "registry",
+                                        Map.of("source", lost.source(), "absent", lost.absent())));
+        reply.put("groups", losses.groups().stream().map(this::row).toList());
+        return reply;
+    }
+
+    private Map<String, ?> row(LostGroup group) {
+        Map<String, Object> row = new LinkedHashMap<>();
+        row.put("group", group.id());
+        group.source().ifPresent(source -> row.put("source", source.node()));
+        row.put("queues", visible(group.queues()));
+        return row;
+    }
+
+    private List<String> visible(List<String> queues) {
+        return queues.stream().filter(permissions::seesQueue).toList();
+    }
+
+    private String user() {
+        String name = permissions.caller().principal();
+        return name.isEmpty() ? "an operator" : "user '" + LogText.of(name) + "'";
+    }
+
+    /* A voter that stops in order hands over its seat, so the registry's seats are no reason. */
+    @Override
+    public List<String> reasonsToStay(String node) {
+        RegistryStatus status = survey();
+        Map<String, State> states = new HashMap<>();
+        status.nodes().forEach(one -> states.put(one.node(), one.state()));
+        if (!states.containsKey(node)) {
+            throw MpregRequestException.notFound("node", node);
+        }
+        List<String> reasons = new ArrayList<>();
+        if (status.leader().isEmpty()) {
+            reasons.add("the registry has no leader");
+        } else {
+            for (RegistryStatus.Node one : status.nodes()) {
+                if (one.state() == State.BEHIND) {
+                    reasons.add("node '" + one.node() + "' is not current");
+                } else if (one.state() == State.STOPPING && !one.node().equals(node)) {
+                    reasons.add("node '" + one.node() + "' is stopping");
+                }
+            }
+        }
+        for (ReplicaGroup group : systems.replicas().inUse()) {
+            List<String> others =
+                    group.nodes().stream()
+                            .filter(other -> !other.equals(node) && !group.behind().contains(other))
+                            .toList();
+            if (group.leader().isEmpty()) {
+                reasons.add("group " + group.id() + " has no leader");
+            } else if (group.nodes().contains(node) && others.size() <= group.nodes().size() / 2) {
+                reasons.add(
+                        "group "
+                                + group.id()
+                                + " would lose its majority: of its replicas on "
+                                + group.nodes()
+                                + ", only "
+                                + others
+                                + " would be current");
+            }
+        }
+        return reasons;
+    }
+}
