@@ -55,7 +55,7 @@ final class TrackedRegistrations {
                 logged.remove(tracked.description());
             } catch (MpregUnavailableException e) {
                 complete = false;
-                if (isNotCurrent(e)) {
+                if (isPostponed(e)) {
                     postponed = true;
                     logWaiting(e);
                     continue;
@@ -71,8 +71,7 @@ final class TrackedRegistrations {
             }
         }
         if (complete || postponed) {
-            // A node that is not current holds each attempt back itself, so a longer pause only
-            // delays.
+            // The node holds such an attempt back itself, so a longer pause only delays.
             retry = FIRST_RETRY;
         }
         if (complete) {
@@ -90,18 +89,16 @@ final class TrackedRegistrations {
         node.refresh();
     }
 
-    /** Returns whether the node has answered, and cannot change any definition at present. */
-    private static boolean isNotCurrent(MpregUnavailableException failure) {
-        return failure.details().containsKey("node")
-                && failure.details().containsKey("retryAfterMs")
-                && !failure.details().containsKey("queue");
+    /** Returns whether the node has answered that it is not current, or that a queue is away. */
+    private static boolean isPostponed(MpregUnavailableException failure) {
+        return failure.details().containsKey("retryAfterMs");
     }
 
     private void logWaiting(MpregException cause) {
         if (!closed && waiting.compareAndSet(false, true)) {
             LOG.log(
                     System.Logger.Level.WARNING,
-                    "application ''{0}'' registers its remaining consumers and subscribers as soon as its node is current: {1} {2}",
+                    "application ''{0}'' registers its remaining consumers and subscribers as soon as the node can take them: {1} {2}",
                     node.application().name(),
                     cause.code().id(),
                     cause.getMessage());

@@ -136,7 +136,7 @@ class NodeTrackerTest {
                                 throw MpregException.of(
                                         ErrorCode.UNAVAILABLE,
                                         "not current",
-                                        Map.of("node", "here", "retryAfterMs", 1000));
+                                        Map.of("queue", "mail", "retryAfterMs", 1000));
                             }
                             return client.rpc().register(FunctionSpec.named("late"), context -> 1);
                         });
