@@ -4,7 +4,7 @@ import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.MpregRequestException;
 import io.mpreg.engine.cluster.Cluster;
-import io.mpreg.engine.queue.LostGroup;
+import io.mpreg.engine.consensus.spi.LostGroup;
 import io.mpreg.engine.queue.QueueEngine;
 import io.mpreg.engine.queue.QueueReplicas;
 import io.mpreg.engine.registry.ClusterRegistry;

@@ -17,7 +17,6 @@ import io.mpreg.engine.queue.cluster.ClusterQueues;
 import io.mpreg.engine.queue.cluster.OwnerRequests;
 import io.mpreg.engine.queue.cluster.consume.ConsumerRequest;
 import io.mpreg.engine.queue.cluster.consume.RoamingConsumer;
-import io.mpreg.engine.queue.cluster.directory.SharedQueueEditor;
 import io.mpreg.engine.queue.live.LocalConsumer;
 import io.mpreg.engine.queue.live.QueueArguments;
 import io.mpreg.engine.queue.state.ConsumerEnd;
@@ -202,12 +201,7 @@ final class ClusterQueueClient extends LocalQueues {
         }
         QueueArguments.check(spec.queue());
         cluster.sends.awaitCreation(spec.queue());
-        cluster.creation
-                .awaitKnown(spec.queue())
-                .ifPresent(
-                        queue ->
-                                new SharedQueueEditor(cluster.context, queue)
-                                        .join(spec.group().orElse("")));
+        cluster.creation.join(spec.queue(), spec.group().orElse(""));
         RoamingConsumer consumer =
                 cluster.consumers.start(
                         new ConsumerRequest(

@@ -132,7 +132,7 @@ sealed class LocalQueues implements QueueClient permits ClusterQueueClient {
     @Override
     public boolean delete(String queue) {
         QueueArguments.check(queue);
-        return authorizeChange(queue).map(QueueEditor::delete).orElse(false);
+        return editor(queue).map(QueueEditor::delete).orElse(false);
     }
 
     @Override
@@ -346,12 +346,12 @@ sealed class LocalQueues implements QueueClient permits ClusterQueueClient {
 
     /** Returns a queue after checking that this client may change it and consume from it. */
     LiveQueue own(String queue) {
-        authorizeChange(queue);
+        authorizeChange(queue, engine.maker(queue));
         return engine.get(queue);
     }
 
     private QueueEditor edit(String queue) {
-        return authorizeChange(queue)
+        return editor(queue)
                 .orElseThrow(
                         () -> {
                             QueueArguments.check(queue);
@@ -359,20 +359,20 @@ sealed class LocalQueues implements QueueClient permits ClusterQueueClient {
                         });
     }
 
-    private Optional<QueueEditor> authorizeChange(String queue) {
+    private Optional<QueueEditor> editor(String queue) {
+        Optional<QueueEditor> known = engine.editor(queue);
+        authorizeChange(queue, known.map(QueueEditor::maker).orElse(""));
+        return known;
+    }
+
+    private void authorizeChange(String queue, String maker) {
         if (queue.startsWith(QueueExport.LINK_QUEUES)) {
             // Operators may pause, purge, redrive and delete these queues of the node.
             permissions.authorize(Action.ADMINISTER, queue);
-            return engine.editor(queue);
+            return;
         }
         admit(queue);
-        Optional<QueueEditor> known = engine.editor(queue);
-        permissions.authorizeOwned(
-                Action.ADMINISTER,
-                queue,
-                known.map(QueueEditor::maker).orElse(""),
-                permissions.usesQueue(queue));
-        return known;
+        permissions.authorizeOwned(Action.ADMINISTER, queue, maker, permissions.usesQueue(queue));
     }
 
     LiveQueue readable(String queue) {

@@ -53,8 +53,7 @@ public final class QueueAdministration {
 
     /** Returns the user or application that made a queue; empty if there is none. */
     public String maker(String queue) {
-        LiveQueue live = engine.find(queue);
-        return live == null ? "" : live.owner();
+        return engine.maker(queue);
     }
 
     /** Returns the patterns to which a queue is bound. */

@@ -463,7 +463,7 @@ public final class QueueEngine implements AutoCloseable {
                 ? Optional.ofNullable(queues.find(name))
                         .map(queue -> new OwnQueueEditor(queues, queue))
                 : members.creation
-                        .awaitKnown(name)
+                        .awaitPresent(name)
                         .map(queue -> new SharedQueueEditor(members.context, queue));
     }
 
@@ -496,6 +496,12 @@ public final class QueueEngine implements AutoCloseable {
                 StoredQueue.fresh(name, settings, by == null ? "" : by.caller().owner())
                         .identified(Definition.idOf(shared.ulids.next())),
                 by);
+    }
+
+    /** Returns the user or application that made a queue which this node serves; empty for none. */
+    String maker(String name) {
+        LiveQueue queue = find(name);
+        return queue == null ? "" : queue.owner();
     }
 
     /** Returns the specification of a queue that a send creates. */

@@ -130,6 +130,18 @@ class RegistryRulesTest {
     }
 
     @Test
+    void anOwnerThatStartsAloneServesItsQueues() {
+        lab.create("a", "q");
+        lab.publish("a", "q", 1);
+        lab.kill("a", "b", "c");
+        lab.launch("a");
+
+        assertThat(lab.at("a").info("q").orElseThrow().stats().depth()).isOne();
+        lab.send("a", "q", QueueMessage.of(2));
+        assertThat(lab.drain("a", "q", "g")).containsExactly(1, 2);
+    }
+
+    @Test
     void aPlainPublicationOvertakesNoHeldOneOfItsClient() {
         List<Integer> heard = new ArrayList<>();
         lab.stop("c");

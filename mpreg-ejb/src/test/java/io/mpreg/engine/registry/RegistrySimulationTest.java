@@ -8,7 +8,6 @@ import io.mpreg.api.queue.ConsumerSpec;
 import io.mpreg.api.queue.QueueBinding;
 import io.mpreg.api.queue.QueueMessage;
 import io.mpreg.api.queue.QueueSpec;
-import io.mpreg.api.replica.ReplicaGroup;
 import io.mpreg.api.topic.Publication;
 import io.mpreg.engine.cluster.SeedRun;
 import java.time.Duration;
@@ -318,7 +317,7 @@ class RegistrySimulationTest {
                                                     && status.voters().size()
                                                             == (ids.size() == 4 ? 3 : ids.size()))
                     && lab.client("a").replicas().groups().stream()
-                            .allMatch(ReplicaGroup::isHealthy);
+                            .allMatch(group -> group.queues().isEmpty() || group.isHealthy());
         }
 
         private void check() {

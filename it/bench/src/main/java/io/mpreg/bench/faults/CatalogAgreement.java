@@ -1,9 +1,9 @@
 package io.mpreg.bench.faults;
 
+import io.mpreg.bench.Await;
 import io.mpreg.bench.rig.Fault;
 import io.mpreg.bench.rig.Rig;
 import io.mpreg.bench.rig.RigNode;
-import io.mpreg.bench.server.Await;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.HashSet;

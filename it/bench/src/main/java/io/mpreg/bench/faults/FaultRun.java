@@ -1,6 +1,6 @@
 package io.mpreg.bench.faults;
 
-import io.mpreg.bench.load.Arrivals;
+import io.mpreg.bench.load.FlowArrivals;
 import io.mpreg.bench.load.RecordedLoad;
 import io.mpreg.bench.rig.Fault;
 import io.mpreg.bench.rig.Rig;
@@ -82,9 +82,9 @@ final class FaultRun implements AutoCloseable {
     Map<String, String> drain() throws InterruptedException {
         RigNode first = rig.nodes().get(0);
         load.rest(first);
-        Map<String, String> backlog = new TreeMap<>(Arrivals.awaitEmpty(first, ""));
+        Map<String, String> backlog = new TreeMap<>(FlowArrivals.awaitEmpty(first, ""));
         if (rig.far().isPresent()) {
-            backlog.putAll(Arrivals.awaitEmpty(rig.far().get(), ""));
+            backlog.putAll(FlowArrivals.awaitEmpty(rig.far().get(), ""));
         }
         return backlog;
     }

@@ -1,5 +1,6 @@
 package io.mpreg.bench.faults;
 
+import io.mpreg.bench.Await;
 import io.mpreg.bench.Options;
 import io.mpreg.bench.UsageException;
 import io.mpreg.bench.Workload;
@@ -8,7 +9,6 @@ import io.mpreg.bench.report.Series;
 import io.mpreg.bench.rig.Rig;
 import io.mpreg.bench.rig.RigNode;
 import io.mpreg.bench.rig.RigPlan;
-import io.mpreg.bench.server.Await;
 import io.mpreg.bench.server.RequestRefused;
 import io.mpreg.wire.Fields;
 import java.io.IOException;

@@ -1,9 +1,10 @@
 package io.mpreg.bench.faults;
 
+import io.mpreg.bench.Await;
 import io.mpreg.bench.Options;
 import io.mpreg.bench.Workload;
-import io.mpreg.bench.load.Arrivals;
 import io.mpreg.bench.load.AuditReport;
+import io.mpreg.bench.load.FlowArrivals;
 import io.mpreg.bench.load.Receiver;
 import io.mpreg.bench.load.RecordedLoad;
 import io.mpreg.bench.load.ReplicatedFlow;
@@ -13,7 +14,6 @@ import io.mpreg.bench.rig.Fault;
 import io.mpreg.bench.rig.Rig;
 import io.mpreg.bench.rig.RigNode;
 import io.mpreg.bench.rig.RigPlan;
-import io.mpreg.bench.server.Await;
 import io.mpreg.history.DeliveryAudit;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -171,7 +171,7 @@ public final class ReplicatedKillWorkload implements Workload {
         void report(Map<String, ?> settings) throws InterruptedException {
             RigNode first = rig.nodes().get(0);
             load.rest(first);
-            fault("queues_not_empty", Arrivals.awaitEmpty(first, "").size());
+            fault("queues_not_empty", FlowArrivals.awaitEmpty(first, "").size());
             DeliveryAudit.Findings findings = audit.check();
             fault("acknowledged_back", findings.afterAcknowledgement());
             stalls.forEach((kind, series) -> lines.result(kind + "_stall_ms", series, settings));

@@ -14,7 +14,7 @@ import java.util.Objects;
  * consumers that are certainly attached: those that have got one that was sent after the last fault
  * of their node.
  */
-final class BroadcastFlow implements Flow {
+final class BroadcastFlow implements RecordedFlow {
     private static final String QUEUE = "notices";
     private static final int DISTURBED = Integer.MAX_VALUE;
 

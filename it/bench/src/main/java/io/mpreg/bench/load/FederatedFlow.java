@@ -1,15 +1,15 @@
 package io.mpreg.bench.load;
 
+import io.mpreg.bench.Await;
 import io.mpreg.bench.rig.Rig;
 import io.mpreg.bench.rig.RigNode;
-import io.mpreg.bench.server.Await;
 import io.mpreg.history.DeliveryAudit;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Sends from every node to a queue of the federated cluster, in the order of their node. */
-final class FederatedFlow implements Flow {
+final class FederatedFlow implements RecordedFlow {
     private static final Receiver QUEUE = Receiver.queue(Rig.FAR_PREFIX + "reports", 1);
     private static final Map<String, ?> TARGET =
             Map.of("headers", Map.of("targetCluster", Rig.FAR_CLUSTER));

@@ -10,7 +10,7 @@ import java.util.List;
  * A timer on every node: each job is sent EXACTLY_ONCE from all nodes with the same dedupe id. The
  * sends create their queues, and new names keep coming.
  */
-final class JobFlow implements Flow {
+final class JobFlow implements RecordedFlow {
     private static final int JOBS_PER_NAME = 100;
 
     /** The number of the latest queues that take turns, so that most sends meet an existing one. */

@@ -8,7 +8,7 @@ import java.util.Map;
  * Guaranteed publications from every node to a bound queue with two groups, and to a persistent
  * durable name whose subscriber is away.
  */
-final class PublicationFlow implements Flow {
+final class PublicationFlow implements RecordedFlow {
     private static final String TOPIC = "orders.placed";
     private static final String QUEUE = "orders";
     private static final List<Receiver> GROUPS =

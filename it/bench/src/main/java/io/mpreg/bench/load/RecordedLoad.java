@@ -1,9 +1,9 @@
 package io.mpreg.bench.load;
 
+import io.mpreg.bench.Await;
 import io.mpreg.bench.UsageException;
 import io.mpreg.bench.rig.Rig;
 import io.mpreg.bench.rig.RigNode;
-import io.mpreg.bench.server.Await;
 import io.mpreg.history.DeliveryAudit;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -29,7 +29,7 @@ public final class RecordedLoad implements AutoCloseable {
 
     private final Rig rig;
     private final DeliveryAudit audit;
-    private final List<Flow> flows;
+    private final List<RecordedFlow> flows;
     private final long periodMicros;
     private final ScheduledExecutorService threads;
     private final Map<RigNode, AuditedClient> clients = new LinkedHashMap<>();
@@ -45,7 +45,7 @@ public final class RecordedLoad implements AutoCloseable {
      *
      * @param rate the messages a second of each flow
      */
-    public RecordedLoad(Rig rig, DeliveryAudit audit, List<Flow> flows, int rate) {
+    public RecordedLoad(Rig rig, DeliveryAudit audit, List<RecordedFlow> flows, int rate) {
         if (rate < 1 || rate > MAX_RATE) {
             throw new UsageException("--set rate takes 1 to " + MAX_RATE + " messages a second");
         }
@@ -57,8 +57,8 @@ public final class RecordedLoad implements AutoCloseable {
     }
 
     /** Returns the flows of every kind that a rig can carry. */
-    public static List<Flow> allFlows(Rig rig, DeliveryAudit audit, long seed) {
-        List<Flow> flows = new ArrayList<>();
+    public static List<RecordedFlow> allFlows(Rig rig, DeliveryAudit audit, long seed) {
+        List<RecordedFlow> flows = new ArrayList<>();
         flows.add(new PublicationFlow(audit));
         flows.add(new BroadcastFlow(rig, audit));
         flows.add(new JobFlow(rig, audit));
@@ -72,7 +72,7 @@ public final class RecordedLoad implements AutoCloseable {
     /** Creates the queues and names on a whole cluster, and waits until all flows run. */
     public void start() throws InterruptedException {
         try (AuditedClient client = new AuditedClient(rig.nodes().get(0), audit)) {
-            for (Flow flow : flows) {
+            for (RecordedFlow flow : flows) {
                 flow.create(client);
             }
         }
@@ -147,7 +147,7 @@ public final class RecordedLoad implements AutoCloseable {
     /** Tells that the cluster is whole again, and waits until all flows run. */
     public void recover() throws InterruptedException {
         synchronized (this) {
-            flows.forEach(Flow::recovered);
+            flows.forEach(RecordedFlow::recovered);
         }
         awaitTraffic();
     }
@@ -187,7 +187,8 @@ public final class RecordedLoad implements AutoCloseable {
                 receivers().stream().filter(one -> one.kind() == Receiver.Kind.DURABLE).toList();
         try (AuditedClient client = new AuditedClient(reader, audit)) {
             durables.forEach(client::attach);
-            Arrivals.await(Arrivals.AFTER_FAULTS, () -> audit.missing(sinceRest, receiver -> true));
+            FlowArrivals.await(
+                    FlowArrivals.AFTER_FAULTS, () -> audit.missing(sinceRest, receiver -> true));
             durables.forEach(client::detach);
         }
         sinceRest = audit.next();
@@ -199,7 +200,7 @@ public final class RecordedLoad implements AutoCloseable {
 
     private synchronized boolean isIdle() {
         return open().stream().allMatch(AuditedClient::isIdle)
-                && flows.stream().allMatch(Flow::isIdle);
+                && flows.stream().allMatch(RecordedFlow::isIdle);
     }
 
     private synchronized List<Receiver> receivers() {
@@ -224,6 +225,6 @@ public final class RecordedLoad implements AutoCloseable {
             resting = true;
         }
         open().forEach(AuditedClient::close);
-        flows.forEach(Flow::close);
+        flows.forEach(RecordedFlow::close);
     }
 }

@@ -28,7 +28,7 @@ import java.util.stream.Stream;
  * knows another pair of nodes, so that they never all use one; none repeats a send. A node that is
  * cut off gets sends too, and must not confirm them.
  */
-public final class ReplicatedFlow implements Flow {
+public final class ReplicatedFlow implements RecordedFlow {
     /** Names that fall into different groups, so that most faults meet a leader. */
     private static final List<String> QUEUES = List.of("audited.0", "audited.1", "audited.2");
 

@@ -1,7 +1,7 @@
 package io.mpreg.bench.rig;
 
+import io.mpreg.bench.Await;
 import io.mpreg.bench.server.Application;
-import io.mpreg.bench.server.Await;
 import io.mpreg.bench.server.Build;
 import io.mpreg.bench.server.ClusterSpecs;
 import io.mpreg.bench.server.FederationSpecs;

@@ -4,12 +4,12 @@ import static io.mpreg.bench.scenario.Stage.batch;
 import static io.mpreg.bench.scenario.Stage.confirmed;
 import static io.mpreg.bench.scenario.Stage.expect;
 
+import io.mpreg.bench.Await;
 import io.mpreg.bench.load.AuditedClient;
 import io.mpreg.bench.load.Receiver;
 import io.mpreg.bench.rig.Fault;
 import io.mpreg.bench.rig.RigNode;
 import io.mpreg.bench.scenario.Stage.Feed;
-import io.mpreg.bench.server.Await;
 import io.mpreg.wire.Fields;
 import java.io.IOException;
 import java.util.ArrayList;

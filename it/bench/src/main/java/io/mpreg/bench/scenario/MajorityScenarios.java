@@ -3,10 +3,10 @@ package io.mpreg.bench.scenario;
 import static io.mpreg.bench.scenario.Stage.expect;
 import static io.mpreg.bench.scenario.Stage.registry;
 
+import io.mpreg.bench.Await;
 import io.mpreg.bench.load.Receiver;
 import io.mpreg.bench.rig.RigNode;
 import io.mpreg.bench.scenario.Stage.Feed;
-import io.mpreg.bench.server.Await;
 import io.mpreg.wire.Fields;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

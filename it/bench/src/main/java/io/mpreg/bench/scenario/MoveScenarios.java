@@ -3,10 +3,10 @@ package io.mpreg.bench.scenario;
 import static io.mpreg.bench.scenario.Stage.confirmed;
 import static io.mpreg.bench.scenario.Stage.expect;
 
+import io.mpreg.bench.Await;
 import io.mpreg.bench.load.AuditedClient;
 import io.mpreg.bench.load.Receiver;
 import io.mpreg.bench.rig.RigNode;
-import io.mpreg.bench.server.Await;
 import io.mpreg.bench.server.NodeProbe;
 import io.mpreg.wire.Fields;
 import java.io.IOException;
@@ -138,7 +138,7 @@ final class MoveScenarios {
     private static void pause(Stage stage, int replicas) throws IOException, InterruptedException {
         RigNode node = stage.first();
         String queue = stage.create(node, "retries", replicas, Map.of()).name();
-        BlockingQueue<Fields> pushes = new LinkedBlockingQueue<>();
+        BlockingQueue<Fields> pushes = new LinkedBlockingQueue<>(1_000);
         NodeProbe consumer = stage.connect(node, pushes::add);
         consumer.ask("queue.consume", Map.of("queue", queue));
         node.ask("queue.send", Map.of("queue", queue, "payload", "rejected"));
@@ -176,7 +176,7 @@ final class MoveScenarios {
         String source = stage.create(node, "failed", 3, Map.of()).name();
         Receiver target = stage.create(stage.last(), "repaired", 1, Map.of());
         int letters = 2 * Stage.BATCH;
-        BlockingQueue<Fields> pushes = new LinkedBlockingQueue<>();
+        BlockingQueue<Fields> pushes = new LinkedBlockingQueue<>(1_000);
         NodeProbe consumer = stage.connect(node, pushes::add);
         consumer.ask("queue.consume", Map.of("queue", source));
         for (int i = 0; i < letters; i++) {

@@ -1,12 +1,12 @@
 package io.mpreg.bench.scenario;
 
-import io.mpreg.bench.load.Arrivals;
+import io.mpreg.bench.Await;
 import io.mpreg.bench.load.AuditedClient;
+import io.mpreg.bench.load.FlowArrivals;
 import io.mpreg.bench.load.Receiver;
 import io.mpreg.bench.report.Lines;
 import io.mpreg.bench.rig.Rig;
 import io.mpreg.bench.rig.RigNode;
-import io.mpreg.bench.server.Await;
 import io.mpreg.bench.server.NodeProbe;
 import io.mpreg.bench.server.RequestRefused;
 import io.mpreg.history.DeliveryAudit;
@@ -209,7 +209,7 @@ final class Stage {
                 expect(false, audit.check() + "; the last error: " + client.lastFailure());
             }
             for (String queue : receivers.stream().map(Receiver::name).distinct().toList()) {
-                Map<String, String> backlog = Arrivals.awaitEmpty(node, queue);
+                Map<String, String> backlog = FlowArrivals.awaitEmpty(node, queue);
                 expect(backlog.isEmpty(), "queues have not become empty: " + backlog);
             }
         }
@@ -218,7 +218,7 @@ final class Stage {
     /** Waits for the confirmed messages of attached receivers, as long as they keep coming. */
     void awaitArrivals(List<Receiver> receivers) throws InterruptedException {
         Set<String> labels = Set.copyOf(Receiver.labels(receivers));
-        Arrivals.await(QUIET, () -> audit.missing(0, labels::contains));
+        FlowArrivals.await(QUIET, () -> audit.missing(0, labels::contains));
     }
 
     /** Fails if the audit has a violation, which includes a message that is still on its way. */

@@ -1,5 +1,6 @@
 package io.mpreg.bench.server;
 
+import io.mpreg.bench.Await;
 import io.mpreg.wire.Fields;
 import io.mpreg.wire.json.Json;
 import java.io.IOException;

@@ -60,6 +60,8 @@ final class Currency implements Standing {
     private long currentAt;
     private boolean wasCurrent;
     private String warned = "";
+    private String lasting = "";
+    private long lastingSince;
 
     private record Waiter(long until, CompletableFuture<Void> current) {}
 
@@ -295,12 +297,16 @@ final class Currency implements Standing {
     }
 
     private void report(String found, long now) {
+        if (!found.equals(lasting)) {
+            lasting = found;
+            lastingSince = now;
+        }
         if (found.isEmpty() && !warned.isEmpty()) {
             warned = "";
             LOG.log(Logger.Level.INFO, "node {0} is current", context.self());
         } else if (!found.isEmpty()
                 && !found.equals(warned)
-                && now - currentAt >= Renewal.LEASE_MS
+                && now - lastingSince >= Renewal.LEASE_MS
                 && follower.stage() == LeaderFollower.Stage.RUNNING) {
             warned = found;
             LOG.log(

@@ -7,6 +7,7 @@ import io.mpreg.engine.queue.live.WriteResult;
 import io.mpreg.engine.queue.spi.MessageContent;
 import io.mpreg.engine.queue.spi.StoredMessage;
 import io.mpreg.engine.queue.state.QueueContents;
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -16,9 +17,15 @@ import java.util.Set;
 /** Gives a consumer group copies of the messages that waited before a queue had it. It blocks. */
 record GroupInheritance(OwnerContext context, LiveQueue queue) {
     private static final int BATCH_BYTES = 1 << 20;
+    private static final Duration WRITES = Duration.ofSeconds(5);
 
     /** Joins a group, and gives it the unfinished messages that were sent since a time. */
     void join(String group, long since) {
+        if (!queue.definition().groupNames().contains(group)) {
+            // The sends that are being stored do not have the group, and no further one begins
+            // until the queue has it.
+            context.awaitDone(context.until(() -> !queue.isPinned(), WRITES), WRITES);
+        }
         List<QueueContents.Held> lacking =
                 queue.call(state -> QueueContents.lacking(state, queue.number(), group, since));
         Map<QueueContents.Held, WriteResult> batch = new LinkedHashMap<>();

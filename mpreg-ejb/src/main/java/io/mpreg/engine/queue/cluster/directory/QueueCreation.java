@@ -22,8 +22,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The creation of a queue in a cluster. The registry decides who was first, and the queue's home
- * then makes its store.
+ * The creation of a queue or a consumer group in a cluster. The registry decides who was first, and
+ * the queue's home then makes its store.
  *
  * <p><b>Threads.</b> Thread-safe.
  */
@@ -75,20 +75,56 @@ public final class QueueCreation {
     }
 
     /**
-     * Returns a queue, or empty once this node can tell that there is none. It throws if the node
-     * cannot in time.
+     * Returns a queue by this node's copy of the registry, or empty once it can tell that there is
+     * none. It throws if it cannot in time.
      */
     public Optional<KnownQueue> awaitKnown(String name) {
+        return await(
+                name, () -> definitions.find(name) != null && !context.registry().isStarting());
+    }
+
+    /**
+     * Works like {@link #awaitKnown}, but waits until the node is current, because the queue is to
+     * be changed.
+     */
+    public Optional<KnownQueue> awaitPresent(String name) {
+        return await(name, () -> false);
+    }
+
+    private Optional<KnownQueue> await(String name, BooleanSupplier enough) {
         BooleanSupplier decided =
                 () ->
-                        definitions.find(name) != null
-                                || directory.locate(name).state() != QueueLocation.State.UNKNOWN;
+                        enough.getAsBoolean()
+                                || context.cluster().standing().isCurrent()
+                                || context.registry().actsAlone();
         if (!decided.getAsBoolean()
                 && !context.await(
                         context.until(decided, context.settings().ownerWait().plus(SLACK)))) {
-            throw directory.locate(name).refusal(name, false);
+            throw QueueLocation.unknown("", context.registry().obstacle()).refusal(name, false);
         }
         return Optional.ofNullable(definitions.find(name));
+    }
+
+    /** Makes sure that a queue has a consumer group, if there is such a queue. */
+    public void join(String name, String group) {
+        List<String> groups =
+                awaitKnown(name).map(queue -> queue.definition().groups()).orElse(List.of(group));
+        // The first group takes all that the queue has, so no other node needs to know it in time.
+        boolean waits =
+                !groups.isEmpty()
+                        || context.registry().isWritable()
+                        || context.registry().actsAlone();
+        if (!groups.contains(group) && waits) {
+            awaitPresent(name)
+                    .ifPresent(
+                            queue ->
+                                    context.await(
+                                            definitions.update(
+                                                    queue,
+                                                    present ->
+                                                            present.withGroups(
+                                                                    List.of(group), false))));
+        }
     }
 
     private QueueDefinition define(String name, QueueSettings settings, @Nullable Permissions by) {

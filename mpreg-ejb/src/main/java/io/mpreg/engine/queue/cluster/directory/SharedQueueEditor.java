@@ -59,19 +59,6 @@ public record SharedQueueEditor(OwnerContext context, KnownQueue queue) implemen
                         .settings());
     }
 
-    /** Makes sure that the queue has a consumer group. */
-    public void join(String group) {
-        List<String> groups = queue.definition().groups();
-        // The first group takes all that the queue has, so no other node needs to know it in time.
-        boolean waits =
-                !groups.isEmpty()
-                        || context.registry().isWritable()
-                        || context.registry().actsAlone();
-        if (!groups.contains(group) && waits) {
-            change(present -> present.withGroups(List.of(group), false));
-        }
-    }
-
     @Override
     public boolean delete() {
         return context.await(context.definitions().delete(queue));

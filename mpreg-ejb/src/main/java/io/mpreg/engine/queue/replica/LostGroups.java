@@ -1,10 +1,10 @@
-package io.mpreg.engine.queue;
+package io.mpreg.engine.queue.replica;
 
 import io.mpreg.engine.consensus.ConsensusGroups;
+import io.mpreg.engine.consensus.spi.LostGroup;
 import io.mpreg.engine.queue.definition.KnownQueue;
 import io.mpreg.engine.queue.definition.QueueDefinitions;
 import io.mpreg.engine.queue.definition.QueueHome;
-import io.mpreg.engine.queue.replica.ReplicatedQueues;
 import java.lang.System.Logger;
 import java.util.List;
 import java.util.stream.Stream;
@@ -14,11 +14,11 @@ import java.util.stream.Stream;
  *
  * <p><b>Threads.</b> Thread-safe. Every method blocks.
  */
-record LostGroups(ReplicatedQueues replicas, QueueDefinitions definitions) {
+public record LostGroups(ReplicatedQueues replicas, QueueDefinitions definitions) {
     private static final Logger LOG = System.getLogger(LostGroups.class.getName());
 
     /** Returns the groups that need a recovery. */
-    List<LostGroup> find() {
+    public List<LostGroup> find() {
         ConsensusGroups groups = replicas.groups();
         return definitions.homes().stream()
                 .filter(QueueHome::replicated)
@@ -55,7 +55,7 @@ record LostGroups(ReplicatedQueues replicas, QueueDefinitions definitions) {
      * Continues a group from its best replica; without one, its queues start empty in another
      * group.
      */
-    void recover(LostGroup group) {
+    public void recover(LostGroup group) {
         List<KnownQueue> queues = queues(group.id()).toList();
         if (queues.isEmpty()) {
             return;

@@ -4,7 +4,7 @@ import io.mpreg.bench.rig.RigNode;
 import java.util.List;
 
 /** One kind of traffic of a {@link RecordedLoad}, which makes one call at a time. */
-public interface Flow extends AutoCloseable {
+public interface RecordedFlow extends AutoCloseable {
 
     /** Creates the queues and names, while the cluster is whole. */
     void create(AuditedClient client) throws InterruptedException;

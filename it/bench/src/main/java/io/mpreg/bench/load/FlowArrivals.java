@@ -1,7 +1,7 @@
 package io.mpreg.bench.load;
 
+import io.mpreg.bench.Await;
 import io.mpreg.bench.rig.RigNode;
-import io.mpreg.bench.server.Await;
 import io.mpreg.bench.server.RequestRefused;
 import io.mpreg.wire.Fields;
 import java.time.Duration;
@@ -10,11 +10,11 @@ import java.util.TreeMap;
 import java.util.function.LongSupplier;
 
 /** The wait for messages on their way, which ends the time in which they may still arrive. */
-public final class Arrivals {
+public final class FlowArrivals {
     /** Longer than a queue takes to repeat a delivery that nobody acknowledges. */
     static final Duration AFTER_FAULTS = Duration.ofSeconds(40);
 
-    private Arrivals() {}
+    private FlowArrivals() {}
 
     /** Waits until a count is zero, or has not fallen for a time. */
     public static void await(Duration quiet, LongSupplier missing) throws InterruptedException {

@@ -1,4 +1,4 @@
-package io.mpreg.bench.server;
+package io.mpreg.bench;
 
 import java.time.Duration;
 import java.util.Optional;

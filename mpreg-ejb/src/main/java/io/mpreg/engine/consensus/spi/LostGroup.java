@@ -1,4 +1,4 @@
-package io.mpreg.engine.queue;
+package io.mpreg.engine.consensus.spi;
 
 import io.mpreg.engine.cluster.spi.Member;
 import java.util.List;
