@@ -13,6 +13,7 @@ import io.mpreg.engine.cache.spi.CacheSettings;
 import io.mpreg.engine.cache.spi.EventRule;
 import io.mpreg.engine.cache.spi.Invalidation;
 import io.mpreg.engine.cache.spi.InvalidationTrigger;
+import io.mpreg.engine.cluster.spi.WithoutMajority;
 import io.mpreg.engine.gate.GateSettings;
 import io.mpreg.engine.monitor.MonitorLevel;
 import io.mpreg.engine.pubsub.spi.PubSubSettings;
@@ -39,6 +40,26 @@ class NodeConfigurationTest {
 
     private NodeConfiguration read() {
         return NodeConfiguration.read(key -> Optional.ofNullable(values.get(key)));
+    }
+
+    @Test
+    void thePolicyWithoutAMajorityIsReadInAnyLetterCase() {
+        String key = "mpreg.cluster.without-majority";
+        assertThat(read().node().cluster().withoutMajority()).isEqualTo(WithoutMajority.AUTO);
+        Map.of(
+                        "auto",
+                        WithoutMajority.AUTO,
+                        "Refuse",
+                        WithoutMajority.REFUSE,
+                        "SERVE",
+                        WithoutMajority.SERVE)
+                .forEach(
+                        (text, policy) -> {
+                            values.put(key, text);
+                            assertThat(read().node().cluster().withoutMajority()).isEqualTo(policy);
+                        });
+        values.put(key, "wait");
+        assertThatThrownBy(this::read).hasMessageContainingAll(key, "AUTO, REFUSE, SERVE");
     }
 
     @Test

@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.function.UnaryOperator;
 
 /**
  * A seeded model of group communication on virtual time. Messages are reliable and ordered: a lost
@@ -39,6 +40,7 @@ public final class SimulatedNetwork {
     private final Set<List<String>> cuts = new HashSet<>();
     private Interceptor interceptor = (from, to, message) -> message;
     private List<String> seeds = List.of();
+    private UnaryOperator<String> clusterOf = node -> "";
     private double loss;
     private long bytes;
     private long views;
@@ -77,8 +79,19 @@ public final class SimulatedNetwork {
         seeds = List.of(nodes);
     }
 
+    /** Lets nodes expect only those of their own cluster. */
+    public synchronized void clusters(UnaryOperator<String> byNode) {
+        clusterOf = byNode;
+    }
+
     synchronized Discovery discovery(SimulatedGroup of) {
-        Collection<String> named = seeds.isEmpty() ? groups.keySet() : seeds;
+        String cluster = clusterOf.apply(of.self().node());
+        Collection<String> named =
+                seeds.isEmpty()
+                        ? groups.keySet().stream()
+                                .filter(node -> clusterOf.apply(node).equals(cluster))
+                                .toList()
+                        : seeds;
         List<String> missing =
                 named.stream()
                         .filter(

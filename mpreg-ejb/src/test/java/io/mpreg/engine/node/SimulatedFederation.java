@@ -10,6 +10,7 @@ import io.mpreg.api.federation.FederationRule;
 import io.mpreg.api.federation.LinkStatus;
 import io.mpreg.engine.cluster.SimulatedGroup;
 import io.mpreg.engine.cluster.SimulatedNetwork;
+import io.mpreg.engine.consensus.HeapDisk;
 import io.mpreg.engine.federation.spi.FederationPort;
 import io.mpreg.engine.federation.spi.FederationSettings;
 import io.mpreg.engine.federation.spi.LinkDialler;
@@ -57,6 +58,7 @@ public final class SimulatedFederation implements AutoCloseable {
 
     public SimulatedFederation(long seed) {
         network = new SimulatedNetwork(seed);
+        network.clusters(SimulatedFederation::cluster);
     }
 
     /** Gives the nodes that start from now on journals in a folder. */
@@ -114,7 +116,11 @@ public final class SimulatedFederation implements AutoCloseable {
                         group.platform(),
                         data == null
                                 ? Optional.of(
-                                        new NodeStores(new MemoryStore(), new UnsavedDurables()))
+                                        new NodeStores(
+                                                new MemoryStore(),
+                                                new UnsavedDurables(),
+                                                Optional.empty(),
+                                                Optional.of(new HeapDisk(256 << 10))))
                                 : Optional.empty(),
                         alone ? Optional.empty() : Optional.of(group));
         nodes.put(id, node);
