@@ -213,7 +213,7 @@ public final class ConsensusGroups implements AutoCloseable {
                     ErrorCode.UNAVAILABLE,
                     "fewer than "
                             + size
-                            + " nodes take replicas, as the others are stopping or need an upgrade");
+                            + " nodes take replicas, as the others are starting or stopping");
         }
         String id = groupId(slot, token());
         CompletableFuture<Boolean> begin = new CompletableFuture<>();

@@ -26,9 +26,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class GroupDirectory {
 
-    /**
-     * The entry of a node that takes replicas: it is not of an earlier version, and not stopping.
-     */
+    /** The entry of a node that takes replicas, which it does until it stops. */
     private static final String HOST = "replica-host";
 
     private static final Comparator<KnownGroup> AUTHORITY =

@@ -26,7 +26,7 @@ import io.mpreg.engine.federation.protocol.RemoteCluster;
 import io.mpreg.engine.federation.relay.GatewayDesk;
 import io.mpreg.engine.federation.relay.Relay;
 import io.mpreg.engine.federation.rule.ClusterDirectory;
-import io.mpreg.engine.federation.rule.RuleBook;
+import io.mpreg.engine.federation.rule.ClusterRules;
 import io.mpreg.engine.federation.spi.FederatedNode;
 import io.mpreg.engine.federation.spi.FederationPort;
 import io.mpreg.engine.federation.spi.FederationSettings;
@@ -84,7 +84,7 @@ public final class FederationEngine implements FederationPort, AutoCloseable {
 
     private final FederationHost host;
     private final ClusterDirectory directory;
-    private final RuleBook rules;
+    private final ClusterRules rules;
     private final Relay relay;
     private final GatewayDesk desk;
     private final LinkQueues queues;
@@ -94,7 +94,7 @@ public final class FederationEngine implements FederationPort, AutoCloseable {
     private FederationEngine(FederationHost host, LocalInterests interests, Participants systems) {
         this.host = host;
         directory = new ClusterDirectory(host.settings);
-        rules = new RuleBook(host, directory);
+        rules = new ClusterRules(host, directory);
         relay = new Relay(host, directory);
         desk = new GatewayDesk(host, relay);
         queues = new LinkQueues(host, directory, relay, systems.queues::replicas);
@@ -189,11 +189,12 @@ public final class FederationEngine implements FederationPort, AutoCloseable {
     }
 
     @Override
-    public void put(FederationRule rule) {
+    public boolean put(FederationRule rule) {
         rules.check(rule);
         desk.check(rule);
-        rules.put(rule);
+        boolean created = rules.put(rule);
         announcer.awaitOffers();
+        return created;
     }
 
     @Override

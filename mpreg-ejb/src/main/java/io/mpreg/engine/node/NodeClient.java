@@ -125,6 +125,13 @@ final class NodeClient implements SessionClient {
     }
 
     @Override
+    public boolean hasProvisionalChanges() {
+        return systems.sharedRegistry()
+                .filter(shared -> shared.status().provisional() > 0)
+                .isPresent();
+    }
+
+    @Override
     public SendStrategy sendStrategy() {
         return systems.queues().strategy();
     }

@@ -128,7 +128,13 @@ final class Systems implements AutoCloseable {
                     settings.federation().isPresent()
                             ? new FederationEngine.Starting(settings.federation().get(), router)
                             : null;
-            policies = Policies.of(new PolicyBook(router, settings.router().policies()), cluster);
+            policies =
+                    new Policies(
+                            new PolicyBook(router, settings.router().policies()),
+                            registry,
+                            cluster,
+                            platform.clock(),
+                            ulids);
             cache =
                     track(
                             new CacheEngine(
@@ -266,6 +272,7 @@ final class Systems implements AutoCloseable {
                                         router,
                                         settings.router(),
                                         cluster,
+                                        registry,
                                         queues::client),
                                 new FederationEngine.Participants(exchange, rpc, queues, cache)));
         engine.gauges(monitor::gauge);
@@ -280,7 +287,6 @@ final class Systems implements AutoCloseable {
                         sharedRegistry.orElseThrow(),
                         queues.gate().orElseThrow(),
                         router,
-                        new ClientContext(Caller.NODE, Codecs.plain(), gate, members.workers()),
                         memory)
                 .forEach(
                         (name, count) -> monitor.gauge("pubsub.cluster." + name, count::getAsLong));

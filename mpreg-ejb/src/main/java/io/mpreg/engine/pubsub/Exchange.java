@@ -139,11 +139,9 @@ public final class Exchange implements AutoCloseable {
     }
 
     /**
-     * Extends pub/sub to the other nodes. Call it once, after {@link #keepPublicationsIn} and
-     * before the cluster starts.
+     * Extends pub/sub to the other nodes. Call it once, before the cluster starts.
      *
      * @param gate the gate at which guaranteed publications wait while the node is not current
-     * @param own the node's own context
      * @return the metrics of the traffic between nodes, by name
      */
     public Map<String, LongSupplier> join(
@@ -151,14 +149,13 @@ public final class Exchange implements AutoCloseable {
             SharedRegistry registry,
             DefinitionGate gate,
             UnifiedRouter router,
-            ClientContext own,
             MemoryBudget memory) {
         ClusterTopics joined =
                 new ClusterTopics(
                         cluster,
                         registry,
                         router,
-                        new LocalExchange(shared, backlog, pressure, guaranteed, queues(own)),
+                        new LocalExchange(shared, backlog, pressure, guaranteed),
                         durables,
                         memory);
         publisher.join(joined.forwarder());

@@ -35,12 +35,4 @@ public interface Interest {
     default Reach reach() {
         return Reach.LOCAL;
     }
-
-    /**
-     * Returns whether this node's own system takes its messages, and finds the receiver wherever
-     * that is.
-     */
-    default boolean isServedHere() {
-        return reach().isLocal();
-    }
 }

@@ -33,20 +33,12 @@ public final class PolicyBook {
         apply();
     }
 
-    /**
-     * Activates a policy, replacing any policy with the same id.
-     *
-     * @return whether the id is new
-     */
-    public synchronized boolean put(Entry entry) {
-        String id = entry.policy.id();
+    /** Throws if a policy of an id would be one too many. */
+    public synchronized void checkRoomFor(String id) {
         if (!entries.containsKey(id) && entries.size() >= MAX_POLICIES) {
             throw MpregLimitException.of(
                     "the node has " + MAX_POLICIES + " routing policies", MAX_POLICIES);
         }
-        boolean created = entries.put(id, entry) == null;
-        apply();
-        return created;
     }
 
     /** Replaces all policies, given oldest first. */
@@ -54,15 +46,6 @@ public final class PolicyBook {
         entries.clear();
         all.forEach(entry -> entries.put(entry.policy.id(), entry));
         apply();
-    }
-
-    /** Removes a policy; returns whether it existed. */
-    public synchronized boolean remove(String id) {
-        boolean removed = entries.remove(id) != null;
-        if (removed) {
-            apply();
-        }
-        return removed;
     }
 
     /** Returns the policies in the order in which they are matched. */

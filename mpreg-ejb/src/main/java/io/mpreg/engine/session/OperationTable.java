@@ -75,6 +75,7 @@ final class OperationTable {
         ClusterOperations.operations(all.on(SessionHandlers::session));
         FederationOperations.operations(
                 all.on(handlers -> handlers.session().client().federation()));
+        FederationOperations.ruleChanges(all.on(handlers -> handlers.session().client()));
         BreakerOperations.operations(all.on(SessionHandlers::session));
         SecurityOperations.operations(all.on(SessionHandlers::session));
         return all;

@@ -2,11 +2,13 @@ package io.mpreg.engine.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.mpreg.api.Guarantee;
+import io.mpreg.api.MpregClient;
 import io.mpreg.api.queue.QueueBinding;
 import io.mpreg.api.queue.QueueClient;
 import io.mpreg.api.queue.QueueSpec;
+import io.mpreg.api.route.Explanation;
 import io.mpreg.api.route.RouteKind;
-import io.mpreg.engine.cluster.spi.Catalog;
 import io.mpreg.engine.gate.Caller;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -83,18 +85,32 @@ class QueuesAcrossNodesTest {
     }
 
     @Test
-    void aPublicationReachesAQueueThatIsAnnouncedAsByThePreviousRelease() {
+    void anExplanationNamesABoundQueueOnceAtItsOwnerOrSaysThatTheOwnerIsAway() {
+        nodes.start("c");
         other.create(QueueSpec.named("q"));
         other.bind(QueueBinding.of("q", "t"));
-        Catalog catalog = nodes.node("b").cluster().orElseThrow().catalog();
-        catalog.remove("queue-owner", "q");
-        catalog.put("binding", "t q", new byte[0]);
-        nodes.advance(Duration.ofMillis(100));
         assertThat(reply("publish", "'topic':'t','payload':1,'guarantee':'AT_LEAST_ONCE'"))
                 .containsEntry("queues", List.of("q"));
         assertThat(other.browse("q", 9)).hasSize(1);
-        assertThat(nodes.client("a").explain("t", RouteKind.QUEUE).excluded())
+        for (String node : List.of("a", "b", "c")) {
+            MpregClient client = nodes.client(node);
+            for (Explanation bound :
+                    List.of(client.explain("t"), client.explain("t", RouteKind.QUEUE))) {
+                assertThat(bound.receivers())
+                        .extracting(one -> one.id() + " at " + one.node())
+                        .containsExactly("q at b");
+                assertThat(bound.excluded()).isEmpty();
+            }
+            assertThat(client.explain("t", Guarantee.FIRE_AND_FORGET).excluded())
+                    .singleElement()
+                    .matches(one -> one.node().equals("b") && one.reason().contains("guarantee"));
+        }
+        nodes.kill("b");
+        nodes.advance(Duration.ofSeconds(5));
+        Explanation away = nodes.client("a").explain("t", RouteKind.QUEUE);
+        assertThat(away.receivers()).isEmpty();
+        assertThat(away.excluded())
                 .singleElement()
-                .matches(one -> one.reason().contains("previous release"));
+                .matches(one -> one.node().equals("b") && one.reason().contains("away"));
     }
 }

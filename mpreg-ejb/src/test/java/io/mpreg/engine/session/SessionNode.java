@@ -30,6 +30,7 @@ import io.mpreg.engine.pubsub.spi.PubSubSettings;
 import io.mpreg.engine.queue.MemoryStore;
 import io.mpreg.engine.queue.QueueEngine;
 import io.mpreg.engine.queue.spi.QueueEngineSettings;
+import io.mpreg.engine.registry.LoneRegistry;
 import io.mpreg.engine.route.MessageKind;
 import io.mpreg.engine.route.PolicyBook;
 import io.mpreg.engine.route.UnifiedRouter;
@@ -61,7 +62,7 @@ public final class SessionNode implements AutoCloseable {
     public final ArrayDeque<Runnable> tasks = new ArrayDeque<>();
     public final NodeMonitor monitor;
     public final UnifiedRouter router = new UnifiedRouter(NODE);
-    final PolicyBook policies = new PolicyBook(router, List.of());
+    private final Policies policies;
     public final Exchange exchange;
     public final RpcEngine rpc;
     public final CacheEngine cache;
@@ -89,6 +90,13 @@ public final class SessionNode implements AutoCloseable {
     public SessionNode(SessionSettings settings, PubSubSettings pubSub, MemoryBudget memory) {
         platform = new Platform(time, time, tasks::add, Thread::new);
         UlidSource ulids = new UlidSource(time, new Random(1));
+        policies =
+                new Policies(
+                        new PolicyBook(router, List.of()),
+                        new LoneRegistry(NODE, Optional.empty(), ulids, memory),
+                        Optional.empty(),
+                        time,
+                        ulids);
         monitor = new NodeMonitor(MonitorSettings.defaults(), NODE, platform, ulids);
         exchange = new Exchange(pubSub, NODE, platform, ulids, router, monitor);
         rpc = new RpcEngine(RpcSettings.defaults(), NODE, platform, ulids, router, monitor);
@@ -229,8 +237,7 @@ public final class SessionNode implements AutoCloseable {
 
         @Override
         public RoutingClient routing() {
-            return new NodeRouting(
-                    Policies.of(policies, Optional.empty()), router, context.permissions());
+            return new NodeRouting(policies, router, context.permissions());
         }
 
         @Override

@@ -30,7 +30,7 @@ import java.util.function.Supplier;
 
 /**
  * The transport of the cache over the links of a cluster. A member is a peer once it has announced
- * its cache, which a member of an older release never does.
+ * its cache.
  *
  * <p><b>Threads.</b> Thread-safe. Its lock comes after those of the cache, and orders the
  * broadcasts.

@@ -20,6 +20,7 @@ import java.util.function.Supplier;
  */
 public final class StateLog {
 
+    private static final String PREFIX = "mpreg.federation.state.";
     private static final String SNAPSHOT = "snapshot";
     private static final int RECORDS_PER_SNAPSHOT = 500;
 
@@ -40,12 +41,21 @@ public final class StateLog {
      */
     public StateLog(FederationHost host, String subject, Supplier<byte[]> snapshot) {
         this.queues = host.ownQueues(host.storeLoop);
-        this.name = "mpreg.federation.state." + subject;
+        this.name = PREFIX + subject;
         this.snapshot = snapshot;
     }
 
     /** Reads the stored records, oldest first. Call it before the first append. */
     public void replay(Consumer<byte[]> reader) {
+        replay(queues, name, reader);
+    }
+
+    /** Reads the records of a subject that is no longer written, oldest first. */
+    public static void replay(FederationHost host, String subject, Consumer<byte[]> reader) {
+        replay(host.ownQueues(host.storeLoop), PREFIX + subject, reader);
+    }
+
+    private static void replay(QueueClient queues, String name, Consumer<byte[]> reader) {
         if (queues.info(name).isPresent()) {
             queues.browse(name, Integer.MAX_VALUE)
                     .forEach(record -> reader.accept(record.payload().bytes()));

@@ -12,7 +12,7 @@ import io.mpreg.engine.cluster.spi.Lane;
 import io.mpreg.engine.cluster.spi.Member;
 import io.mpreg.engine.federation.core.FederationHost;
 import io.mpreg.engine.federation.protocol.Records;
-import io.mpreg.engine.federation.rule.RuleBook;
+import io.mpreg.engine.federation.rule.RuleFormat;
 import io.mpreg.engine.metric.Metric;
 import io.mpreg.engine.metric.MetricSink;
 import io.mpreg.wire.Fields;
@@ -144,7 +144,7 @@ public final class GatewayDesk {
 
     /** Throws if a rule could circle. */
     public void check(FederationRule rule) {
-        ask(relay.election.other(), CHECK, Records.write(out -> RuleBook.write(out, rule)));
+        ask(relay.election.other(), CHECK, Records.write(out -> RuleFormat.write(out, rule)));
     }
 
     /** Opens or resets a link's breaker on all gateways, so that it holds after a take-over. */
@@ -173,7 +173,7 @@ public final class GatewayDesk {
     }
 
     private byte[] checkHere(byte[] rule) {
-        gateway.planner().check(RuleBook.read(Records.read(rule)));
+        gateway.planner().check(RuleFormat.read(Records.read(rule)));
         return Records.EMPTY;
     }
 

@@ -8,6 +8,7 @@ import io.mpreg.engine.gate.Gate;
 import io.mpreg.engine.memory.MemoryBudget;
 import io.mpreg.engine.monitor.NodeMonitor;
 import io.mpreg.engine.query.Timelines;
+import io.mpreg.engine.registry.spi.Registry;
 import io.mpreg.engine.route.RouterSettings;
 import io.mpreg.engine.route.UnifiedRouter;
 import io.mpreg.engine.time.Platform;
@@ -32,4 +33,5 @@ public record FederatedNode(
         UnifiedRouter router,
         RouterSettings routing,
         Optional<Cluster> cluster,
+        Registry registry,
         Function<ClientContext, QueueClient> queues) {}

@@ -34,12 +34,12 @@ public interface FederationPort {
     List<FederationRule> rules();
 
     /**
-     * Adds or replaces a rule on all nodes, and waits until it is stored.
+     * Adds or replaces a rule on all nodes, and returns whether its id is new. May block.
      *
      * @throws io.mpreg.api.MpregRequestException if it is invalid, could circle, or has the id of a
      *     configured rule
      */
-    void put(FederationRule rule);
+    boolean put(FederationRule rule);
 
     /** Removes a rule that {@link #put} has added; returns false if there is none. May block. */
     boolean remove(String id);

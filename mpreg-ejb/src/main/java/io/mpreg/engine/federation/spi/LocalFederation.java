@@ -38,11 +38,7 @@ public record LocalFederation(
 
     @Override
     public boolean put(FederationRule rule) {
-        FederationPort federation = configured("federation.rule.put");
-        boolean isNew =
-                federation.rules().stream().noneMatch(other -> other.id().equals(rule.id()));
-        federation.put(rule);
-        return isNew;
+        return configured("federation.rule.put").put(rule);
     }
 
     @Override

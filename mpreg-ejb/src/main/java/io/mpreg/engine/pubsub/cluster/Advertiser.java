@@ -28,12 +28,6 @@ import java.util.concurrent.Executor;
 final class Advertiser {
     private static final byte[] NO_VALUE = {};
 
-    /**
-     * Marks a binding that only nodes of the previous release need: later ones send to its queue by
-     * name.
-     */
-    private static final byte[] SHARED_QUEUE = {1};
-
     private record Key(String kind, String key) {}
 
     /** The number of a share's members, and the key of its entry. */
@@ -51,7 +45,7 @@ final class Advertiser {
     // topics.
     private final Map<Demand, PatternSummary> data = new EnumMap<>(Demand.class);
     private final Map<Demand, PatternSummary> control = new EnumMap<>(Demand.class);
-    private final Map<String, Integer> bindings = new HashMap<>();
+
     private final Map<GroupShare, Members> shares = new HashMap<>();
     private final Map<Subscriber, Extras> extras = new HashMap<>();
     private long lastShare;
@@ -74,16 +68,6 @@ final class Advertiser {
                 interest instanceof Subscriber || interest.kind() == InterestKind.CACHE_RULE;
         if (plain) {
             change(() -> count(Demand.PLAIN, pattern, added));
-        } else if (interest.kind() == InterestKind.QUEUE_BINDING && interest.disabled().isEmpty()) {
-            change(() -> binding(pattern.value() + ' ' + interest.id(), added));
-        }
-    }
-
-    private void binding(String key, boolean added) {
-        if (added && bindings.merge(key, 1, Integer::sum) == 1) {
-            enter(Demand.BINDING.kind(), key);
-        } else if (!added && PatternSummary.releases(bindings, key)) {
-            obsolete.add(new Key(Demand.BINDING.kind(), key));
         }
     }
 
@@ -156,7 +140,7 @@ final class Advertiser {
     private void enter(String kind, String key) {
         Key entry = new Key(kind, key);
         if (!obsolete.remove(entry)) {
-            catalog.put(kind, key, kind.equals(Demand.BINDING.kind()) ? SHARED_QUEUE : NO_VALUE);
+            catalog.put(kind, key, NO_VALUE);
         }
     }
 

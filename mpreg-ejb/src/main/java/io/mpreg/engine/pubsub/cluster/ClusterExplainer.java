@@ -6,7 +6,6 @@ import io.mpreg.engine.cluster.spi.Member;
 import io.mpreg.engine.pubsub.cluster.protocol.ExplainQuery;
 import io.mpreg.engine.pubsub.cluster.protocol.ExplainQuery.Line;
 import io.mpreg.engine.pubsub.cluster.protocol.TopicFrames;
-import io.mpreg.engine.route.MessageKind;
 import io.mpreg.engine.route.UnifiedRouter;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -17,21 +16,21 @@ import java.util.stream.Stream;
 
 /**
  * Explains a route through the cluster. This node's router decides which nodes get the message, and
- * each node names its own receivers. A silent node is shown by its catalog entries.
+ * each node names its own receivers. A silent node is shown by its catalog entries. Queues are
+ * named from this node's definitions alone, since it sends to them by name.
  *
  * <p><b>Threads.</b> Safe for use by any number of threads.
  */
 final class ClusterExplainer {
     private final TopicPeers peers;
     private final UnifiedRouter router;
-    private final Fanout fanout;
+
     private final RemoteInterests interests;
 
-    ClusterExplainer(
-            TopicPeers peers, UnifiedRouter router, Fanout fanout, RemoteInterests interests) {
+    ClusterExplainer(TopicPeers peers, UnifiedRouter router, RemoteInterests interests) {
         this.peers = peers;
         this.router = router;
-        this.fanout = fanout;
+
         this.interests = interests;
         peers.cluster.onRequest(
                 TopicFrames.EXPLAIN,
@@ -39,7 +38,10 @@ final class ClusterExplainer {
                         CompletableFuture.supplyAsync(
                                 () ->
                                         ExplainQuery.answer(
-                                                lines(local(ExplainQuery.of(body)), peers.self)),
+                                                withoutQueues(
+                                                        lines(
+                                                                local(ExplainQuery.of(body)),
+                                                                peers.self))),
                                 peers::execute));
     }
 
@@ -72,6 +74,10 @@ final class ClusterExplainer {
                 .toList();
     }
 
+    private static List<Line> withoutQueues(List<Line> lines) {
+        return lines.stream().filter(line -> line.system() != MpregSystem.QUEUE).toList();
+    }
+
     Explanation explain(ExplainQuery query) {
         Map<Member, CompletableFuture<List<Line>>> answers = new LinkedHashMap<>();
         peers.others()
@@ -87,14 +93,24 @@ final class ClusterExplainer {
         lines(here, peers.self).forEach(line -> draft.add(peers.self, line, "", ""));
         answers.forEach(
                 (member, answer) -> {
-                    List<Line> entries = lines(here, member);
+                    List<Line> known = lines(here, member);
+                    List<Line> entries = withoutQueues(known);
                     boolean silent = answer.isCompletedExceptionally();
+                    known.stream()
+                            .filter(line -> line.system() == MpregSystem.QUEUE)
+                            .forEach(
+                                    line ->
+                                            draft.add(
+                                                    member,
+                                                    line,
+                                                    "",
+                                                    silent ? "; its node does not answer" : ""));
                     for (Line line :
                             silent ? entries.stream().distinct().toList() : answer.join()) {
                         draft.add(
                                 member,
                                 line,
-                                draft.obstacle(member, line, entries),
+                                draft.obstacle(line, entries),
                                 silent
                                         ? "; from the catalog, because the node does not answer"
                                         : "");
@@ -112,6 +128,12 @@ final class ClusterExplainer {
                                 "its node is away, so the message is refused or parked"));
             }
         }
+        here.excluded().stream()
+                .filter(
+                        one ->
+                                one.system() == MpregSystem.QUEUE
+                                        && peers.cluster.member(one.node()).isEmpty())
+                .forEach(draft.excluded::add);
         List<String> path =
                 Stream.concat(
                                 Stream.of(peers.self.node()),
@@ -132,20 +154,9 @@ final class ClusterExplainer {
         final List<Explanation.Receiver> receivers = new ArrayList<>();
         final List<Explanation.Exclusion> excluded = new ArrayList<>();
         private final ExplainQuery query;
-        private final Map<String, Member> queues;
 
         Draft(ExplainQuery query) {
             this.query = query;
-            this.queues = fanout.queues(router.route(query.topic(), MessageKind.QUEUE));
-        }
-
-        private boolean isOwner(Member node, String queue) {
-            return router.route(query.topic(), MessageKind.QUEUE).targets().stream()
-                    .anyMatch(
-                            target ->
-                                    target.interest().isServedHere()
-                                            && target.interest().id().equals(queue)
-                                            && target.node().equals(node.node()));
         }
 
         void add(Member node, Line line, String obstacle, String remark) {
@@ -188,8 +199,7 @@ final class ClusterExplainer {
          * Returns the reason why this node does not send to a receiver of another; empty if it
          * does.
          */
-        String obstacle(Member node, Line line, List<Line> entries) {
-            boolean isQueue = line.system() == MpregSystem.QUEUE;
+        String obstacle(Line line, List<Line> entries) {
             if (!Fanout.travels(query.topic())) {
                 return "each node publishes this event for its own receivers";
             }
@@ -197,30 +207,10 @@ final class ClusterExplainer {
                     && query.topic().value().startsWith("mpreg.cache.")) {
                 return "a cache rule hears only the cache of its own node";
             }
-            if (isQueue && isOwner(node, line.id())) {
+            if (entries.stream().anyMatch(Line::receives)) {
                 return "";
             }
-            if (isQueue
-                    && query.kind() != MessageKind.PUBSUB
-                    && entries.stream()
-                            .anyMatch(entry -> entry.receives() && entry.id().equals(line.id()))) {
-                return "sendVia does not reach the queues of a node of the previous release";
-            }
-            Member keeper = isQueue ? queues.get(line.id()) : null;
-            if (keeper != null) {
-                return keeper.equals(node)
-                        ? ""
-                        : "the queue of that name on node '" + keeper.node() + "' gets it";
-            }
-            List<Line> relevant =
-                    entries.stream()
-                            .filter(entry -> (entry.system() == MpregSystem.QUEUE) == isQueue)
-                            .toList();
-            if (!isQueue && relevant.stream().anyMatch(Line::receives)) {
-                return "";
-            }
-            return relevant.stream()
-                    .filter(entry -> !entry.receives())
+            return entries.stream()
                     .map(Line::text)
                     .findFirst()
                     .orElse("this node has not heard of its interest yet");

@@ -80,7 +80,7 @@ public final class ClusterTopics implements ClusterRouting, OtherNodes, AutoClos
         receiver = new RunReceiver(peers, local, relay, interests);
         pages = new BacklogPages(peers, local.backlog());
         early = new EarlyReplays(peers);
-        explainer = new ClusterExplainer(peers, router, fanout, interests);
+        explainer = new ClusterExplainer(peers, router, interests);
         cluster.onRequest(
                 TopicFrames.DRAIN,
                 (from, body) -> {

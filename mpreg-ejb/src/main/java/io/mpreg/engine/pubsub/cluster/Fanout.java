@@ -15,7 +15,6 @@ import io.mpreg.engine.pubsub.deliver.Subscriber;
 import io.mpreg.engine.pubsub.deliver.SubscriberGroup;
 import io.mpreg.engine.pubsub.publish.Forwarder;
 import io.mpreg.engine.route.Interest;
-import io.mpreg.engine.route.MessageKind;
 import io.mpreg.engine.route.RouteReceiver;
 import io.mpreg.engine.route.RouteResult;
 import io.mpreg.engine.route.Target;
@@ -26,13 +25,12 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Distributes the messages that begin on this node: to local receivers, and once to each interested
- * node. Each group and each queue name is served by one node.
+ * node. Each group is served by one node.
  *
  * <p><b>Threads.</b> Publications need the sequencer lock; events come on any thread.
  */
@@ -65,11 +63,11 @@ final class Fanout implements Forwarder {
     }
 
     @Override
-    public Distribution plan(UnifiedMessage message, boolean blocking, int acks) {
-        Plan plan = new Plan(message, shared.router.route(message), blocking, acks);
+    public Distribution plan(UnifiedMessage message, boolean blocking) {
+        Plan plan = new Plan(message, shared.router.route(message), blocking);
         if (message.guarantee() != Guarantee.FIRE_AND_FORGET) {
             persistent.requireCollected(message.topic());
-            plan.guarantee();
+            plan.outcomes = shared.outcomes();
         }
         for (int i = 0; i < plan.stops.size(); i++) {
             TopicPeer peer = plan.stops.get(i).peer;
@@ -99,12 +97,12 @@ final class Fanout implements Forwarder {
 
     /** Distributes an event, which can neither wait nor be refused. */
     void dispatch(UnifiedMessage event, RouteResult route) {
-        Plan plan = new Plan(event, route, false, 1);
+        Plan plan = new Plan(event, route, false);
         for (Stop stop : plan.stops) {
             if (stop.peer.link.isFull()) {
                 peers.lost.increment();
             } else {
-                stop.peer.link.send(event, RunWriter.NOT_RETAINED, stop.assignment(1, 0, false));
+                stop.peer.link.send(event, RunWriter.NOT_RETAINED, stop.assignment(0, false));
             }
         }
         plan.deliverHere();
@@ -136,29 +134,6 @@ final class Fanout implements Forwarder {
         peers.await(future);
     }
 
-    /**
-     * Chooses one node for each queue name on a route: this one, which finds the owner, unless only
-     * nodes of the previous release have the queue.
-     */
-    Map<String, Member> queues(RouteResult route) {
-        Map<String, Member> chosen = new TreeMap<>();
-        for (Target target : route.targets()) {
-            Member node =
-                    target.interest() instanceof RemoteInterest remote ? remote.owner : peers.self;
-            chosen.merge(
-                    target.interest().id(),
-                    node,
-                    (one, other) -> rank(target, one) >= rank(target, other) ? one : other);
-        }
-        return chosen;
-    }
-
-    private long rank(Target queue, Member node) {
-        return node.equals(peers.self)
-                ? Long.MAX_VALUE
-                : SubscriberGroup.affinity(queue.interest().id(), node.node());
-    }
-
     private static <T> List<T> with(List<T> list, T more) {
         List<T> longer = list.isEmpty() ? new ArrayList<>(2) : list;
         longer.add(more);
@@ -169,7 +144,7 @@ final class Fanout implements Forwarder {
     private static final class Stop {
         final TopicPeer peer;
         List<String> groups = List.of();
-        List<String> queues = List.of();
+
         boolean blocks;
         boolean stores;
 
@@ -177,10 +152,10 @@ final class Fanout implements Forwarder {
             this.peer = peer;
         }
 
-        Assignment assignment(int acks, long ticket, boolean blocking) {
+        Assignment assignment(long ticket, boolean blocking) {
             return ticket == 0 && groups.isEmpty()
                     ? Assignment.NONE
-                    : new Assignment(groups, queues, acks, ticket, blocking, 0);
+                    : new Assignment(groups, ticket, blocking, 0);
         }
     }
 
@@ -189,7 +164,7 @@ final class Fanout implements Forwarder {
         private final UnifiedMessage message;
         private final List<Target> targets;
         private final boolean blocking;
-        private final int acks;
+
         private List<Stop> stops = List.of();
 
         /** The groups with candidates on other nodes. */
@@ -198,13 +173,14 @@ final class Fanout implements Forwarder {
         /** The spanning groups that this node serves. */
         private List<SubscriberGroup> served = List.of();
 
+        /** The outcomes of a guaranteed message, whose receipt waits for the nodes' reports. */
         private @Nullable StorageOutcomes outcomes;
 
-        Plan(UnifiedMessage message, RouteResult route, boolean blocking, int acks) {
+        Plan(UnifiedMessage message, RouteResult route, boolean blocking) {
             this.message = message;
             this.targets = route.targets();
             this.blocking = blocking;
-            this.acks = acks;
+
             if (route.leavesNode() && travels(message.topic())) {
                 findNodes();
             }
@@ -268,24 +244,6 @@ final class Fanout implements Forwarder {
                     });
         }
 
-        /** Adds the queues of other nodes, and makes the receipt wait for the nodes' reports. */
-        void guarantee() {
-            outcomes = shared.outcomes();
-            RouteResult bound = shared.router.route(message.withKind(MessageKind.QUEUE));
-            if (bound.leavesNode()) {
-                queues(bound)
-                        .forEach(
-                                (queue, node) -> {
-                                    if (!node.equals(peers.self)
-                                            && (outcomes == null || !outcomes.excludes(queue))) {
-                                        Stop stop = stop(node);
-                                        stop.queues = with(stop.queues, queue);
-                                        stop.stores = true;
-                                    }
-                                });
-            }
-        }
-
         private @Nullable Stop find(Member node) {
             for (int i = 0; i < stops.size(); i++) {
                 if (stops.get(i).peer.member.equals(node)) {
@@ -335,7 +293,7 @@ final class Fanout implements Forwarder {
                         pauses.add(pause);
                     }
                 }
-                stop.peer.link.send(message, sequence, stop.assignment(acks, ticket, waits));
+                stop.peer.link.send(message, sequence, stop.assignment(ticket, waits));
             }
         }
 

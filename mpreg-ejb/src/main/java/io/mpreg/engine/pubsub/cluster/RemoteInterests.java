@@ -40,12 +40,7 @@ final class RemoteInterests {
                     demand.kind(),
                     (owner, key, value) ->
                             shared.sequencer.exclusively(
-                                    () ->
-                                            pattern(
-                                                    owner,
-                                                    demand,
-                                                    key,
-                                                    value != null && value.length == 0)));
+                                    () -> pattern(owner, demand, key, value != null)));
         }
         catalog.watch(
                 GroupShare.KIND,
@@ -65,18 +60,14 @@ final class RemoteInterests {
     }
 
     private void pattern(Member owner, Demand demand, String entry, boolean present) {
-        int blank = entry.indexOf(' ');
-        TopicPattern pattern = TopicPattern.of(blank < 0 ? entry : entry.substring(0, blank));
-        Key key =
-                new Key(
-                        owner,
-                        demand.kind(),
-                        blank < 0 ? "subscribers" : entry.substring(blank + 1));
-        InterestKind kind =
-                demand == Demand.BINDING ? InterestKind.QUEUE_BINDING : InterestKind.SUBSCRIPTION;
+        TopicPattern pattern = TopicPattern.of(entry);
+        Key key = new Key(owner, demand.kind(), "subscribers");
         RemoteInterest interest =
                 interests.computeIfAbsent(
-                        key, absent -> new RemoteInterest(owner, demand, kind, key.name));
+                        key,
+                        absent ->
+                                new RemoteInterest(
+                                        owner, demand, InterestKind.SUBSCRIPTION, key.name));
         if (present && router.add(pattern, interest)) {
             patterns.merge(key, 1, Integer::sum);
             entries.incrementAndGet();

@@ -181,7 +181,7 @@ final class RunReceiver {
                             blocked.addAll(shared.blockedOffers.take());
                         }
                     };
-            CompletableFuture<StorageReport> report = store(message, assignment, dispatch);
+            CompletableFuture<StorageReport> report = store(message, dispatch);
             Runnable answer =
                     () -> {
                         blocked.forEach(BlockedOffers.Offer::complete);
@@ -198,16 +198,10 @@ final class RunReceiver {
         }
 
         private CompletableFuture<StorageReport> store(
-                UnifiedMessage message, Assignment assignment, IntSupplier dispatch) {
+                UnifiedMessage message, IntSupplier dispatch) {
             try {
                 if (message.guarantee() != Guarantee.FIRE_AND_FORGET && !shared.isClosed()) {
-                    return local.guaranteed()
-                            .receive(
-                                    message,
-                                    local.queues(),
-                                    assignment.queues(),
-                                    assignment.acks(),
-                                    dispatch);
+                    return local.guaranteed().receive(message, dispatch);
                 }
                 // A stopping node still hands over the messages of its groups.
                 shared.sequencer.exclusively(

@@ -17,10 +17,9 @@ public interface Forwarder {
      * Chooses the receivers of a publication on all nodes.
      *
      * @param blocking whether the publisher waits for subscribers with the policy BLOCK
-     * @param acks the acknowledgements that queues require
      * @throws io.mpreg.api.MpregLimitException if too many messages wait for one of the nodes
      */
-    Distribution plan(UnifiedMessage message, boolean blocking, int acks);
+    Distribution plan(UnifiedMessage message, boolean blocking);
 
     /**
      * Removes and returns the future that the current publisher should wait for; null if none. It

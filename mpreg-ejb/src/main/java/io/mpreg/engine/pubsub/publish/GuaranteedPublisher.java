@@ -145,7 +145,7 @@ public final class GuaranteedPublisher {
         try {
             // Write outside the sequencer lock, because the store may wait for room.
             publisher.recipients(message).forEach(recipient -> recipient.save(message, outcomes));
-            matched = publisher.publish(context, message, given.requiredAcks(), waits, outcomes);
+            matched = publisher.publish(context, message, waits, outcomes);
         } finally {
             outcomes.discard();
         }
@@ -166,18 +166,12 @@ public final class GuaranteedPublisher {
     }
 
     /**
-     * Stores a message of another node for the persistent names and for some queues. May wait for
-     * room in a store.
+     * Stores a message of another node for the persistent names. May wait for room in a store.
      *
-     * @param names the queues that the publisher's node has chosen here
      * @param dispatch hands the message to the subscribers, under the sequencer lock
      */
-    public CompletableFuture<StorageReport> receive(
-            UnifiedMessage message,
-            Optional<QueueClient> queues,
-            List<String> names,
-            int acks,
-            IntSupplier dispatch) {
+    public CompletableFuture<StorageReport> receive(UnifiedMessage message, IntSupplier dispatch) {
+
         StorageOutcomes outcomes = new StorageOutcomes();
         try {
             publisher.recipients(message).forEach(recipient -> recipient.save(message, outcomes));
@@ -186,30 +180,8 @@ public final class GuaranteedPublisher {
         } finally {
             outcomes.discard();
         }
-        if (queues.isPresent() && !names.isEmpty()) {
-            QueueMessage copy = copy(publication(message, acks), message.id());
-            names.forEach(
-                    queue ->
-                            outcomes.sending(
-                                    queue,
-                                    queues.get().sendAsync(queue, copy).toCompletableFuture()));
-        }
-        return outcomes.settled().thenApply(all -> outcomes.report());
-    }
 
-    private Publication publication(UnifiedMessage message, int acks) {
-        long left = message.deadline() - shared.platform.clock().millis();
-        return new Publication(
-                message.topic().value(),
-                message.payload(),
-                message.headers(),
-                Optional.of(message.id()),
-                message.guarantee(),
-                message.priority(),
-                message.deadline() == UnifiedMessage.NO_DEADLINE
-                        ? Optional.empty()
-                        : Optional.of(Duration.ofMillis(Math.max(1, left))),
-                acks);
+        return outcomes.settled().thenApply(all -> outcomes.report());
     }
 
     private void send(
@@ -269,9 +241,8 @@ public final class GuaranteedPublisher {
         Set<String> names = new LinkedHashSet<>();
         for (Target target : shared.router.route(message.withKind(MessageKind.QUEUE)).targets()) {
             Interest interest = target.interest();
-            if (interest.kind() == InterestKind.QUEUE_BINDING
-                    && interest.isServedHere()
-                    && !denied.test(interest.id())) {
+            if (interest.kind() == InterestKind.QUEUE_BINDING && !denied.test(interest.id())) {
+
                 names.add(interest.id());
             }
         }

@@ -123,7 +123,7 @@ public final class HeldPublications {
                                         message.id(),
                                         message.headers().correlationId(),
                                         publisher.publish(
-                                                context, message, 1, false, new StorageOutcomes())),
+                                                context, message, false, new StorageOutcomes())),
                         OVERHEAD + message.payload().size());
         if (add(entry) > MAX_BYTES) {
             refuseBefore(entry);

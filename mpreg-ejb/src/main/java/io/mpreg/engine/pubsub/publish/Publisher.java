@@ -185,7 +185,7 @@ public final class Publisher {
                         payload,
                         checked.headers(),
                         burstMillis);
-        int matched = sequence(context.caller(), message, burstMillis, false, true, 1);
+        int matched = sequence(context.caller(), message, burstMillis, false, true);
         return new PublishReceipt(message.id(), checked.headers().correlationId(), matched);
     }
 
@@ -208,7 +208,7 @@ public final class Publisher {
             long now = burstMillis == NO_BURST ? shared.platform.clock().millis() : burstMillis;
             Ulid id = given != null ? given : ids.next(now);
             message = message(id, topic, publication, payload, headers, now);
-            matched = sequence(context.caller(), message, now, blocking, given == null, 1);
+            matched = sequence(context.caller(), message, now, blocking, given == null);
             // A traced publication has a span of its own.
             if (burstMillis != NO_BURST && !headers.values().containsKey(Headers.TRACE_PARENT)) {
                 lastAdmitted = new AdmittedPublication(context, publication, topic, headers);
@@ -298,7 +298,6 @@ public final class Publisher {
     int publish(
             ClientContext context,
             UnifiedMessage message,
-            int acks,
             boolean mayWait,
             StorageOutcomes outcomes) {
         int matched;
@@ -315,9 +314,8 @@ public final class Publisher {
                                             message,
                                             message.timestamp(),
                                             mayBlock(context, mayWait),
-                                            false,
-                                            acks),
-                            () -> repeat(message, acks));
+                                            false),
+                            () -> repeat(message));
             blocked = shared.sequencer.isOutermost() ? shared.blockedOffers.take() : blocked;
         } finally {
             shared.sequencer.unlock();
@@ -326,9 +324,9 @@ public final class Publisher {
         return matched;
     }
 
-    private void repeat(UnifiedMessage message, int acks) {
+    private void repeat(UnifiedMessage message) {
         if (forwarder != null) {
-            forwarder.plan(message, false, acks).repeat();
+            forwarder.plan(message, false).repeat();
         }
     }
 
@@ -413,16 +411,10 @@ public final class Publisher {
 
     /* Needs the sequencer lock. */
     private int sequence(
-            Caller caller,
-            UnifiedMessage message,
-            long now,
-            boolean blocking,
-            boolean fresh,
-            int acks) {
+            Caller caller, UnifiedMessage message, long now, boolean blocking, boolean fresh) {
         // A nested publication must not wait, because the outer one still holds the lock.
         boolean waits = blocking && shared.sequencer.isOutermost();
-        Forwarder.Distribution spread =
-                forwarder == null ? null : forwarder.plan(message, waits, acks);
+        Forwarder.Distribution spread = forwarder == null ? null : forwarder.plan(message, waits);
         memoryPressure.before(message);
         shared.events.countPublished(message.topic());
         publications.add(message, now, fresh);

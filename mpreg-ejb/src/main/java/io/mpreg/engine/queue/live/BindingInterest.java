@@ -32,11 +32,6 @@ public record BindingInterest(
     }
 
     @Override
-    public boolean isServedHere() {
-        return true;
-    }
-
-    @Override
     public InterestKind kind() {
         return InterestKind.QUEUE_BINDING;
     }

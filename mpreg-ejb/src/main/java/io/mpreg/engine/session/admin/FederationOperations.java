@@ -10,6 +10,7 @@ import io.mpreg.engine.session.core.OperationRegistry;
 import io.mpreg.engine.session.core.PendingReply;
 import io.mpreg.engine.session.core.RequestFields;
 import io.mpreg.engine.session.core.WireValues;
+import io.mpreg.engine.session.spi.SessionClient;
 import io.mpreg.engine.topic.TopicPattern;
 import io.mpreg.wire.federation.PlanForm;
 import java.util.List;
@@ -50,12 +51,21 @@ public final class FederationOperations {
                                         c.rules().stream()
                                                 .map(FederationOperations::describe)
                                                 .toList()))
-                .blocking("federation.rule.put", (c, f, a) -> a.ok("created", c.put(rule(f))))
-                .blocking(
-                        "federation.rule.remove",
-                        (c, f, a) -> a.ok("removed", c.remove(f.text("rule"))))
                 .blocking("federation.plan", FederationOperations::plan)
                 .blocking("federation.breaker", FederationOperations::breaker);
+    }
+
+    public static void ruleChanges(OperationRegistry<SessionClient> registry) {
+        registry.blocking(
+                        "federation.rule.put",
+                        (c, f, a) ->
+                                RouteOperations.changed(
+                                        c, a, "created", c.federation().put(rule(f))))
+                .blocking(
+                        "federation.rule.remove",
+                        (c, f, a) ->
+                                RouteOperations.changed(
+                                        c, a, "removed", c.federation().remove(f.text("rule"))));
     }
 
     private static void status(FederationClient client, RequestFields fields, PendingReply answer) {

@@ -13,6 +13,7 @@ import io.mpreg.engine.session.core.PendingReply;
 import io.mpreg.engine.session.core.RequestFields;
 import io.mpreg.engine.session.core.SessionCore;
 import io.mpreg.engine.session.core.WireValues;
+import io.mpreg.engine.session.spi.SessionClient;
 import io.mpreg.engine.topic.TopicPattern;
 import java.time.Duration;
 import java.util.LinkedHashSet;
@@ -41,10 +42,20 @@ public final class RouteOperations {
                                         "stats", new TreeMap<>(session.client().routeStatistics())))
                 .blocking(
                         "route.policy.put",
-                        (s, f, a) -> a.ok("created", s.client().routing().put(policy(f))))
+                        (s, f, a) ->
+                                changed(
+                                        s.client(),
+                                        a,
+                                        "created",
+                                        s.client().routing().put(policy(f))))
                 .blocking(
                         "route.policy.remove",
-                        (s, f, a) -> a.ok("removed", s.client().routing().remove(f.text("policy"))))
+                        (s, f, a) ->
+                                changed(
+                                        s.client(),
+                                        a,
+                                        "removed",
+                                        s.client().routing().remove(f.text("policy"))))
                 .blocking(
                         "route.policies",
                         (s, f, a) ->
@@ -53,6 +64,11 @@ public final class RouteOperations {
                                         s.client().routing().policies().stream()
                                                 .map(RouteOperations::describe)
                                                 .toList()));
+    }
+
+    /** Answers a change of a policy or rule. A node with provisional changes makes no others. */
+    static void changed(SessionClient client, PendingReply answer, String field, boolean outcome) {
+        answer.ok(PendingReply.marked(client.hasProvisionalChanges(), field, outcome));
     }
 
     private static void explain(SessionCore session, RequestFields fields, PendingReply answer) {

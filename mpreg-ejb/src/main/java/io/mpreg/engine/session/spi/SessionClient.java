@@ -43,6 +43,13 @@ public interface SessionClient extends MpregClient {
         return false;
     }
 
+    /**
+     * Returns whether the node has changes of definitions that the registry of its cluster lacks.
+     */
+    default boolean hasProvisionalChanges() {
+        return false;
+    }
+
     /** Returns a burst, which groups consecutive publications of this session. */
     Burst burst();
 

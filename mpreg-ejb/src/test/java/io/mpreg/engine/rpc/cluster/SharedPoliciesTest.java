@@ -3,6 +3,8 @@ package io.mpreg.engine.rpc.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.mpreg.api.ErrorCode;
+import io.mpreg.api.MpregException;
 import io.mpreg.api.Priority;
 import io.mpreg.api.route.RouteKind;
 import io.mpreg.api.route.RoutePolicy;
@@ -58,16 +60,62 @@ class SharedPoliciesTest extends ClusterFixture {
     }
 
     @Test
-    void aNodeThatWasCutOffRevivesNothing() {
+    void aChangeBindsEveryNodeWhenItReturns() {
+        routing("a").put(STRICT);
+        assertThat(List.of("a", "b", "c")).allMatch(node -> policies(node).equals(List.of(STRICT)));
+        routing("b").remove("strict");
+        assertThat(List.of("a", "b", "c")).allMatch(node -> policies(node).isEmpty());
+    }
+
+    @Test
+    void aNodeThatIsCutOffRefusesChangesAndRevivesNothing() {
         routing("a").put(STRICT);
         nodes.network().isolate("a");
         pass(4000);
-        routing("b").remove("strict");
         RoutePolicy other = RoutePolicy.of("other", "x");
-        routing("a").put(other);
+        routing("b").remove("strict");
+        routing("b").put(other);
+        assertThatThrownBy(() -> routing("a").put(RoutePolicy.of("refused", "x")))
+                .isInstanceOfSatisfying(
+                        MpregException.class,
+                        e -> assertThat(e.code()).isEqualTo(ErrorCode.UNAVAILABLE))
+                .hasMessageContaining("routing policy 'refused'");
+        assertThatThrownBy(() -> routing("a").remove("other"))
+                .isInstanceOfSatisfying(
+                        MpregException.class,
+                        e -> assertThat(e.code()).isEqualTo(ErrorCode.UNAVAILABLE));
         nodes.network().heal();
         pass(4000);
         assertThat(policies("a")).containsExactly(other).isEqualTo(policies("c"));
+    }
+
+    @Test
+    void aRemovedPolicyStaysRemovedWhenANodeReturnsWithIt() {
+        RoutePolicy kept = RoutePolicy.of("kept", "x");
+        routing("a").put(STRICT);
+        routing("a").put(kept);
+        nodes.kill("c");
+        pass(4000);
+        routing("a").remove("strict");
+        nodes.kill("a");
+        nodes.kill("b");
+        nodes.start("c");
+        assertThat(policies("c")).containsExactly(STRICT, kept);
+        nodes.start("a", "b");
+        assertThat(List.of("a", "b", "c")).allMatch(node -> policies(node).equals(List.of(kept)));
+    }
+
+    @Test
+    void aPolicyThatIsPutTakesThePlaceOfAConfiguredOne() {
+        keys.put("mpreg.router.policy.own", "x");
+        nodes.start("d");
+        RoutePolicy earlier = RoutePolicy.of("earlier", "x");
+        RoutePolicy own = RoutePolicy.of("own", "y");
+        routing("a").put(earlier);
+        assertThat(routing("d").put(own)).isFalse();
+        assertThat(policies("d")).containsExactly(own, earlier);
+        assertThat(routing("a").remove("own")).isTrue();
+        assertThat(policies("d")).containsExactly(earlier);
     }
 
     @Test

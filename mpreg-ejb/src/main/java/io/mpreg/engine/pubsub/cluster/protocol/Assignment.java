@@ -8,40 +8,27 @@ import java.util.List;
  * The work that a message asks of the receiving node, beyond delivery to its plain subscribers.
  *
  * @param groups the groups that this node serves
- * @param queues the queues that store the message on this node
- * @param acks the acknowledgements that those queues require
  * @param ticket the number under which the sender expects a report; 0 for none
  * @param blocking whether the publisher waits for subscribers with the policy BLOCK
  * @param handovers the number of nodes that have passed it on for a group; above 0, only that group
  *     gets it
  */
-public record Assignment(
-        List<String> groups,
-        List<String> queues,
-        int acks,
-        long ticket,
-        boolean blocking,
-        int handovers) {
-    public static final Assignment NONE = new Assignment(List.of(), List.of(), 1, 0, false, 0);
+public record Assignment(List<String> groups, long ticket, boolean blocking, int handovers) {
+
+    public static final Assignment NONE = new Assignment(List.of(), 0, false, 0);
 
     /** Returns the assignment of a message that is passed on for a group. */
     public static Assignment handover(String group, int handovers) {
-        return new Assignment(List.of(group), List.of(), 1, 0, false, handovers);
+        return new Assignment(List.of(group), 0, false, handovers);
     }
 
     void write(BinaryWriter out) {
         TopicFrames.writeTexts(out, groups);
-        TopicFrames.writeTexts(out, queues);
-        out.number(acks).number(ticket).octet(blocking ? 1 : 0).number(handovers);
+        out.number(ticket).octet(blocking ? 1 : 0).number(handovers);
     }
 
     static Assignment read(BinaryReader in) {
         return new Assignment(
-                TopicFrames.readTexts(in),
-                TopicFrames.readTexts(in),
-                (int) in.number(),
-                in.number(),
-                in.octet() != 0,
-                (int) in.number());
+                TopicFrames.readTexts(in), in.number(), in.octet() != 0, (int) in.number());
     }
 }

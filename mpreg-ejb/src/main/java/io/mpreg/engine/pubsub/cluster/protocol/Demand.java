@@ -10,9 +10,7 @@ public enum Demand {
     /** Subscribers with the policy BLOCK, for which a publisher may have to wait. */
     BLOCKING("blocking-interest"),
     /** Persistent durable names, whose node must confirm guaranteed messages. */
-    PERSISTENT("persistent-interest"),
-    /** A queue binding; in the key, a blank and the queue's name follow the pattern. */
-    BINDING("binding");
+    PERSISTENT("persistent-interest");
 
     private final String kind;
 

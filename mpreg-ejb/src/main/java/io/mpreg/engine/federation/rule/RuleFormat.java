@@ -1,0 +1,37 @@
+package io.mpreg.engine.federation.rule;
+
+import io.mpreg.api.federation.FederationKind;
+import io.mpreg.api.federation.FederationRule;
+import io.mpreg.api.federation.HopStrategy;
+import io.mpreg.engine.federation.protocol.Records;
+import io.mpreg.wire.bin.BinaryReader;
+import io.mpreg.wire.bin.BinaryWriter;
+import java.util.Set;
+
+/** The bytes of a rule, as nodes store and exchange it. */
+public final class RuleFormat {
+
+    private RuleFormat() {}
+
+    public static void write(BinaryWriter out, FederationRule rule) {
+        Records.texts(out.text(rule.id()).text(rule.pattern()), rule.targets());
+        Records.list(out, rule.kinds(), kind -> Records.constant(out, kind));
+        Records.constant(
+                out.number(Integer.toUnsignedLong(rule.priority())).octet(rule.enabled() ? 1 : 0),
+                rule.strategy());
+        out.text(rule.stripPrefix()).text(rule.addPrefix());
+    }
+
+    public static FederationRule read(BinaryReader in) {
+        return new FederationRule(
+                in.text(),
+                in.text(),
+                Set.copyOf(Records.list(in, Records::id)),
+                Set.copyOf(Records.list(in, one -> Records.constant(one, FederationKind.values()))),
+                (int) in.number(),
+                in.octet() != 0,
+                Records.constant(in, HopStrategy.values()),
+                in.text(),
+                in.text());
+    }
+}
