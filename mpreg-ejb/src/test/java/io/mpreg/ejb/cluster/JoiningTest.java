@@ -37,7 +37,7 @@ class JoiningTest {
         assertThat(nodes.warnings(late.url()))
                 .singleElement()
                 .asString()
-                .contains("keeps trying and serves alone", "HTTP 404");
+                .contains("node a keeps trying", "HTTP 404");
         awaitView(a, nodes.start(late, "b"));
     }
 

@@ -24,13 +24,11 @@ import java.util.stream.Stream;
 final class ClusterExplainer {
     private final TopicPeers peers;
     private final UnifiedRouter router;
-
     private final RemoteInterests interests;
 
     ClusterExplainer(TopicPeers peers, UnifiedRouter router, RemoteInterests interests) {
         this.peers = peers;
         this.router = router;
-
         this.interests = interests;
         peers.cluster.onRequest(
                 TopicFrames.EXPLAIN,

@@ -144,7 +144,6 @@ final class Fanout implements Forwarder {
     private static final class Stop {
         final TopicPeer peer;
         List<String> groups = List.of();
-
         boolean blocks;
         boolean stores;
 
@@ -164,7 +163,6 @@ final class Fanout implements Forwarder {
         private final UnifiedMessage message;
         private final List<Target> targets;
         private final boolean blocking;
-
         private List<Stop> stops = List.of();
 
         /** The groups with candidates on other nodes. */
@@ -180,7 +178,6 @@ final class Fanout implements Forwarder {
             this.message = message;
             this.targets = route.targets();
             this.blocking = blocking;
-
             if (route.leavesNode() && travels(message.topic())) {
                 findNodes();
             }

@@ -121,7 +121,12 @@ public final class RegistryCopy {
                             + "' of cluster '"
                             + owner.cluster()
                             + "'; correct mpreg.node.data-dir, mpreg.node.id or mpreg.node.cluster. To bring its queues and messages into this cluster as this node's, "
-                            + REMEDY);
+                            + REMEDY
+                            + (writer.cluster().equals(owner.cluster())
+                                    ? ", and after the start run 'mpreg node forget "
+                                            + writer.node()
+                                            + "'"
+                                    : ""));
         }
     }
 
