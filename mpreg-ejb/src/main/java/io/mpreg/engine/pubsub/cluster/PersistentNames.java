@@ -4,6 +4,7 @@ import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.concurrent.Futures;
 import io.mpreg.engine.cluster.spi.Member;
+import io.mpreg.engine.cluster.spi.Standing;
 import io.mpreg.engine.log.LogText;
 import io.mpreg.engine.pubsub.cluster.protocol.NameHolder;
 import io.mpreg.engine.pubsub.cluster.protocol.TopicFrames;
@@ -296,17 +297,22 @@ final class PersistentNames {
                     () -> {
                         reviewing.remove(name);
                         Optional<Supplier<CompletableFuture<?>>> step = step(name);
-                        if (step.isPresent()
-                                && (peers.cluster.standing().isCurrent() || registry.actsAlone())
-                                && reviewing.add(name)) {
-                            step.get()
-                                    .get()
+                        if ((step.isEmpty() && !doubtful.containsKey(name))
+                                || !reviewing.add(name)) {
+                            return;
+                        }
+                        Standing standing = peers.cluster.standing();
+                        if (!standing.isCurrent() && !registry.actsAlone()) {
+                            standing.whenCurrent()
+                                    .whenComplete((current, failure) -> again(name, Duration.ZERO));
+                        } else if (step.isEmpty()) {
+                            again(name, RETRY);
+                        } else {
+                            CompletableFuture.completedFuture(step.get())
+                                    .thenCompose(Supplier::get)
                                     .whenComplete(
                                             (done, failure) ->
                                                     again(name, failure == null ? POLL : RETRY));
-                        } else if ((step.isPresent() || doubtful.containsKey(name))
-                                && reviewing.add(name)) {
-                            again(name, RETRY);
                         }
                     });
         }

@@ -1,5 +1,7 @@
 package io.mpreg.engine.registry.copy;
 
+import io.mpreg.api.ErrorCode;
+import io.mpreg.api.MpregException;
 import io.mpreg.engine.consensus.spi.ReplicaDisk;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
@@ -30,6 +32,7 @@ final class CopyLog {
     private final RegistryDisk disk;
     private List<Long> positions = new ArrayList<>();
     private long number;
+    private boolean failed;
 
     /** The bytes that may follow until the next checkpoint. */
     private long room;
@@ -84,8 +87,14 @@ final class CopyLog {
     /** Returns when a record is on stable storage. */
     void append(byte[] record, boolean checkpoint) {
         long left = checkpoint ? (long) SLACK + record.length : room - record.length - HEADER;
-        room = 0;
         ReplicaDisk journal = disk.forWriting();
+        if (failed && journal.isFull()) {
+            // Further attempts would use up the reserve, and then block.
+            throw MpregException.of(
+                    ErrorCode.STORAGE_FULL, "the journal of the registry waits for space");
+        }
+        room = 0;
+        failed = true;
         int size = Math.min(PART_BYTES, journal.maxRecordBytes() - HEADER);
         int count = (record.length + size - 1) / size;
         int older = positions.size();
@@ -109,5 +118,6 @@ final class CopyLog {
         }
         journal.flush();
         room = left;
+        failed = false;
     }
 }
