@@ -33,7 +33,7 @@ public record AlertSettings(
     }
 
     public static AlertSettings defaults() {
-        return new AlertSettings(Map.of(), 0.1, Duration.ofSeconds(10), Duration.ofDays(365));
+        return new AlertSettings(Map.of(), 0.1, Duration.ofSeconds(10), Duration.ofHours(24));
     }
 
     public Thresholds of(AlertType type) {

@@ -55,9 +55,6 @@ class ReleasedClusterDataTest {
     private static final List<String> NAMES = List.of("index", "reader", "archive");
     private static final List<String> RULES = List.of("again.#", "changed.again", "quakes.#");
 
-    /** The queue that has a test of its own. */
-    private static final String DELETED_LATE = "deleted-late";
-
     private NodesOnFiles nodes;
 
     @BeforeEach
@@ -140,7 +137,6 @@ class ReleasedClusterDataTest {
         expectEverything();
         TopicClient topics = nodes.client(order.substring(2)).topics();
         assertThat(nodes.call(() -> topics.publish(guaranteed("orders.eu"))).queues())
-                .filteredOn(queue -> !queue.equals(DELETED_LATE))
                 .containsExactlyInAnyOrderElementsOf(QUEUES);
         assertThat(nodes.call(() -> topics.publish(guaranteed("news.eu"))).durables())
                 .hasSameElementsAs(NAMES);
@@ -150,8 +146,12 @@ class ReleasedClusterDataTest {
     @Test
     void aReplicatedQueueStaysDeletedThoughAStoppedReplicaStillHasIt() throws IOException {
         startAll();
-        assertThat(nodes.call(() -> nodes.client("a").queues().list()))
-                .doesNotContain(DELETED_LATE);
+        awaitTheLeadersVerdict();
+        nodes.close();
+        ALL.forEach(nodes::start);
+        nodes.awaitCurrent();
+        assertThat(nodes.call(() -> nodes.client("c").queues().list()))
+                .doesNotContain("deleted-late");
     }
 
     @Test
@@ -214,10 +214,21 @@ class ReleasedClusterDataTest {
         expectNews("a", "index");
     }
 
+    /* A queue in the log of a replica is listed until its group has a leader. */
+    private void awaitTheLeadersVerdict() {
+        for (String node : ALL) {
+            nodes.eventually(
+                    () ->
+                            assertThat(nodes.call(() -> nodes.client(node).queues().list()))
+                                    .doesNotContain("deleted-late"));
+        }
+    }
+
     private void expectEverything() {
+        awaitTheLeadersVerdict();
         for (String node : ALL) {
             assertThat(nodes.call(() -> nodes.client(node).queues().list()))
-                    .filteredOn(queue -> !queue.startsWith("mpreg.") && !queue.equals(DELETED_LATE))
+                    .filteredOn(queue -> !queue.startsWith("mpreg."))
                     .containsExactlyElementsOf(QUEUES);
             assertThat(patterns(node)).isEqualTo(RULES);
         }

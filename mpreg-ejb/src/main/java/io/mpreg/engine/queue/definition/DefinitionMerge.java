@@ -27,7 +27,9 @@ record DefinitionMerge(QueueSettings defaults) implements DefinitionKind.Merger 
         QueueDefinition other = QueueDefinition.of(arriving.value());
         if (!Collections.disjoint(present.ids(), arriving.ids())) {
             // Both are states of one queue, and neither is known to be the later.
-            return join(one, other, false).toBytes();
+            return join(one, other, false)
+                    .asTentative(one.tentative() && other.tentative())
+                    .toBytes();
         }
         return (rank(other) > rank(one) ? join(other, one, true) : join(one, other, true))
                 .toBytes();

@@ -20,6 +20,8 @@ import java.util.stream.Stream;
  *     waiting messages yet
  * @param bindings one for each pattern
  * @param maker the user or application that made it; empty for none
+ * @param tentative true if only the log of a replica tells of the queue, which may have missed its
+ *     deletion. The group's leader decides, and any change confirms it.
  */
 public record QueueDefinition(
         String name,
@@ -28,7 +30,24 @@ public record QueueDefinition(
         List<String> groups,
         List<String> inheriting,
         List<QueueBinding> bindings,
-        String maker) {
+        String maker,
+        boolean tentative) {
+    // The kinds of home, as stored.
+    private static final int AT_NODE = 0;
+    private static final int AT_GROUP = 1;
+    private static final int TENTATIVELY_AT_GROUP = 2;
+
+    private QueueDefinition(
+            String name,
+            QueueHome home,
+            QueueSettings settings,
+            List<String> groups,
+            List<String> inheriting,
+            List<QueueBinding> bindings,
+            String maker) {
+        this(name, home, settings, groups, inheriting, bindings, maker, false);
+    }
+
     /** Returns the definition of a stored queue. */
     public static QueueDefinition of(QueueHome home, StoredQueue queue) {
         return new QueueDefinition(
@@ -58,6 +77,11 @@ public record QueueDefinition(
         return queue.bindings().equals(bindings)
                 && queue.groupNames().containsAll(groups)
                 && QueueArguments.changed(settings, queue.settings()).equals(queue.settings());
+    }
+
+    QueueDefinition asTentative(boolean value) {
+        return new QueueDefinition(
+                name, home, settings, groups, inheriting, bindings, maker, value);
     }
 
     public QueueDefinition at(QueueHome next) {
@@ -108,23 +132,32 @@ public record QueueDefinition(
                 out -> {
                     ReplicaCodec.putBytes(out, RecordForms.bytes(toStored(0)))
                             .number(settings.replicas())
-                            .octet(home.replicated() ? 1 : 0)
+                            .octet(homeKind())
                             .text(home.id());
                     ReplicaCodec.putList(out, inheriting, (group, to) -> to.text(group));
                 });
+    }
+
+    private int homeKind() {
+        if (!home.replicated()) {
+            return AT_NODE;
+        }
+        return tentative ? TENTATIVELY_AT_GROUP : AT_GROUP;
     }
 
     public static QueueDefinition of(byte[] bytes) {
         BinaryReader in = ReplicaCodec.read(bytes);
         StoredQueue queue =
                 RecordForms.queue(ReplicaCodec.bytes(in)).withReplicas((int) in.number());
+        int homeKind = in.octet();
         return new QueueDefinition(
                 queue.name(),
-                new QueueHome(in.octet() != 0, in.text()),
+                new QueueHome(homeKind != AT_NODE, in.text()),
                 queue.settings(),
                 queue.groupNames(),
                 ReplicaCodec.list(in, BinaryReader::text),
                 queue.bindings(),
-                queue.owner());
+                queue.owner(),
+                homeKind == TENTATIVELY_AT_GROUP);
     }
 }

@@ -212,12 +212,32 @@ public final class QueueDefinitions {
                 .thenApply(Registry.Update::changed);
     }
 
+    /** Deletes a queue that its group does not have, unless a change has confirmed it. */
+    public CompletableFuture<Boolean> deleteIfTentative(String name) {
+        return registry.maintain(
+                        kind,
+                        name,
+                        present ->
+                                present.map(Definition::value)
+                                        .filter(value -> !QueueDefinition.of(value).tentative()))
+                .thenApply(Registry.Update::changed);
+    }
+
     private static boolean isSame(Definition present, KnownQueue queue) {
         return !Collections.disjoint(present.ids(), queue.ids());
     }
 
     /** Imports queues that this node has found at a home. */
     public void offer(QueueHome home, Collection<StoredQueue> found) {
+        offer(home, found, false);
+    }
+
+    /** Imports the queues in the log of a replica, which may be behind its group. */
+    public void offerTentatively(String group, Collection<StoredQueue> found) {
+        offer(QueueHome.group(group), found, true);
+    }
+
+    private void offer(QueueHome home, Collection<StoredQueue> found, boolean tentative) {
         Map<String, Definition> all = new LinkedHashMap<>();
         found.forEach(
                 queue ->
@@ -225,7 +245,9 @@ public final class QueueDefinitions {
                                 queue.name(),
                                 Definition.provisional(
                                         home.idOf(queue),
-                                        QueueDefinition.of(home, queue).toBytes())));
+                                        QueueDefinition.of(home, queue)
+                                                .asTentative(tentative)
+                                                .toBytes())));
         registry.offer(kind, all);
     }
 }

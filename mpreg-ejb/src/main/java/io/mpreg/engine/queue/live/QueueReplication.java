@@ -71,6 +71,11 @@ public interface QueueReplication {
                         + " nodes, but this node is in no cluster; set mpreg.cluster.seeds, or ask for 1");
     }
 
+    /** Returns whether a group has a queue. It fails unless this node leads it and has read it. */
+    default CompletableFuture<Boolean> has(String group, String name) {
+        return CompletableFuture.completedFuture(false);
+    }
+
     /** Stores a queue in a group that this node leads; the result is false if it is there. */
     default CompletableFuture<Boolean> create(String group, StoredQueue queue) {
         return CompletableFuture.completedFuture(false);

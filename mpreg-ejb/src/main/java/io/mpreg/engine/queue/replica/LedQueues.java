@@ -95,6 +95,15 @@ final class LedQueues {
         return queue;
     }
 
+    CompletableFuture<Boolean> has(String name) {
+        return CompletableFuture.supplyAsync(
+                () -> {
+                    checkAttached();
+                    return queues.containsKey(name);
+                },
+                serial);
+    }
+
     /** Creates a queue; the result is false if it exists. */
     CompletableFuture<Boolean> create(StoredQueue wanted) {
         return CompletableFuture.completedFuture(wanted).thenComposeAsync(this::define, serial);

@@ -210,6 +210,13 @@ public final class ReplicatedQueues implements QueueReplication {
     }
 
     @Override
+    public CompletableFuture<Boolean> has(String group, String name) {
+        return Optional.ofNullable(led.get(group))
+                .map(queues -> queues.has(name))
+                .orElseGet(() -> CompletableFuture.failedFuture(notLeader(name)));
+    }
+
+    @Override
     public CompletableFuture<Boolean> create(String group, StoredQueue queue) {
         return leading(group, queue.name()).create(queue);
     }

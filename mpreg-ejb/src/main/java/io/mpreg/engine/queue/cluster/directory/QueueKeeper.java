@@ -6,7 +6,6 @@ import io.mpreg.engine.cluster.spi.Member;
 import io.mpreg.engine.queue.definition.KnownQueue;
 import io.mpreg.engine.queue.definition.QueueDefinition;
 import io.mpreg.engine.queue.definition.QueueDefinitions;
-import io.mpreg.engine.queue.definition.QueueHome;
 import io.mpreg.engine.queue.live.LiveQueue;
 import io.mpreg.engine.queue.spi.StoredQueue;
 import io.mpreg.engine.queue.state.QueueContents;
@@ -18,6 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -37,7 +37,7 @@ import org.jspecify.annotations.Nullable;
  * the registry does not know                 imported
  * has its home here                          given the registry's settings, bindings and groups
  * has its home elsewhere                     merged into that one
- * a queue whose home is here, but no store   created empty
+ * a queue whose home is here, but no store   created empty; deleted if only a lagging replica has told of it
  * </pre>
  *
  * <p><b>Threads.</b> Thread-safe. One name is looked at by one worker at a time.
@@ -100,10 +100,7 @@ public final class QueueKeeper {
                         .filter(queue -> fresh || !isKnown(new HeldQueue(context.here(), queue)))
                         .map(LiveQueue::definition)
                         .toList());
-        context.host()
-                .replication()
-                .restored()
-                .forEach((group, queues) -> definitions.offer(QueueHome.group(group), queues));
+        context.host().replication().restored().forEach(definitions::offerTentatively);
         directory.watch(this::check);
         registry.onCurrent(() -> context.execute(this::checkAll));
         registry.keepLapseWhile(() -> !surveyed.get() || looking.get() > 0 || !salvaging.isEmpty());
@@ -264,6 +261,19 @@ public final class QueueKeeper {
         StoredQueue empty = known.definition().toStored(known.id());
         if (!context.cluster().standing().isCurrent() && !registry.actsAlone()) {
             postponed.add(known.name());
+        } else if (known.definition().tentative()) {
+            postponed.add(known.name());
+            if (!known.provisional() && reporting.add(known.name())) {
+                context.host()
+                        .replication()
+                        .has(known.home().id(), known.name())
+                        .thenCompose(
+                                has ->
+                                        has
+                                                ? CompletableFuture.completedFuture(false)
+                                                : definitions.deleteIfTentative(known.name()))
+                        .whenComplete((deleted, failure) -> reporting.remove(known.name()));
+            }
         } else if (known.home().replicated()) {
             context.host()
                     .replication()
