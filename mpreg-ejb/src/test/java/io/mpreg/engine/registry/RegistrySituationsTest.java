@@ -16,6 +16,7 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -319,6 +320,29 @@ class RegistrySituationsTest {
                 .filteredOn(group -> group.queues().contains("r"))
                 .singleElement()
                 .matches(group -> group.nodes().size() == 3 && group.isHealthy());
+    }
+
+    @Test
+    void aGroupCountsAsLostWhileItsSurvivorStillTakesItselfForTheLeader() {
+        lab.form("a", "b", "c").at("a").create(QueueSpec.builder("r").replicas(3).build());
+        lab.send("a", "r", QueueMessage.of(1));
+        lab.pass(1_000);
+        String leader = lab.client("a").replicas().groups().get(0).leader().orElseThrow();
+        lab.kill(
+                Stream.of("a", "b", "c")
+                        .filter(node -> !node.equals(leader))
+                        .toArray(String[]::new));
+        for (int waited = 0;
+                waited < 20_000 && lab.repair(leader).losses().groups().isEmpty();
+                waited += 50) {
+            lab.pass(50);
+        }
+        assertThat(lab.client(leader).replicas().groups().get(0).leader()).contains(leader);
+
+        lab.pass(10_000);
+        assertThat(lab.repair(leader).recover().groups()).hasSize(1);
+        assertThat(lab.waiting(leader, "r")).containsExactly(1);
+        assertThat(lab.repair(leader).losses().groups()).isEmpty();
     }
 
     @Test

@@ -1,6 +1,7 @@
 package io.mpreg.engine.queue.replica;
 
 import io.mpreg.engine.consensus.ConsensusGroups;
+import io.mpreg.engine.consensus.GroupDirectory;
 import io.mpreg.engine.consensus.spi.LostGroup;
 import io.mpreg.engine.queue.definition.KnownQueue;
 import io.mpreg.engine.queue.definition.QueueDefinitions;
@@ -24,11 +25,7 @@ public record LostGroups(ReplicatedQueues replicas, QueueDefinitions definitions
                 .filter(QueueHome::replicated)
                 .map(QueueHome::id)
                 .sorted()
-                .filter(
-                        group ->
-                                groups.directory().leader(group).isEmpty()
-                                        && groups.directory().holders(group).size()
-                                                <= size(group) / 2)
+                .filter(this::lacksMajority)
                 .map(
                         group ->
                                 new LostGroup(
@@ -36,6 +33,21 @@ public record LostGroups(ReplicatedQueues replicas, QueueDefinitions definitions
                                         groups.recovery().best(group),
                                         definitions.at(QueueHome.group(group))))
                 .toList();
+    }
+
+    /* A leader goes on announcing itself for some seconds after its followers have gone. */
+    private boolean lacksMajority(String group) {
+        GroupDirectory directory = replicas.groups().directory();
+        int members =
+                directory.all().stream()
+                        .filter(
+                                known ->
+                                        known.status().id().equals(group)
+                                                && known.leader().isPresent())
+                        .mapToInt(known -> known.status().members().size())
+                        .findFirst()
+                        .orElseGet(() -> size(group));
+        return directory.holders(group).size() <= members / 2;
     }
 
     private int size(String group) {
