@@ -146,6 +146,22 @@ final class ClientSends {
                         content(message.topic(), message),
                         terms,
                         message.timeToLive().isPresent());
+        return dependsOnAbsence(name, message)
+                ? topicSending.whenKnown(
+                        send.content().size(), () -> dispatch(name, message, send, false))
+                : dispatch(name, message, send, drive);
+    }
+
+    /* A send leaves the cluster if the queue does not exist, which only a current node can tell. */
+    private boolean dependsOnAbsence(String name, QueueMessage message) {
+        return exported != null
+                && !topicSending.knowsAll()
+                && message.headers().get(UnifiedMessage.TARGET_CLUSTER).isEmpty()
+                && !destination(name, message).equals(name);
+    }
+
+    private CompletableFuture<SendReceipt> dispatch(
+            String name, QueueMessage message, QueueSend send, boolean drive) {
         String destination = destination(name, message);
         if (exported != null && !destination.equals(name)) {
             return exported.send(
@@ -182,14 +198,19 @@ final class ClientSends {
         DeliveryTerms terms = SendTerms.of(withDefaults(message), shared);
         MessageContent content = content(Optional.of(topic), message);
         Ulid id = id(message);
-        return exported == null
-                ? routeHere(topic, message, strategy, terms, content, id)
-                : exported.route(
-                        context.caller(),
-                        strategy,
-                        message.messageId(id),
-                        content,
-                        () -> routeHere(topic, message, strategy, terms, content, id));
+        Supplier<CompletableFuture<RoutedReceipt>> here =
+                () -> routeHere(topic, message, strategy, terms, content, id);
+        return topicSending.whenKnown(
+                content.size(),
+                exported == null
+                        ? here
+                        : () ->
+                                exported.route(
+                                        context.caller(),
+                                        strategy,
+                                        message.messageId(id),
+                                        content,
+                                        here));
     }
 
     private CompletableFuture<RoutedReceipt> routeHere(
@@ -227,6 +248,9 @@ final class ClientSends {
         authorizeSend(queue);
         SendTerms.of(message, shared);
         content(message.topic(), message);
+        if (dependsOnAbsence(queue, message)) {
+            topicSending.awaitBindings();
+        }
         String destination = destination(queue, message);
         engine.require(destination, permissions);
         return destination;
@@ -238,6 +262,7 @@ final class ClientSends {
         permissions.authorize(Action.SEND, topic);
         SendTerms.of(message, shared);
         MessageContent content = content(message.topic(), message);
+        topicSending.awaitBindings();
         Supplier<List<String>> here =
                 () ->
                         topicSending.choose(

@@ -35,6 +35,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Supplier;
 
 /**
  * Sends to the queues that are bound to a topic.
@@ -61,18 +62,28 @@ final class TopicSender {
         this.choice = new QueueSelector(engine, shared);
     }
 
+    /** Sends by the bindings that this node has; call it through {@link #whenKnown}. */
     CompletableFuture<RoutedReceipt> send(
             TopicName topic,
             SendStrategy strategy,
             MessageContent content,
             Ulid id,
             CopySender sender) {
-        Routed routed = new Routed(topic, strategy, content, id, sender, false);
+        return attempt(new Routed(topic, strategy, content, id, sender, false), 0);
+    }
+
+    /** Returns whether this node knows all queues and bindings, and holds no earlier message. */
+    boolean knowsAll() {
         ClusterQueues cluster = engine.cluster();
-        if (cluster == null || cluster.gate.isOpen()) {
-            return attempt(routed, 0);
-        }
-        return cluster.gate.pass(content.size(), () -> attempt(routed, 0));
+        return cluster == null || cluster.gate.isOpen();
+    }
+
+    /** Routes a message of a size as soon as this node {@link #knowsAll}. */
+    <T> CompletableFuture<T> whenKnown(int size, Supplier<CompletableFuture<T>> routing) {
+        ClusterQueues cluster = engine.cluster();
+        return cluster == null || cluster.gate.isOpen()
+                ? routing.get()
+                : cluster.gate.pass(size, routing);
     }
 
     /** Returns the names of the queues that a send would reach, and sends nothing. */
@@ -90,7 +101,6 @@ final class TopicSender {
                     sender.authorizeUnlessDenied(Action.SEND, queue);
                     return unsent;
                 };
-        awaitBindings();
         return StoreWait.await(attempt(new Routed(topic, strategy, content, id, check, true), 0))
                 .queues();
     }

@@ -172,7 +172,8 @@ public final class ClusterRegistry implements SharedRegistry, AutoCloseable {
 
     @Override
     public boolean isDeleted(long id) {
-        return copy.isDeleted(id);
+        // With the deletion, the caller sees the definitions of the same change.
+        return copy.isDeleted(id) && copy.isDeletedAfterChange(id);
     }
 
     @Override
@@ -213,6 +214,11 @@ public final class ClusterRegistry implements SharedRegistry, AutoCloseable {
     @Override
     public boolean isWritable() {
         return member.leader().isPresent() && member.missesNothing();
+    }
+
+    @Override
+    public boolean othersImport() {
+        return member.othersImport();
     }
 
     @Override

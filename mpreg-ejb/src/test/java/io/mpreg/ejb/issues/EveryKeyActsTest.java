@@ -60,6 +60,7 @@ class EveryKeyActsTest {
                     "PUT",
                     "DENY",
                     "PERMISSIVE",
+                    "REFUSE",
                     "anonymous",
                     "https://shop.example",
                     "prices PUT",

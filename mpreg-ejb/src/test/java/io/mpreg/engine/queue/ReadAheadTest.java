@@ -11,6 +11,7 @@ import io.mpreg.api.queue.QueueType;
 import io.mpreg.api.queue.Refusal;
 import io.mpreg.engine.journal.SimJournal;
 import io.mpreg.engine.queue.capacity.BoundedCounter;
+import io.mpreg.engine.queue.state.QueueState;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -212,7 +213,8 @@ class ReadAheadTest {
             if (random.nextInt(10) == 0) {
                 String queue = QUEUES.get(random.nextInt(2));
                 world.client.browse(queue, 10_000).forEach(m -> gone.add(m.messageId()));
-                world.client.purge(queue);
+                // A client would wait for the journal, which has no thread here.
+                world.engine.get(queue).call(QueueState::purge);
             }
         }
 

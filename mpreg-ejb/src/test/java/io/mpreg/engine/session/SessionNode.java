@@ -1,7 +1,9 @@
 package io.mpreg.engine.session;
 
 import io.mpreg.api.Attachment;
+import io.mpreg.api.ErrorCode;
 import io.mpreg.api.Guarantee;
+import io.mpreg.api.MpregException;
 import io.mpreg.api.NodeInfo;
 import io.mpreg.api.cache.CacheClient;
 import io.mpreg.api.federation.FederationClient;
@@ -192,7 +194,7 @@ public final class SessionNode implements AutoCloseable {
     private final class Client implements SessionClient {
         @Override
         public ClusterAdministration clusterAdministration() {
-            throw new UnsupportedOperationException();
+            throw MpregException.of(ErrorCode.UNAVAILABLE, "this node has no registry");
         }
 
         private final ClientContext context;

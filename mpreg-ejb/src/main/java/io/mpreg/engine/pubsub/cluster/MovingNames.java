@@ -161,15 +161,16 @@ public final class MovingNames implements NameWatcher {
                             .anyMatch(claim::staysBeside)) {
                         claim = claim.asPerNode();
                     }
-                    claims.put(name, claim);
-                    peers.cluster
-                            .catalog()
-                            .put(NameClaim.KIND, name, TopicFrames.body(claim::write));
+                    // First, or a review would take this copy for one that is not persistent.
                     if (subscriber.isPersistent() && !claim.perNode()) {
                         persistent.announce(name, describe(name, subscriber));
                     } else {
                         persistent.withdraw(name);
                     }
+                    claims.put(name, claim);
+                    peers.cluster
+                            .catalog()
+                            .put(NameClaim.KIND, name, TopicFrames.body(claim::write));
                     return subscriber;
                 });
     }

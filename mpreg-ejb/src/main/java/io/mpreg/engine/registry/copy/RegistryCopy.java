@@ -152,6 +152,11 @@ public final class RegistryCopy {
         return content.isDeleted(id);
     }
 
+    /** Works like {@link #isDeleted}, but waits for a change that is being applied. */
+    public synchronized boolean isDeletedAfterChange(long id) {
+        return content.isDeleted(id);
+    }
+
     /** Returns the number of definitions and deletions that the registry does not have yet. */
     public int provisional() {
         return content.provisional.size() + content.deleted.size();
@@ -243,7 +248,11 @@ public final class RegistryCopy {
         if (unstored || log.filter(CopyLog::needsCheckpoint).isPresent()) {
             checkpoint();
         }
+        // A record whose write has failed may still reach the disk; a checkpoint then supersedes
+        // it.
+        unstored = true;
         log.ifPresent(disk -> disk.append(record.toBytes(owner), false));
+        unstored = false;
         report(content.apply(record));
         return new Registry.Update(present, true);
     }

@@ -52,6 +52,7 @@ final class LeaderFollower {
 
     private final RegistryContext context;
     private final Founding founding;
+    private volatile long changedAt = Long.MIN_VALUE;
     private volatile Optional<Leader> leader = Optional.empty();
     private volatile boolean synced;
     private volatile long leaseEnd = Long.MIN_VALUE;
@@ -79,6 +80,11 @@ final class LeaderFollower {
     /** Returns the monotonic time at which the timed lease ends. */
     long leaseEnd() {
         return leaseEnd;
+    }
+
+    /** Returns the monotonic time of the last change that this node has got. */
+    long changedAt() {
+        return changedAt;
     }
 
     Stage stage() {
@@ -206,6 +212,10 @@ final class LeaderFollower {
                                             old.label(),
                                             from.lineage.label(),
                                             from.member.node()));
+            if (delta.whole().isPresent() || !delta.isEmpty()) {
+                // Before anybody can see the change.
+                changedAt = context.now();
+            }
             context.copy.follow(delta);
             leaseEnd = askedAt + renewal.leaseMs();
             synced = true;

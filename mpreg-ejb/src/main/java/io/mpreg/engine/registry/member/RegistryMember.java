@@ -1,9 +1,13 @@
 package io.mpreg.engine.registry.member;
 
+import io.mpreg.api.ErrorCode;
+import io.mpreg.api.MpregException;
+import io.mpreg.concurrent.Futures;
 import io.mpreg.engine.cluster.spi.Discovery;
 import io.mpreg.engine.cluster.spi.Member;
 import io.mpreg.engine.cluster.spi.Standing;
 import io.mpreg.engine.consensus.spi.ReplicaCodec;
+import io.mpreg.engine.log.LogText;
 import io.mpreg.engine.registry.copy.RegistryCopy;
 import io.mpreg.engine.registry.spi.Registry;
 import io.mpreg.engine.registry.state.DefinitionKey;
@@ -11,7 +15,9 @@ import io.mpreg.engine.registry.state.Lineage;
 import io.mpreg.engine.registry.state.Proposal;
 import io.mpreg.engine.registry.state.RegistryFrames;
 import io.mpreg.engine.registry.state.Renewal;
+import java.lang.System.Logger;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -28,6 +34,8 @@ import org.jspecify.annotations.Nullable;
  * <p><b>Threads.</b> Thread-safe.
  */
 public final class RegistryMember {
+    private static final Logger LOG = System.getLogger(RegistryMember.class.getName());
+
     /**
      * The time between two steps while the node is not current. Otherwise the leader's answers
      * drive them.
@@ -47,12 +55,11 @@ public final class RegistryMember {
     final Currency currency;
     private final AtomicBoolean outdated = new AtomicBoolean(true);
     private volatile Neighbours neighbours = new Neighbours(List.of(), Map.of());
-    private volatile long changedAt = Long.MIN_VALUE;
     private volatile boolean started;
 
     // Used by the loop.
     private @Nullable MemberReport announced;
-    private long seenIndex;
+    private boolean tooLarge;
     private boolean importing;
     private long tickAt = Long.MIN_VALUE;
 
@@ -61,7 +68,6 @@ public final class RegistryMember {
         founding = new Founding(context);
         follower = new LeaderFollower(context, founding);
         currency = new Currency(context, follower);
-        seenIndex = context.copy.agreed().index();
     }
 
     public RegistryContext context() {
@@ -99,10 +105,6 @@ public final class RegistryMember {
             return;
         }
         context.copy.storeAgain();
-        if (context.copy.agreed().index() != seenIndex) {
-            seenIndex = context.copy.agreed().index();
-            changedAt = context.now();
-        }
         announce();
         follower.choose(neighbours);
         founding.step(neighbours);
@@ -167,6 +169,7 @@ public final class RegistryMember {
                                                 context.copy.imported(part, answer.refused());
                                                 importing = false;
                                             } else {
+                                                reportTooLarge(part, failure);
                                                 context.schedule(
                                                         TICK,
                                                         () ->
@@ -174,6 +177,25 @@ public final class RegistryMember {
                                                                         () -> importing = false));
                                             }
                                         }));
+    }
+
+    private void reportTooLarge(RegistryCopy.ImportStep part, @Nullable Throwable failure) {
+        if (!tooLarge
+                && failure != null
+                && Futures.unwrap(failure) instanceof MpregException refused
+                && refused.code() == ErrorCode.PAYLOAD_TOO_LARGE) {
+            tooLarge = true;
+            part.definitions().entrySet().stream()
+                    .max(Comparator.comparingInt(one -> one.getValue().definition().value().length))
+                    .ifPresent(
+                            largest ->
+                                    LOG.log(
+                                            Logger.Level.ERROR,
+                                            "this node cannot import the {0} ''{1}'', and does not become current: {2}",
+                                            largest.getKey().kind(),
+                                            LogText.of(largest.getKey().key()),
+                                            refused.getMessage()));
+        }
     }
 
     CompletableFuture<Proposal.Outcome> propose(Member leader, Proposal proposal) {
@@ -193,7 +215,7 @@ public final class RegistryMember {
 
     /** Returns whether the copy has a change that some current node may still lack. */
     boolean hasChangedLately() {
-        return context.now() - Renewal.LEASE_MS <= changedAt;
+        return context.now() - Renewal.LEASE_MS <= follower.changedAt();
     }
 
     /** Changes a definition; only a change for a client may be provisional. */
@@ -220,6 +242,12 @@ public final class RegistryMember {
     /** Returns the leader that answers this node. */
     public Optional<Member> leader() {
         return follower.leader();
+    }
+
+    public boolean othersImport() {
+        return context.lineage().stream()
+                .flatMap(mine -> Neighbours.of(context.cluster).importingInto(mine).stream())
+                .anyMatch(node -> !node.equals(context.self()));
     }
 
     public boolean missesNothing() {

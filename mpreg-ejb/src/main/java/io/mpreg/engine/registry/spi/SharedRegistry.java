@@ -18,6 +18,9 @@ public interface SharedRegistry extends Registry {
     /** Returns whether a change would now be agreed on by the cluster. */
     boolean isWritable();
 
+    /** Returns whether another member has definitions that the registry does not have yet. */
+    boolean othersImport();
+
     /** Returns whether a change would now be provisional. */
     boolean actsAlone();
 

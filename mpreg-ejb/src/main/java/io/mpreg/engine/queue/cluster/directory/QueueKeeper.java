@@ -3,6 +3,7 @@ package io.mpreg.engine.queue.cluster.directory;
 import io.mpreg.api.MpregException;
 import io.mpreg.concurrent.SerialExecutor;
 import io.mpreg.engine.cluster.spi.Member;
+import io.mpreg.engine.log.LogText;
 import io.mpreg.engine.queue.definition.KnownQueue;
 import io.mpreg.engine.queue.definition.QueueDefinition;
 import io.mpreg.engine.queue.definition.QueueDefinitions;
@@ -45,6 +46,7 @@ import org.jspecify.annotations.Nullable;
 public final class QueueKeeper {
     private static final Logger LOG = System.getLogger(QueueKeeper.class.getName());
     private static final int THREADS = 2;
+    private static final int MAX_REPORTED = 100;
 
     private final OwnerContext context;
     private final QueueDirectory directory;
@@ -68,6 +70,9 @@ public final class QueueKeeper {
 
     /** The queues that are being handed to this node. */
     private final Set<String> arriving = ConcurrentHashMap.newKeySet();
+
+    /** The queues whose failed creation is in the log. */
+    private final Set<String> uncreated = ConcurrentHashMap.newKeySet();
 
     private final AtomicBoolean counted = new AtomicBoolean();
     private final AtomicBoolean surveyed = new AtomicBoolean();
@@ -241,6 +246,8 @@ public final class QueueKeeper {
      * its name now.
      */
     private boolean remove(HeldQueue held) {
+        // The queue that replaces it may come in a later part of an import.
+        boolean undecided = registry.othersImport();
         // The registry is asked, because the definitions follow it a moment later.
         boolean replaced =
                 definitions
@@ -248,7 +255,7 @@ public final class QueueKeeper {
                         .filter(home -> !home.equals(held.home()))
                         .isPresent();
         OptionalLong lapse = registry.lapsedAt();
-        if (replaced
+        if ((replaced || undecided)
                 && lapse.isPresent()
                 && held.queue().call(state -> QueueContents.hasSince(state, lapse.getAsLong()))) {
             return false;
@@ -283,7 +290,23 @@ public final class QueueKeeper {
             if (!counted.get()) {
                 missing();
             }
+            createHere(empty);
+        }
+    }
+
+    private void createHere(StoredQueue empty) {
+        try {
             context.host().adopt(empty);
+            uncreated.remove(empty.name());
+        } catch (MpregException e) {
+            if (uncreated.size() < MAX_REPORTED && uncreated.add(empty.name())) {
+                LOG.log(
+                        Logger.Level.WARNING,
+                        "this node cannot create its queue ''{0}'', and keeps trying: {1}",
+                        LogText.of(empty.name()),
+                        e.getMessage());
+            }
+            throw e;
         }
     }
 

@@ -164,8 +164,14 @@ final class QueueArrivals {
             return null;
         }
         keeper.arriving(name, true);
+        LiveQueue queue;
+        try {
+            queue = context.host().adopt(definition);
+        } catch (MpregException e) {
+            keeper.arriving(name, handOvers.containsKey(name));
+            throw e;
+        }
         handOvers.put(name, new HandOver(from, context.now()));
-        LiveQueue queue = context.host().adopt(definition);
         return queue.pin() ? queue : null;
     }
 }
