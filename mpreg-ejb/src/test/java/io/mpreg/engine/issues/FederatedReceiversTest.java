@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.mpreg.api.MpregClient;
 import io.mpreg.api.queue.QueueBinding;
+import io.mpreg.api.queue.QueueClient;
 import io.mpreg.api.queue.QueueMessage;
 import io.mpreg.api.queue.QueueSpec;
 import io.mpreg.api.queue.SendStrategy;
@@ -58,6 +59,28 @@ class FederatedReceiversTest extends FederationFixture {
         long before = world.time().millis();
         useAtOnce("a-2", "b-2");
         assertThat(world.time().millis() - before).as("no wait timed out").isLessThan(2_000);
+    }
+
+    @Test
+    void aNodeThatIsNotCurrentExportsNothingThatMayHaveAQueueInItsCluster() {
+        List.of("a-1", "a-2", "a-3").forEach(node -> start(node, "b", QUAKES));
+        start("b", "a-1");
+        world.advance(6_000);
+        bind("b", "quakes.jobs", "quakes.weak");
+        world.network().isolate("a-3");
+        world.advance(6_000);
+        bind("a-1", "quakes.jobs", "quakes.weak");
+
+        QueueClient late = world.client("a-3").queues();
+        var direct = late.sendAsync("quakes.jobs", QueueMessage.of(1));
+        var routed = late.sendViaAsync("quakes.weak", QueueMessage.of(2), SendStrategy.FANOUT_ALL);
+        world.network().heal();
+        world.await(direct);
+        world.await(routed);
+
+        world.advance(1_000);
+        assertThat(waiting("a-1", "quakes.jobs")).containsExactly(1, 2);
+        assertThat(waiting("b", "quakes.jobs")).containsExactly(2);
     }
 
     @Test

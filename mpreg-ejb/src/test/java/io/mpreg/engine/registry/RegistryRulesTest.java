@@ -220,6 +220,38 @@ class RegistryRulesTest {
     }
 
     @Test
+    void aQueueStaysWithItsOwnerIfNoNodeHasRoomForIt() {
+        lab.close();
+        lab = new RegistryLab(1, "mpreg.queue.max-queues", "1").form("a", "b", "c");
+        List.of("a", "b", "c").forEach(node -> lab.create(node, "q" + node));
+        lab.send("c", "qc", QueueMessage.of(1));
+        lab.stop("c");
+        lab.pass(40_000);
+        lab.start("c").pass(3_000);
+
+        assertThat(lab.waiting("a", "qc")).containsExactly(1);
+    }
+
+    @Test
+    void whatACutOffOwnerConfirmsOutlastsALongImport() {
+        serveWithoutMajority();
+        lab.create("a", "q");
+        lab.isolate("c");
+        lab.pass(10_000);
+        lab.at("c").delete("q");
+        for (int i = 0; i < 600; i++) {
+            lab.at("c").create(QueueSpec.named("other-" + i));
+        }
+        lab.create("c", "q");
+        lab.isolate("a");
+        lab.send("a", "q", QueueMessage.of(2));
+        lab.heal();
+        lab.pass(6_000);
+
+        assertThat(lab.waiting("b", "q")).containsExactly(2);
+    }
+
+    @Test
     void aGroupGetsWhatItsCutOffOwnerHasConfirmedSince() {
         lab.create("c", "q");
         lab.drain("c", "q", "first");
