@@ -17,7 +17,7 @@ import java.util.Optional;
 final class NodeRegistries {
     /**
      * Definitions are small and change seldom, so their journal needs little of the disk and the
-     * heap.
+     * heap. A segment holds the largest one: a queue with 1000 patterns of 1 KiB.
      */
     private static final JournalSettings JOURNAL =
             new JournalSettings(

@@ -18,10 +18,12 @@ import io.mpreg.api.topic.PublishReceipt;
 import io.mpreg.api.topic.SubscriptionSpec;
 import io.mpreg.api.topic.TopicClient;
 import io.mpreg.engine.consensus.HeapDisk;
+import io.mpreg.engine.journal.spi.JournalSettings;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
+import java.util.stream.IntStream;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -249,6 +251,35 @@ class RegistryRulesTest {
         lab.pass(6_000);
 
         assertThat(lab.waiting("b", "q")).containsExactly(2);
+    }
+
+    @Test
+    void theLargestQueueDefinitionIsImported() {
+        lab.close();
+        lab = new RegistryLab(1, "mpreg.cluster.without-majority", "serve");
+        int recordBytes = JournalSettings.defaults().sizes(1 << 20, 0).maxRecordBytes();
+        List.of("a", "b", "c")
+                .forEach(node -> lab.nodes.registryDisk(node, new HeapDisk(recordBytes)));
+        lab.form("a", "b", "c").isolate("c");
+        lab.pass(10_000);
+        lab.create("c", "small");
+        lab.at("c").create(QueueSpec.named("large"));
+        List<String> topics =
+                IntStream.range(1_000, 2_000)
+                        .mapToObj(i -> i + ("." + "x".repeat(254)).repeat(4))
+                        .toList();
+        for (int i = 0; i < topics.size(); i += 50) {
+            lab.at("c")
+                    .bind(
+                            QueueBinding.of(
+                                    "large", topics.subList(i, i + 50).toArray(String[]::new)));
+        }
+        lab.heal();
+        lab.pass(6_000);
+
+        lab.assertOneRegistry();
+        lab.publish("a", topics.get(999), 1);
+        assertThat(lab.waiting("b", "large")).containsExactly(1);
     }
 
     @Test

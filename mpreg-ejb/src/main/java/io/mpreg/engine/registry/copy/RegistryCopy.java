@@ -329,8 +329,13 @@ public final class RegistryCopy {
                         content.provisional.entrySet().iterator();
                 room > 0 && all.hasNext(); ) {
             Map.Entry<DefinitionKey, Provisional> one = all.next();
-            part.put(one.getKey(), one.getValue());
             Definition write = imported(one.getKey(), one.getValue()).orElse(null);
+            if (write != null
+                    && write.value().length > room
+                    && !(writes.isEmpty() && deleted.isEmpty())) {
+                break;
+            }
+            part.put(one.getKey(), one.getValue());
             if (write != null) {
                 writes.put(one.getKey(), write);
                 room -= 2L * Long.SIZE + one.getKey().key().length() + write.value().length;

@@ -49,6 +49,8 @@ public final class RegistryLeader {
     /** The size after which a log entry takes no further proposal. */
     private static final int ENTRY_BYTES = 256 << 10;
 
+    private static final int ENTRY_OVERHEAD = 256;
+
     private static final Duration RECHECK = Duration.ofMillis(50);
 
     private final Cluster cluster;
@@ -161,13 +163,13 @@ public final class RegistryLeader {
         if (run != run()) {
             throw deposed();
         }
-        if (size > leadership.maxBytes() / 2) {
+        if (size > maxProposalBytes()) {
             throw MpregException.of(
                     ErrorCode.PAYLOAD_TOO_LARGE,
                     "a definition has "
                             + size
                             + " bytes, and the registry takes "
-                            + leadership.maxBytes() / 2
+                            + maxProposalBytes()
                             + "; use fewer or shorter patterns");
         }
         if (unlogged.size() + logged.size() + unbound.size() >= MAX_OPEN) {
@@ -203,6 +205,11 @@ public final class RegistryLeader {
             leadership.wake();
         }
         return reply;
+    }
+
+    /* A large proposal is alone in its log entry. */
+    private int maxProposalBytes() {
+        return leadership.maxBytes() - ENTRY_OVERHEAD;
     }
 
     /** Returns whether the voters can do without a member that is stopping. */
@@ -248,7 +255,7 @@ public final class RegistryLeader {
     synchronized @Nullable EntryContent nextEntry() {
         List<Proposal> batch = new ArrayList<>();
         for (long room = Math.min(ENTRY_BYTES, leadership.maxBytes() / 4);
-                room > 0 && !unlogged.isEmpty(); ) {
+                !unlogged.isEmpty() && (batch.isEmpty() || unlogged.element().size <= room); ) {
             Open next = unlogged.remove();
             logged.add(next);
             batch.add(next.proposal);
