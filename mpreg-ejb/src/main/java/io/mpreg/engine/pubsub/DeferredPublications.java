@@ -47,7 +47,7 @@ public final class DeferredPublications {
             return;
         }
         CompletableFuture<PublishReceipt> outcome =
-                guaranteed.publish(context, Optional.empty(), publication);
+                guaranteed.publish(context, Optional.empty(), publication, guaranteed.order());
         publisher.awaitOthers(outcome);
         try {
             outcome.join();

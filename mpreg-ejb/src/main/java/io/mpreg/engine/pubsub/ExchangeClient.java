@@ -69,7 +69,7 @@ final class ExchangeClient implements TopicClient, OrderedPublisher {
     public PublishReceipt publish(Publication publication) {
         if (publication.guarantee() != Guarantee.FIRE_AND_FORGET) {
             CompletableFuture<PublishReceipt> outcome =
-                    guaranteed.publish(context, queues(), publication);
+                    guaranteed.publish(context, queues(), publication, order);
             publisher.awaitOthers(outcome);
             return await(outcome);
         }

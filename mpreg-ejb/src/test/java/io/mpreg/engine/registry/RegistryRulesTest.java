@@ -174,6 +174,33 @@ class RegistryRulesTest {
     }
 
     @Test
+    void aNameThatNobodyCanAdoptDelaysNoOtherClient() {
+        lab.close();
+        lab = new RegistryLab(1, "mpreg.cluster.without-majority", "refuse").form("a", "b");
+        lab.pass(2_000);
+        lab.create("a", "q");
+        lab.collect("b", "name", "t");
+        lab.kill("b");
+        lab.pass(6_000);
+
+        var held =
+                lab.client("a")
+                        .topics()
+                        .publishAsync(
+                                Publication.on("t").payload(1).guarantee(Guarantee.AT_LEAST_ONCE));
+        lab.nodes.await(
+                lab.nodes
+                        .client("a")
+                        .topics()
+                        .publishAsync(
+                                Publication.on("q").payload(2).guarantee(Guarantee.AT_LEAST_ONCE)));
+
+        assertThat(held).isNotDone();
+        assertThat(lab.waiting("a", "q")).containsExactly(2);
+        fails(ErrorCode.UNAVAILABLE, () -> lab.nodes.await(held));
+    }
+
+    @Test
     void aDeletedQueueStaysDeletedWhenANodeReturnsThatKnewIt() {
         lab.create("a", "q");
         lab.stop("c");

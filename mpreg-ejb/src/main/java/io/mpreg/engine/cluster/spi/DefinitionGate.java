@@ -53,23 +53,8 @@ public final class DefinitionGate {
      * @throws MpregException if the gate is full
      */
     public <T> CompletableFuture<T> pass(int size, Supplier<CompletableFuture<T>> routing) {
-        return pass(size, () -> CompletableFuture.completedFuture(null), routing);
-    }
-
-    /**
-     * Works like {@link #pass(int, Supplier)}, with a further condition that is asked once the node
-     * is current.
-     */
-    public <T> CompletableFuture<T> pass(
-            int size,
-            Supplier<CompletableFuture<Void>> condition,
-            Supplier<CompletableFuture<T>> routing) {
         checkRoom();
-        Held one =
-                new Held(
-                        size,
-                        standing.whenCurrent().thenCompose(current -> condition.get()),
-                        new CompletableFuture<>());
+        Held one = new Held(size, standing.whenCurrent(), new CompletableFuture<>());
         CompletableFuture<T> routed =
                 one.turn.thenCompose(turn -> one.ready).thenCompose(ready -> routing.get());
         synchronized (this) {
@@ -79,6 +64,16 @@ public final class DefinitionGate {
         }
         one.ready.whenComplete((ready, failure) -> drain());
         return routed;
+    }
+
+    /** Keeps counting a message that has passed, while it waits for something else. */
+    public void count(int size, CompletableFuture<?> until) {
+        add(OVERHEAD + size);
+        until.whenComplete((done, failure) -> add(-OVERHEAD - size));
+    }
+
+    private synchronized void add(int size) {
+        bytes += size;
     }
 
     private synchronized void checkRoom() {

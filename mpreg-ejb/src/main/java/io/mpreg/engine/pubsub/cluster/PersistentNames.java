@@ -79,6 +79,9 @@ final class PersistentNames {
     /** The names that were not collected, as far as this node knew, when it last looked. */
     private final Map<String, Name> doubtful = new ConcurrentHashMap<>();
 
+    /** The waits for adoptions, which the publications on one topic share. */
+    private final Map<TopicName, CompletableFuture<Void>> polls = new ConcurrentHashMap<>();
+
     private final Set<String> reviewing = ConcurrentHashMap.newKeySet();
     private volatile List<Member> view = List.of();
 
@@ -215,7 +218,25 @@ final class PersistentNames {
      * long.
      */
     CompletableFuture<Void> whenCollected(TopicName topic) {
-        return poll(topic, ADOPTION.dividedBy(POLL));
+        if (isCollected(topic)) {
+            return CompletableFuture.completedFuture(null);
+        }
+        CompletableFuture<Void> mine = new CompletableFuture<>();
+        CompletableFuture<Void> earlier = polls.putIfAbsent(topic, mine);
+        if (earlier != null) {
+            return earlier;
+        }
+        CompletableFuture<Void> polled = poll(topic, ADOPTION.dividedBy(POLL));
+        polled.whenComplete(
+                (collected, failure) -> {
+                    polls.remove(topic);
+                    if (failure == null) {
+                        mine.complete(null);
+                    } else {
+                        mine.completeExceptionally(failure);
+                    }
+                });
+        return mine;
     }
 
     private CompletableFuture<Void> poll(TopicName topic, long left) {

@@ -65,26 +65,16 @@ public final class GuaranteedPublisher {
             return gate.isOpen() && forwarder.isCollected(topic);
         }
 
-        <T> CompletableFuture<T> pass(
-                UnifiedMessage message, Supplier<CompletableFuture<T>> routing) {
+        /* The wait for a durable name is outside the gate, so that it delays no other client. */
+        CompletableFuture<Void> pass(
+                UnifiedMessage message, CompletableFuture<?> gone, Runnable turn) {
+            int size = message.payload().size();
             return gate.pass(
-                    message.payload().size(),
-                    () -> forwarder.whenCollected(message.topic()),
-                    routing);
-        }
-    }
-
-    private void awaitReceivers(UnifiedMessage message) {
-        ClusterGate gate = cluster;
-        if (gate != null && !gate.isOpen(message.topic())) {
-            CompletableFuture<Boolean> turn =
-                    gate.pass(message, () -> CompletableFuture.completedFuture(true));
-            publisher.awaitOthers(turn);
-            try {
-                turn.join();
-            } catch (CompletionException e) {
-                throw e.getCause() instanceof MpregException known ? known : e;
-            }
+                    size,
+                    () -> {
+                        gate.count(size, gone);
+                        return forwarder.whenCollected(message.topic()).thenRun(turn);
+                    });
         }
     }
 
@@ -106,7 +96,7 @@ public final class GuaranteedPublisher {
         return gate == null || (!order.holds() && gate.isOpen(message.topic()))
                 ? route(context, queues, given, message, false)
                 : order.hold(
-                        routing -> gate.pass(message, routing),
+                        (gone, turn) -> gate.pass(message, gone, turn),
                         () -> route(context, queues, given, message, false));
     }
 
@@ -117,10 +107,32 @@ public final class GuaranteedPublisher {
      * @return a future that completes on the thread of the last outcome
      */
     public CompletableFuture<PublishReceipt> publish(
-            ClientContext context, Optional<QueueClient> queues, Publication given) {
+            ClientContext context,
+            Optional<QueueClient> queues,
+            Publication given,
+            HeldPublications order) {
         UnifiedMessage message = publisher.message(context, given);
-        awaitReceivers(message);
+        awaitReceivers(message, order);
         return route(context, queues, given, message, true);
+    }
+
+    private void awaitReceivers(UnifiedMessage message, HeldPublications order) {
+        ClusterGate gate = cluster;
+        if (gate != null && (order.delays() || !gate.isOpen(message.topic()))) {
+            awaitTurn(
+                    order.hold(
+                            (gone, turn) -> gate.pass(message, gone, turn),
+                            () -> CompletableFuture.completedFuture(true)));
+        }
+    }
+
+    private void awaitTurn(CompletableFuture<?> turn) {
+        publisher.awaitOthers(turn);
+        try {
+            turn.join();
+        } catch (CompletionException e) {
+            throw e.getCause() instanceof MpregException known ? known : e;
+        }
     }
 
     private CompletableFuture<PublishReceipt> route(
@@ -256,7 +268,7 @@ public final class GuaranteedPublisher {
     public Set<String> check(ClientContext context, Publication publication) {
         UnifiedMessage message = publisher.message(context, publication);
         if (publication.guarantee() != Guarantee.FIRE_AND_FORGET) {
-            awaitReceivers(message);
+            awaitReceivers(message, order());
         }
         return publication.guarantee() == Guarantee.FIRE_AND_FORGET
                         || (publisher

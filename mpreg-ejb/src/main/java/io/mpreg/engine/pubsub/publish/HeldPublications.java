@@ -16,7 +16,6 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -39,30 +38,41 @@ public final class HeldPublications {
     private final Publisher publisher;
     private volatile boolean holds;
 
-    /** Held while the head is published, so that the gate routes no later message meanwhile. */
-    private final Object draining = new Object();
-
     // Guarded by this.
     private final ArrayDeque<Entry> entries = new ArrayDeque<>(0);
     private long plainBytes;
+    private boolean draining;
 
     private static final class Entry {
-        final CompletableFuture<PublishReceipt> outcome = new CompletableFuture<>();
+        /** Completes when the publication is routed, and fails if it is refused. */
+        final CompletableFuture<Void> turn = new CompletableFuture<>();
 
-        /** The routing of a plain publication; null for a guaranteed one, which its gate routes. */
-        final @Nullable Supplier<PublishReceipt> plain;
+        final boolean plain;
 
+        /** The heap size of a plain publication. A guaranteed one counts at its gate. */
         final int size;
 
-        /** Set by whoever routes or refuses a guaranteed publication. */
+        /** Set by whoever routes or refuses the publication. */
         final AtomicBoolean taken = new AtomicBoolean();
 
-        volatile boolean gone;
+        volatile boolean ready;
 
-        Entry(@Nullable Supplier<PublishReceipt> plain, int size) {
+        Entry(boolean plain, int size) {
             this.plain = plain;
             this.size = size;
+            this.ready = plain;
         }
+    }
+
+    /** The wait of a guaranteed publication for the knowledge of its receivers. */
+    interface Wait {
+        /**
+         * Begins the wait, whose result fails if the publication is refused.
+         *
+         * @param gone completes when the publication is no longer held
+         * @param ready to be run when the publication may be routed
+         */
+        CompletableFuture<?> begin(CompletableFuture<?> gone, Runnable ready);
     }
 
     HeldPublications(ExchangeContext shared, Publisher publisher) {
@@ -80,60 +90,44 @@ public final class HeldPublications {
         return holds && !shared.sequencer.isHeld();
     }
 
-    /** Holds a guaranteed publication until a gate calls for its routing. */
-    CompletableFuture<PublishReceipt> hold(
-            Function<Supplier<CompletableFuture<PublishReceipt>>, CompletableFuture<PublishReceipt>>
-                    gate,
-            Supplier<CompletableFuture<PublishReceipt>> routing) {
-        Entry entry = new Entry(null, 0);
+    /** Routes a guaranteed publication after its wait, and after the held ones. */
+    <T> CompletableFuture<T> hold(Wait wait, Supplier<CompletableFuture<T>> routing) {
+        Entry entry = new Entry(false, 0);
+        CompletableFuture<T> outcome = entry.turn.thenCompose(turn -> routing.get());
         add(entry);
         CompletableFuture.completedFuture(entry)
-                .thenCompose(
-                        any ->
-                                gate.apply(
-                                        () -> {
-                                            try {
-                                                return entry.taken.getAndSet(true)
-                                                        ? entry.outcome
-                                                        : routing.get();
-                                            } finally {
-                                                leave(entry);
-                                            }
-                                        }))
+                .thenCompose(any -> wait.begin(entry.turn, () -> release(entry)))
                 .whenComplete(
-                        (receipt, failure) -> {
-                            leave(entry);
-                            if (failure == null) {
-                                entry.outcome.complete(receipt);
-                            } else {
-                                entry.outcome.completeExceptionally(failure);
+                        (ready, failure) -> {
+                            if (failure != null) {
+                                refuse(entry, failure);
                             }
                         });
-        return entry.outcome;
+        return outcome;
     }
 
     /** Publishes a plain message after the held ones. */
     public CompletableFuture<PublishReceipt> follow(
             ClientContext context, Publication publication) {
         UnifiedMessage message = publisher.message(context, publication);
-        Entry entry =
-                new Entry(
-                        () ->
+        Entry entry = new Entry(true, OVERHEAD + message.payload().size());
+        CompletableFuture<PublishReceipt> outcome =
+                entry.turn.thenApply(
+                        turn ->
                                 new PublishReceipt(
                                         message.id(),
                                         message.headers().correlationId(),
                                         publisher.publish(
-                                                context, message, false, new StorageOutcomes())),
-                        OVERHEAD + message.payload().size());
+                                                context, message, false, new StorageOutcomes())));
         if (add(entry) > MAX_BYTES) {
             refuseBefore(entry);
         } else {
             Timers.Timer timer =
                     shared.platform.timers().schedule(PATIENCE, () -> refuseOnWorker(entry));
-            entry.outcome.whenComplete((receipt, failure) -> timer.cancel());
+            outcome.whenComplete((receipt, failure) -> timer.cancel());
         }
         drain();
-        return entry.outcome;
+        return outcome;
     }
 
     private synchronized long add(Entry entry) {
@@ -160,8 +154,9 @@ public final class HeldPublications {
                             : List.of();
         }
         for (Entry one : earlier) {
-            if (one.plain == null && !one.taken.getAndSet(true)) {
-                one.outcome.completeExceptionally(
+            if (!one.plain && !one.ready) {
+                refuse(
+                        one,
                         MpregException.of(
                                 ErrorCode.UNAVAILABLE,
                                 "the message was not published: node '"
@@ -174,29 +169,38 @@ public final class HeldPublications {
                                         false,
                                         "retryAfterMs",
                                         RETRY_AFTER_MS)));
-                leave(one);
             }
         }
     }
 
-    private void leave(Entry guaranteed) {
-        guaranteed.gone = true;
+    private void refuse(Entry guaranteed, Throwable cause) {
+        if (!guaranteed.taken.getAndSet(true)) {
+            guaranteed.turn.completeExceptionally(cause);
+            release(guaranteed);
+        }
+    }
+
+    private void release(Entry guaranteed) {
+        guaranteed.ready = true;
         drain();
     }
 
     private void drain() {
-        synchronized (draining) {
-            for (Entry next = next(); next != null; next = next()) {
-                if (next.plain != null) {
-                    next.outcome.completeAsync(next.plain, Runnable::run);
-                }
+        for (Entry next = next(true); next != null; next = next(false)) {
+            if (!next.taken.getAndSet(true)) {
+                next.turn.complete(null);
             }
         }
     }
 
-    private synchronized @Nullable Entry next() {
+    /* One thread routes at a time, and later publications are held until it is done. */
+    private synchronized @Nullable Entry next(boolean first) {
+        if (first && draining) {
+            return null;
+        }
         holds = !entries.isEmpty();
-        if (!holds || !(entries.element().gone || entries.element().plain != null)) {
+        draining = holds && entries.element().ready;
+        if (!draining) {
             return null;
         }
         plainBytes -= entries.element().size;
