@@ -48,6 +48,8 @@ final class LibertyLauncher implements Launcher {
 
     @Override
     public void deploy(NodeSpec spec, Build build) throws IOException {
+        // As the option --clean does: the modules of two builds may have the same time.
+        Folders.remove(server(spec).resolve("workarea"));
         Folders.replace(build.api(), server(spec).resolve("mpreg/mpreg-api.jar"));
         if (spec.has(Application.MPREG)) {
             Folders.replace(build.ear(), server(spec).resolve("apps/mpreg.ear"));
