@@ -23,7 +23,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BooleanSupplier;
 
 /**
- * Whether this node is current, and what it does while it is not.
+ * The check that this node is current, with the requests that wait for it.
  *
  * <pre>
  * a node is current while it
