@@ -120,6 +120,9 @@ final class ClusterWatch {
     private void report(MetricSink out) {
         RegistryStatus status = status(systems);
         out.value(Metric.NODE_CURRENT, status.current() ? 1 : 0);
+        out.value(
+                Metric.NOT_CURRENT_REFUSED,
+                systems.sharedRegistry().map(ClusterRegistry::refused).orElse(0L));
         out.value(Metric.NODE_ID_TAKEN, isIdTaken() ? 1 : 0);
         out.value(Metric.NODES_AWAY, away().size());
         out.value(Metric.REGISTRY_HAS_LEADER, status.leader().isPresent() ? 1 : 0);

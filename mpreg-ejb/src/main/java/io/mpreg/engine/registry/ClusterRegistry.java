@@ -217,6 +217,16 @@ public final class ClusterRegistry implements SharedRegistry, AutoCloseable {
     }
 
     @Override
+    public CompletableFuture<Void> barrier() {
+        return member.barrier();
+    }
+
+    /** Returns the number of requests that were refused because this node was not current. */
+    public long refused() {
+        return member.refused();
+    }
+
+    @Override
     public boolean othersImport() {
         return member.othersImport();
     }

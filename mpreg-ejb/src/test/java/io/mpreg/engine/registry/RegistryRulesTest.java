@@ -2,9 +2,11 @@ package io.mpreg.engine.registry;
 
 import static io.mpreg.engine.queue.cluster.OwnerLab.fails;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.Guarantee;
+import io.mpreg.api.MpregException;
 import io.mpreg.api.queue.ConsumerSpec;
 import io.mpreg.api.queue.Durability;
 import io.mpreg.api.queue.QueueBinding;
@@ -17,13 +19,18 @@ import io.mpreg.api.topic.Publication;
 import io.mpreg.api.topic.PublishReceipt;
 import io.mpreg.api.topic.SubscriptionSpec;
 import io.mpreg.api.topic.TopicClient;
+import io.mpreg.engine.cluster.spi.Standing;
 import io.mpreg.engine.consensus.HeapDisk;
 import io.mpreg.engine.journal.spi.JournalSettings;
+import io.mpreg.engine.registry.spi.RegistryStatus;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -100,6 +107,67 @@ class RegistryRulesTest {
     }
 
     @Test
+    void theSecondCreatorOfAQueueWaitsLikeTheFirst() {
+        assertRepeatedChangeBindsAllNodes(id -> lab.at(id).create(QueueSpec.named("new")));
+    }
+
+    @Test
+    void theSecondConsumerOfAGroupWaitsLikeTheFirst() {
+        lab.create("a", "q");
+        lab.drain("a", "q", "first");
+        assertRepeatedChangeBindsAllNodes(id -> lab.drain(id, "q", "second"));
+    }
+
+    @Test
+    void theSecondBinderOfATopicWaitsLikeTheFirst() {
+        lab.create("a", "q");
+        assertRepeatedChangeBindsAllNodes(id -> lab.at(id).bind(QueueBinding.of("q", "more")));
+    }
+
+    @Test
+    void theSecondDeleterOfAQueueWaitsLikeTheFirst() {
+        lab.create("a", "q");
+        assertRepeatedChangeBindsAllNodes(id -> lab.at(id).delete("q"));
+    }
+
+    @Test
+    void theSecondSubscriberOfANameWaitsLikeTheFirst() {
+        assertRepeatedChangeBindsAllNodes(
+                id ->
+                        lab.client(id)
+                                .topics()
+                                .<Integer>subscribe(
+                                        SubscriptionSpec.of("t").durable("name").persistent(true),
+                                        Integer.class,
+                                        message -> {}));
+    }
+
+    /** Repeats a change while the first one waits for the lease of a node that misses it. */
+    private void assertRepeatedChangeBindsAllNodes(Consumer<String> change) {
+        lab.pass(6_000);
+        String leader = lab.status("a").leader().orElseThrow();
+        List<String> others = lab.running.stream().filter(id -> !id.equals(leader)).toList();
+        String deaf = others.get(1);
+        long before = lab.status(deaf).index();
+        List<Boolean> deafIsCurrent = new ArrayList<>();
+        lab.nodes.network().cut(leader, deaf);
+        lab.nodes
+                .network()
+                .time()
+                .schedule(
+                        Duration.ofMillis(200),
+                        () -> {
+                            change.accept(others.get(0));
+                            RegistryStatus status = lab.status(deaf);
+                            deafIsCurrent.add(status.current() && status.index() == before);
+                        });
+        change.accept(others.get(0));
+        lab.pass(200);
+
+        assertThat(deafIsCurrent).containsExactly(false);
+    }
+
+    @Test
     void aMinorityHoldsBackWhatNeedsAllDefinitionsAndServesTheRest() {
         lab.create("c", "own");
         lab.drain("c", "own", "g");
@@ -129,6 +197,40 @@ class RegistryRulesTest {
 
         assertThat(lab.drain("c", "own", "g")).containsExactly(3);
         assertThat(heard).containsExactly(2);
+    }
+
+    @Test
+    void heldRequestsAreBoundedAndCounted() {
+        lab.isolate("c");
+        Standing standing = lab.nodes.node("c").cluster().orElseThrow().standing();
+        List<CompletableFuture<Void>> held =
+                Stream.generate(standing::whenCurrent).limit(100_000).toList();
+
+        fails(ErrorCode.LIMIT_REACHED, () -> lab.nodes.await(standing.whenCurrent()));
+        assertThat(held).noneMatch(CompletableFuture::isDone);
+        lab.heal();
+        assertThat(held).allMatch(one -> one.isDone() && !one.isCompletedExceptionally());
+
+        lab.isolate("c");
+        fails(ErrorCode.UNAVAILABLE, () -> lab.publish("c", "t", 1));
+        assertThat(lab.nodes.node("c").registry().orElseThrow().refused()).isEqualTo(2);
+    }
+
+    @Test
+    void aProvisionalChangeThatTheDiskRefusesDoesNotReturnAfterARestart() {
+        serveWithoutMajority();
+        lab.create("c", "q");
+        lab.isolate("c");
+        lab.pass(10_000);
+        lab.nodes.registryDisk("c").failing(true);
+        assertThatThrownBy(() -> lab.at("c").delete("q")).isInstanceOf(MpregException.class);
+        lab.nodes.registryDisk("c").failing(false);
+        lab.pass(1_000);
+        lab.kill("c");
+        lab.nodes.network().heal();
+        lab.start("c").pass(3_000);
+
+        assertThat(lab.at("a").list()).containsExactly("q");
     }
 
     @Test

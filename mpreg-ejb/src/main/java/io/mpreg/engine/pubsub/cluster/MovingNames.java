@@ -83,12 +83,9 @@ public final class MovingNames implements NameWatcher {
         persistent.start();
     }
 
-    /**
-     * Makes a name known to all publishers if it is persistent and new; empty if there is nothing
-     * to wait for.
-     */
+    /** Makes a persistent name known to all publishers; empty if there is nothing to wait for. */
     public Optional<CompletableFuture<?>> define(String name) {
-        return persistent.isNew(name) ? Optional.of(persistent.register(name)) : Optional.empty();
+        return persistent.define(name);
     }
 
     /** Returns whether a persistent name is known to this node alone. */

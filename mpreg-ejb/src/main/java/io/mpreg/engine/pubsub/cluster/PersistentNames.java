@@ -125,14 +125,17 @@ final class PersistentNames {
         }
     }
 
-    /**
-     * Returns whether the registry lacks this node's persistent copy of a name, or has it with
-     * other terms.
-     */
-    boolean isNew(String name) {
+    /** Returns the wait until all publishers know a name; empty if there is none. */
+    Optional<CompletableFuture<?>> define(String name) {
         byte[] terms = own.get(name);
         Name known = names.get(name);
-        return terms != null && (known == null || !known.holder.has(terms));
+        if (terms == null) {
+            return Optional.empty();
+        }
+        return known == null || !known.holder.has(terms)
+                ? Optional.of(register(name))
+                : Optional.<CompletableFuture<?>>of(registry.barrier())
+                        .filter(wait -> !wait.isDone());
     }
 
     boolean isProvisional(String name) {
@@ -156,36 +159,21 @@ final class PersistentNames {
                                     : registry.update(
                                             NameHolder.KIND,
                                             name,
-                                            present -> {
-                                                byte[] terms = own.get(name);
-                                                boolean stays =
-                                                        terms == null
-                                                                || present.map(
-                                                                                one ->
-                                                                                        NameHolder
-                                                                                                .of(
-                                                                                                        one
-                                                                                                                .value()))
-                                                                        .filter(
-                                                                                one ->
-                                                                                        one.member()
-                                                                                                        .equals(
-                                                                                                                peers.self)
-                                                                                                && one
-                                                                                                        .has(
-                                                                                                                terms))
-                                                                        .isPresent();
-                                                return stays || terms == null
-                                                        ? present.map(Definition::value)
-                                                        : Optional.of(
-                                                                new NameHolder(
-                                                                                terms,
-                                                                                peers.self,
-                                                                                version)
-                                                                        .toBytes());
-                                            });
+                                            present -> heldHere(name, present, version));
                         },
                         peers::execute);
+    }
+
+    private Optional<byte[]> heldHere(
+            String name, Optional<Definition> present, long catalogVersion) {
+        byte[] terms = own.get(name);
+        if (terms == null
+                || present.map(one -> NameHolder.of(one.value()))
+                        .filter(holder -> holder.member().equals(peers.self) && holder.has(terms))
+                        .isPresent()) {
+            return present.map(Definition::value);
+        }
+        return Optional.of(new NameHolder(terms, peers.self, catalogVersion).toBytes());
     }
 
     /**

@@ -18,12 +18,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BooleanSupplier;
 
 /**
- * The check that this node is current, with the requests that wait for it.
+ * The check that this node is current.
  *
  * <pre>
  * a node is current while it
@@ -45,7 +44,7 @@ final class Currency implements Standing {
     private final long startedAt;
     private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
     private final List<BooleanSupplier> lapseUsers = new CopyOnWriteArrayList<>();
-    private final ConcurrentLinkedQueue<Waiter> waiters = new ConcurrentLinkedQueue<>();
+    private final HeldRequests held;
 
     /** The view for which nothing but the lease can be missing. */
     private volatile List<Member> cleared = List.of();
@@ -63,11 +62,10 @@ final class Currency implements Standing {
     private String lasting = "";
     private long lastingSince;
 
-    private record Waiter(long until, CompletableFuture<Void> current) {}
-
     Currency(RegistryContext context, LeaderFollower follower) {
         this.context = context;
         this.follower = follower;
+        this.held = new HeldRequests(context::execute);
         this.startedAt = context.now();
         this.currentAt = startedAt;
         this.settledRun = context.lineage().map(Lineage::run).orElse(0L);
@@ -124,16 +122,13 @@ final class Currency implements Standing {
         if (isCurrent()) {
             return CompletableFuture.completedFuture(null);
         }
-        Waiter waiter =
-                new Waiter(
-                        Deadlines.after(context.now(), context.settings.patience()),
-                        new CompletableFuture<>());
-        waiters.add(waiter);
+        CompletableFuture<Void> current =
+                held.hold(Deadlines.after(context.now(), context.settings.patience()));
         if (context.isClosed()) {
             close();
         }
         context.wake();
-        return waiter.current;
+        return current;
     }
 
     @Override
@@ -186,21 +181,15 @@ final class Currency implements Standing {
             listeners.forEach(Runnable::run);
         }
         wasCurrent = current;
-        for (Waiter next = waiters.peek();
-                next != null && (current || now >= next.until);
-                next = waiters.peek()) {
-            waiters.remove(next);
-            CompletableFuture<Void> result = next.current;
-            MpregException refusal = current ? null : refusal();
-            context.execute(
-                    () -> {
-                        if (refusal == null) {
-                            result.complete(null);
-                        } else {
-                            result.completeExceptionally(refusal);
-                        }
-                    });
+        if (current) {
+            held.release();
+        } else {
+            held.expire(now, this::refusal);
         }
+    }
+
+    long refused() {
+        return held.refused();
     }
 
     private String obstacle(Neighbours neighbours, long now) {
@@ -319,8 +308,6 @@ final class Currency implements Standing {
 
     /** Fails the waiting requests. */
     void close() {
-        for (Waiter next = waiters.poll(); next != null; next = waiters.poll()) {
-            next.current.completeExceptionally(RegistryContext.stopping());
-        }
+        held.abort(RegistryContext::stopping);
     }
 }

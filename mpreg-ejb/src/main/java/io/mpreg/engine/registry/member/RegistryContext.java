@@ -16,6 +16,7 @@ import io.mpreg.engine.registry.state.Lineage;
 import io.mpreg.engine.time.Deadlines;
 import io.mpreg.engine.time.Platform;
 import io.mpreg.engine.time.Timers;
+import io.mpreg.engine.time.Timers.Timer;
 import io.mpreg.engine.time.UlidSource;
 import java.time.Duration;
 import java.util.Map;
@@ -120,8 +121,8 @@ public final class RegistryContext {
         }
     }
 
-    public void schedule(Duration delay, Runnable task) {
-        platform.timers().schedule(delay, () -> execute(task));
+    public Timer schedule(Duration delay, Runnable task) {
+        return platform.timers().schedule(delay, () -> execute(task));
     }
 
     /** Polls a condition. The result is false if it has not come true within the limit. */

@@ -15,6 +15,7 @@ import io.mpreg.engine.registry.state.Lineage;
 import io.mpreg.engine.registry.state.Proposal;
 import io.mpreg.engine.registry.state.RegistryFrames;
 import io.mpreg.engine.registry.state.Renewal;
+import io.mpreg.engine.time.Timers.Timer;
 import java.lang.System.Logger;
 import java.time.Duration;
 import java.util.Comparator;
@@ -218,6 +219,34 @@ public final class RegistryMember {
         return context.now() - Renewal.LEASE_MS <= follower.changedAt();
     }
 
+    /**
+     * Returns a future that completes when all changes in the copy bind every node: on the leader's
+     * word, or when the leases from before them have run out. It never fails.
+     */
+    public CompletableFuture<Void> barrier() {
+        if (!hasChangedLately()) {
+            return CompletableFuture.completedFuture(null);
+        }
+        CompletableFuture<Void> passed = new CompletableFuture<>();
+        Timer leasesEnd =
+                context.schedule(
+                        Duration.ofMillis(
+                                Math.max(
+                                        0,
+                                        follower.changedAt() + Renewal.LEASE_MS - context.now())),
+                        () -> passed.complete(null));
+        follower.leader()
+                .ifPresent(
+                        leader ->
+                                propose(leader, Proposal.BARRIER)
+                                        .thenRun(
+                                                () -> {
+                                                    leasesEnd.cancel();
+                                                    passed.complete(null);
+                                                }));
+        return passed;
+    }
+
     /** Changes a definition; only a change for a client may be provisional. */
     public CompletableFuture<Registry.Update> change(
             DefinitionKey key, Registry.Edit edit, boolean forClient) {
@@ -252,6 +281,10 @@ public final class RegistryMember {
 
     public boolean missesNothing() {
         return currency.missesNothing();
+    }
+
+    public long refused() {
+        return currency.refused();
     }
 
     public boolean hasBeenCurrent() {

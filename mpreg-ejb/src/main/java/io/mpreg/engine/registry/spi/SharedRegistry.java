@@ -1,6 +1,7 @@
 package io.mpreg.engine.registry.spi;
 
 import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 
 /**
@@ -17,6 +18,13 @@ public interface SharedRegistry extends Registry {
 
     /** Returns whether a change would now be agreed on by the cluster. */
     boolean isWritable();
+
+    /**
+     * Returns a future that completes when every node has the changes that this node has, or is not
+     * current. A request that finds its change made already waits for it, because the request that
+     * has made it may still be waiting. It takes a lease at most, and never fails.
+     */
+    CompletableFuture<Void> barrier();
 
     /** Returns whether another member has definitions that the registry does not have yet. */
     boolean othersImport();

@@ -51,9 +51,11 @@ public final class QueueCreation {
      * the name exists.
      */
     public boolean create(String name, QueueSettings settings, @Nullable Permissions by) {
-        return awaitKnown(name).isEmpty()
-                && context.await(definitions.create(define(name, settings, by)))
-                && store(name);
+        if (awaitKnown(name).isPresent()) {
+            awaitBarrier();
+            return false;
+        }
+        return context.await(definitions.create(define(name, settings, by))) && store(name);
     }
 
     /** Creates a missing queue for a sender, which is null if it is the node, without blocking. */
@@ -88,7 +90,15 @@ public final class QueueCreation {
      * be changed.
      */
     public Optional<KnownQueue> awaitPresent(String name) {
-        return await(name, () -> false);
+        Optional<KnownQueue> present = await(name, () -> false);
+        if (present.isEmpty()) {
+            awaitBarrier();
+        }
+        return present;
+    }
+
+    private void awaitBarrier() {
+        context.await(context.registry().barrier());
     }
 
     private Optional<KnownQueue> await(String name, BooleanSupplier enough) {
@@ -114,7 +124,9 @@ public final class QueueCreation {
                 !groups.isEmpty()
                         || context.registry().isWritable()
                         || context.registry().actsAlone();
-        if (!groups.contains(group) && waits) {
+        if (groups.contains(group)) {
+            awaitBarrier();
+        } else if (waits) {
             awaitPresent(name)
                     .ifPresent(
                             queue ->
