@@ -20,6 +20,7 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeSet;
 import java.util.concurrent.CompletionStage;
+import java.util.logging.Logger;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -28,6 +29,7 @@ import org.junit.jupiter.api.Test;
  * deleted, and the nodes must end in one registry without an operator.
  */
 class RegistrySimulationTest {
+    private static final Logger LOG = Logger.getLogger("io.mpreg");
     private static final int[] SIZES = {3, 2, 3, 5, 3, 2, 3, 1, 4, 3};
     private static final int STEPS = 14;
     private static final String TOPIC = "t";
@@ -103,7 +105,7 @@ class RegistrySimulationTest {
 
         private void tell(String event) {
             story.add(event);
-            java.util.logging.Logger.getLogger("io.mpreg").info("STEP " + event);
+            LOG.info("STEP " + event);
         }
 
         /** Publishes at each node, and sends to a queue by name. */
@@ -113,6 +115,7 @@ class RegistrySimulationTest {
                     continue;
                 }
                 int n = sent++;
+                LOG.info("publishes " + n + " at " + id);
                 expect(
                         lab.client(id)
                                 .topics()
@@ -145,6 +148,7 @@ class RegistrySimulationTest {
         private void expect(CompletionStage<?> receipt, int n, List<Receiver> before) {
             receipt.whenComplete(
                     (confirmed, failure) -> {
+                        LOG.info("answer to " + n + ": " + (failure == null ? confirmed : failure));
                         report.count(failure == null ? "confirmed" : "refused", 1);
                         if (failure == null) {
                             before.forEach(one -> one.owed.add(n));

@@ -1,5 +1,6 @@
 package io.mpreg.engine.consensus.raft;
 
+import io.microraft.RaftRole;
 import io.microraft.impl.RaftNodeImpl;
 import io.mpreg.engine.consensus.log.ReplicaLog;
 import io.mpreg.engine.consensus.spi.ReplicatedMachine;
@@ -46,7 +47,9 @@ final class SnapshotSchedule {
                         && now - takenAt > KEEP_MS / 10
                         && log.attachmentCount() - machine.attachments()
                                 > log.attachmentCount() / WORTHWHILE;
-        if (node.state().lastApplied() > log.snapshotIndex()
+        // MicroRaft applies entries before a snapshot, which a candidate must not.
+        if (node.state().role() != RaftRole.CANDIDATE
+                && node.state().lastApplied() > log.snapshotIndex()
                 && (urgent
                         || due >= STRETCH
                         || (due > 0 && (followers == null || !followers.isAnyCatchingUp())))) {
