@@ -7,9 +7,13 @@ import io.mpreg.api.MpregException;
 import io.mpreg.engine.consensus.spi.ReplicaDisk;
 import io.mpreg.engine.journal.spi.JournalRecord;
 import io.mpreg.engine.journal.spi.ReplayListener;
+import java.io.IOException;
+import java.io.InputStream;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -30,11 +34,35 @@ public final class HeapDisk implements ReplicaDisk {
     private Runnable onPowerLoss = () -> {};
 
     private boolean failing;
+    private boolean doubtful;
     private long capacity = Long.MAX_VALUE;
 
     /** Creates a disk whose record limit is also the interval of snapshots. */
     public HeapDisk(int recordBytes) {
         this.recordBytes = recordBytes;
+    }
+
+    /** Appends a node's records from a resource whose lines are node, type, header and body. */
+    public HeapDisk load(String resource, String node) throws IOException {
+        HexFormat hex = HexFormat.of();
+        try (InputStream in = HeapDisk.class.getResourceAsStream(resource)) {
+            new String(in.readAllBytes(), StandardCharsets.US_ASCII)
+                    .lines()
+                    .map(line -> line.split(",", -1))
+                    .filter(fields -> fields[0].equals(node))
+                    .forEach(
+                            fields ->
+                                    append(
+                                            Integer.parseInt(fields[1]),
+                                            hex.parseHex(fields[2]),
+                                            hex.parseHex(fields[3])));
+        }
+        return this;
+    }
+
+    /** Makes the next flush report a failure, although it stores everything. */
+    public synchronized void doubtNextFlush() {
+        doubtful = true;
     }
 
     public synchronized void failing(boolean fails) {
@@ -124,6 +152,10 @@ public final class HeapDisk implements ReplicaDisk {
         if (hasPower()) {
             unflushed.forEach(Runnable::run);
             unflushed.clear();
+        }
+        if (doubtful) {
+            doubtful = false;
+            throw MpregException.of(ErrorCode.STORAGE, "the disk has not confirmed a write");
         }
     }
 

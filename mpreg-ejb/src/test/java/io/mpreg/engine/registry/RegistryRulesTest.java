@@ -222,9 +222,8 @@ class RegistryRulesTest {
         lab.create("c", "q");
         lab.isolate("c");
         lab.pass(10_000);
-        lab.nodes.registryDisk("c").failing(true);
+        lab.nodes.registryDisk("c").doubtNextFlush();
         assertThatThrownBy(() -> lab.at("c").delete("q")).isInstanceOf(MpregException.class);
-        lab.nodes.registryDisk("c").failing(false);
         lab.pass(1_000);
         lab.kill("c");
         lab.nodes.network().heal();
@@ -273,6 +272,29 @@ class RegistryRulesTest {
         fails(ErrorCode.UNAVAILABLE, () -> lab.nodes.await(held));
         lab.heal();
         assertThat(heard).containsExactly(0, 1, 2, 3, 5);
+    }
+
+    @Test
+    void aStoppingNodeThatKeepsItsNameLetsNoPublicationMissIt() {
+        lab.collect("c", "name", "t");
+        lab.nodes.node("a").prepareToLeave();
+        lab.nodes.node("b").prepareToLeave();
+        lab.nodes.node("c").prepareToLeave();
+        lab.nodes.node("a").stay();
+        lab.nodes.node("b").stay();
+        lab.pass(3_000);
+
+        lab.stop("c");
+        var during =
+                lab.client("a")
+                        .topics()
+                        .publishAsync(
+                                Publication.on("t").payload(1).guarantee(Guarantee.AT_LEAST_ONCE))
+                        .handle(
+                                (receipt, failure) ->
+                                        failure != null || !receipt.durables().isEmpty());
+
+        assertThat(lab.nodes.await(during)).as("refused, or stored for the name").isTrue();
     }
 
     @Test

@@ -311,6 +311,8 @@ public final class MovingNames implements NameWatcher {
         }
         String name = in.text();
         names.adopt(name, NameDefinition.read(DurableNames.plain(name), in));
+        // The sender may still be taking this node's copy.
+        offers.withdraw(name);
         claim(name, true).ifPresent(advertise);
         return peers.cluster
                 .catalog()

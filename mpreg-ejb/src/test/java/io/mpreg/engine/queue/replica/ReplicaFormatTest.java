@@ -11,36 +11,18 @@ import io.mpreg.api.queue.QueueMessage;
 import io.mpreg.engine.consensus.HeapDisk;
 import io.mpreg.engine.consensus.log.LogRecovery;
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /**
- * The stored form of replicas. The sample has the records of a founder and of a later member, as
- * node, type, header and body. It is released data: never write it anew.
+ * The stored form of replicas. The sample has the records of a founder and of a later member. It is
+ * released data: never write it anew.
  */
 class ReplicaFormatTest {
     private static HeapDisk sample(String node) throws IOException {
-        HeapDisk disk = new HeapDisk(16 << 10);
-        HexFormat hex = HexFormat.of();
-        try (InputStream in =
-                ReplicaFormatTest.class.getResourceAsStream("/cluster/replicas-version-1.csv")) {
-            new String(in.readAllBytes(), StandardCharsets.US_ASCII)
-                    .lines()
-                    .map(line -> line.split(",", -1))
-                    .filter(fields -> fields[0].equals(node))
-                    .forEach(
-                            fields ->
-                                    disk.append(
-                                            Integer.parseInt(fields[1]),
-                                            hex.parseHex(fields[2]),
-                                            hex.parseHex(fields[3])));
-        }
-        return disk;
+        return new HeapDisk(16 << 10).load("/cluster/replicas-version-1.csv", node);
     }
 
     @Test
