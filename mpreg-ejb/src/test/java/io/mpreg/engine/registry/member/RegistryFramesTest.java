@@ -1,0 +1,90 @@
+package io.mpreg.engine.registry.member;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.mpreg.engine.consensus.spi.ReplicaCodec;
+import io.mpreg.engine.registry.spi.Definition;
+import io.mpreg.engine.registry.state.DefinitionKey;
+import io.mpreg.engine.registry.state.Delta;
+import io.mpreg.engine.registry.state.Lineage;
+import io.mpreg.engine.registry.state.Proposal;
+import io.mpreg.engine.registry.state.Renewal;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import org.junit.jupiter.api.Test;
+
+/**
+ * The registry's frames of protocol version 2. A release that appends fields must still read these
+ * samples.
+ */
+class RegistryFramesTest {
+    private static final Lineage LINEAGE = new Lineage(1, 2, 3, 4, 5, 6);
+    private static final DefinitionKey KEY = new DefinitionKey("queue", "q");
+    private static final Definition DEFINITION =
+            new Definition(List.of(7L, 8L), 9, new byte[] {10});
+
+    private static <T> void assertFrame(
+            String hex, T value, Function<T, byte[]> writer, Function<byte[], T> reader) {
+        assertThat(HexFormat.of().formatHex(writer.apply(value))).isEqualTo(hex);
+        assertThat(reader.apply(HexFormat.of().parseHex(hex)))
+                .usingRecursiveComparison()
+                .isEqualTo(value);
+    }
+
+    @Test
+    void aRenewal() {
+        assertFrame(
+                "010087808000" + "010203a01f0100",
+                new Renewal(1, 2, 3, 4_000, true, false),
+                Renewal::toBytes,
+                Renewal::of);
+    }
+
+    @Test
+    void aDelta() {
+        assertFrame(
+                "01009a808000"
+                        + "01010203040506"
+                        + "0b"
+                        + "010571756575650171"
+                        + "0102070809010a"
+                        + "010c",
+                new Delta(
+                        Optional.of(LINEAGE),
+                        11,
+                        Map.of(KEY, Optional.of(DEFINITION)),
+                        List.of(12L)),
+                delta -> ReplicaCodec.write(delta::write),
+                bytes -> Delta.read(ReplicaCodec.read(bytes)));
+    }
+
+    @Test
+    void aProposal() {
+        assertFrame(
+                "010091808000" + "010c" + "010571756575650171" + "02070809010a",
+                new Proposal(List.of(12L), Map.of(KEY, DEFINITION)),
+                proposal -> ReplicaCodec.write(proposal::write),
+                bytes -> Proposal.read(ReplicaCodec.read(bytes)));
+    }
+
+    @Test
+    void theOutcomeOfAProposal() {
+        assertFrame(
+                "01008a808000" + "0b010571756575650171",
+                new Proposal.Outcome(11, List.of(KEY)),
+                Proposal.Outcome::toBytes,
+                Proposal.Outcome::of);
+    }
+
+    @Test
+    void theReportOfAMember() {
+        assertFrame(
+                "01008b808000" + "010102030405060b010001",
+                new MemberReport(Optional.of(LINEAGE), 11, true, false, true),
+                MemberReport::toBytes,
+                MemberReport::of);
+    }
+}
