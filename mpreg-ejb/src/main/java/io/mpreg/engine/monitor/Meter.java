@@ -68,7 +68,7 @@ final class Meter {
             collect();
             Histogram sum = histogram();
             for (Histogram interval : histograms) {
-                sum.add(interval);
+                add(interval, sum);
             }
             return sum;
         }
@@ -144,9 +144,9 @@ final class Meter {
                     rate,
                     Math.max(0, recent),
                     recent <= 0 ? 0 : Math.min(1, Math.max(0, recentErrors) / (double) recent),
-                    all.getValueAtPercentile(50),
-                    all.getValueAtPercentile(95),
-                    all.getValueAtPercentile(99));
+                    percentile(all, 50),
+                    percentile(all, 95),
+                    percentile(all, 99));
         }
     }
 
@@ -160,7 +160,18 @@ final class Meter {
 
     private void collect() {
         latencies.getIntervalHistogramInto(scratch);
-        histograms[at].add(scratch);
+        add(scratch, histograms[at]);
+    }
+
+    /* HdrHistogram scans all buckets even if they are empty, as they are on an idle node. */
+    private static void add(Histogram part, Histogram sum) {
+        if (part.getTotalCount() > 0) {
+            sum.add(part);
+        }
+    }
+
+    private static long percentile(Histogram all, int percent) {
+        return all.getTotalCount() == 0 ? 0 : all.getValueAtPercentile(percent);
     }
 
     private static Histogram histogram() {
