@@ -87,7 +87,7 @@
     <!-- Memory of every JVM that the build forks -->
     <test.argLine>-Xmx512m</test.argLine>
     <!-- For JVMs that end before the optimising compiler pays -->
-    <short-lived.argLine>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m</short-lived.argLine>
+    <short-lived.argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:ReservedCodeCacheSize=240m</short-lived.argLine>
   </properties>
 
   <dependencyManagement>

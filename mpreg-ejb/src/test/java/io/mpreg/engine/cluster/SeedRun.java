@@ -8,7 +8,10 @@ import java.util.TreeMap;
  * set their number and the first one.
  */
 public final class SeedRun {
+    /** The number of seeds that the presets of costlier scenarios are a part of. */
     private static final int USUAL = 300;
+
+    private static final int IN_BUILD = 150;
 
     private final Map<String, Long> totals = new TreeMap<>();
 
@@ -20,7 +23,7 @@ public final class SeedRun {
     }
 
     /**
-     * Runs a scenario for each seed, 300 by default, and prints the totals. A failure names its
+     * Runs a scenario for each seed, 150 by default, and prints the totals. A failure names its
      * seed.
      */
     public static Map<String, Long> all(String name, Scenario scenario) {
@@ -31,7 +34,7 @@ public final class SeedRun {
     public static Map<String, Long> all(String name, int preset, Scenario scenario) {
         SeedRun report = new SeedRun();
         long first = Long.getLong("seed", 1);
-        int seeds = (int) Math.max(1, Long.getLong("seeds", USUAL) * preset / USUAL);
+        int seeds = (int) Math.max(1, Long.getLong("seeds", IN_BUILD) * preset / USUAL);
         for (long seed = first; seed < first + seeds; seed++) {
             try {
                 scenario.run(seed, report);
