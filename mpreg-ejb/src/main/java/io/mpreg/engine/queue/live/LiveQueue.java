@@ -531,7 +531,6 @@ public final class LiveQueue {
         closed = true;
         run(s -> s.groups().pause(true));
         timer.off();
-
         shared.definitionChanged(name);
         bindings.clear();
     }
