@@ -67,6 +67,8 @@ public final class HeapQueueDisk {
         public void recover(Recovery recovery) {
             queues.values().forEach(bytes -> recovery.queue(RecordForms.queue(bytes)));
             marks.forEach(recovery::mark);
+            // As in the journal, a write that has outlasted its queue is void.
+            messages.values().removeIf(message -> !queues.containsKey(message.head().queue()));
             messages.forEach(
                     (ref, message) ->
                             recovery.message(
