@@ -297,6 +297,22 @@ class ServedMethodsTest {
         }
     }
 
+    @ApplicationScoped
+    public static class EarlyConsumer {
+        @MpregConsumer(queue = "unknown-queue")
+        public void take(String text) {}
+    }
+
+    @Test
+    void aConsumerCreatesItsQueueOnANodeThatCannotTellWhetherItExists() throws Exception {
+        try (SeContainer container = Container.of(EarlyConsumer.class)) {
+            await(1);
+            assertThat(container.isRunning()).isTrue();
+            node.queues.deliver("unknown-queue", Payload.json("\"one\""));
+            assertThat(node.queues.awaitSettlement()).isEqualTo("ack \"one\"");
+        }
+    }
+
     @Test
     void aStageAcknowledgesWhenItIsComplete() throws Exception {
         try (SeContainer container = Container.of(Consumers.class)) {

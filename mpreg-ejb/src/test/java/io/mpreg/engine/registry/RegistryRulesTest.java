@@ -200,6 +200,30 @@ class RegistryRulesTest {
     }
 
     @Test
+    void aNodeOfAPairThatIsNotCurrentCreatesQueuesButDeniesNone() {
+        lab.close();
+        lab = new RegistryLab(1).form("a", "b");
+        lab.stop("b");
+        lab.create("a", "q");
+        lab.kill("a");
+        lab.launch("b");
+        lab.pass(12_000);
+
+        for (ThrowingCallable request :
+                List.<ThrowingCallable>of(
+                        () -> lab.drain("b", "q", "g"),
+                        () -> lab.at("b").info("q"),
+                        () -> lab.at("b").purge("q"),
+                        () -> lab.at("b").bind(QueueBinding.of("q", "more")),
+                        () -> lab.at("b").delete("q"))) {
+            assertThat(fails(ErrorCode.UNAVAILABLE, request)).hasMessageContaining("not current");
+        }
+        lab.create("b", "own");
+        lab.send("b", "by-send", QueueMessage.of(1));
+        assertThat(lab.drain("b", "by-send", "g")).containsExactly(1);
+    }
+
+    @Test
     void heldRequestsAreBoundedAndCounted() {
         lab.isolate("c");
         Standing standing = lab.nodes.node("c").cluster().orElseThrow().standing();

@@ -1,7 +1,9 @@
 package io.mpreg.api.cdi.method;
 
 import io.mpreg.api.ErrorCode;
+import io.mpreg.api.MpregException;
 import io.mpreg.api.MpregRequestException;
+import io.mpreg.api.MpregUnavailableException;
 import io.mpreg.api.cdi.definition.DefinitionErrors;
 import io.mpreg.api.cdi.definition.MethodSignature;
 import io.mpreg.api.cdi.node.Application;
@@ -74,7 +76,20 @@ record ConsumerMethod(
                 throw e;
             }
             queues.create(QueueSpec.named(spec.queue()));
-            return queues.consume(spec, type, listener);
+        } catch (MpregUnavailableException e) {
+            if (!createsProvisionally(queues, spec.queue())) {
+                throw e;
+            }
+        }
+        return queues.consume(spec, type, listener);
+    }
+
+    /* A node that is not current cannot tell that a queue is missing, but may be allowed to make it. */
+    private static boolean createsProvisionally(QueueClient queues, String queue) {
+        try {
+            return queues.create(QueueSpec.named(queue));
+        } catch (MpregException refused) {
+            return false;
         }
     }
 

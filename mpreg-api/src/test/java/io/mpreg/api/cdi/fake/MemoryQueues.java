@@ -1,6 +1,8 @@
 package io.mpreg.api.cdi.fake;
 
+import io.mpreg.api.ErrorCode;
 import io.mpreg.api.Headers;
+import io.mpreg.api.MpregException;
 import io.mpreg.api.MpregRequestException;
 import io.mpreg.api.Payload;
 import io.mpreg.api.Ulid;
@@ -201,6 +203,9 @@ public final class MemoryQueues {
         Consumer consume(ConsumerSpec spec, Type type, DeliveryListener<?> listener) {
             if (spec.queue().startsWith("new-") && !created.contains(spec.queue())) {
                 throw MpregRequestException.notFound("queue", spec.queue());
+            }
+            if (spec.queue().startsWith("unknown-") && !created.contains(spec.queue())) {
+                throw MpregException.of(ErrorCode.UNAVAILABLE, "this node is not current");
             }
             Registered entry =
                     new Registered(spec, type, (DeliveryListener<Object>) listener, codec, context);

@@ -77,8 +77,8 @@ public final class QueueCreation {
     }
 
     /**
-     * Returns a queue by this node's copy of the registry, or empty once it can tell that there is
-     * none. It throws if it cannot in time.
+     * Returns a queue by this node's copy of the registry, or empty once it may create one. It
+     * throws if it cannot in time.
      */
     public Optional<KnownQueue> awaitKnown(String name) {
         return await(
@@ -87,11 +87,14 @@ public final class QueueCreation {
 
     /**
      * Works like {@link #awaitKnown}, but waits until the node is current, because the queue is to
-     * be changed.
+     * be changed. Only a current node says that there is none.
      */
     public Optional<KnownQueue> awaitPresent(String name) {
         Optional<KnownQueue> present = await(name, () -> false);
         if (present.isEmpty()) {
+            if (!context.cluster().standing().isCurrent()) {
+                throw notCurrent(name);
+            }
             awaitBarrier();
         }
         return present;
@@ -110,15 +113,22 @@ public final class QueueCreation {
         if (!decided.getAsBoolean()
                 && !context.await(
                         context.until(decided, context.settings().ownerWait().plus(SLACK)))) {
-            throw QueueLocation.unknown("", context.registry().obstacle()).refusal(name, false);
+            throw notCurrent(name);
         }
         return Optional.ofNullable(definitions.find(name));
     }
 
+    private MpregException notCurrent(String name) {
+        return QueueLocation.unknown("", context.registry().obstacle()).refusal(name, false);
+    }
+
     /** Makes sure that a queue has a consumer group, if there is such a queue. */
     public void join(String name, String group) {
-        List<String> groups =
-                awaitKnown(name).map(queue -> queue.definition().groups()).orElse(List.of(group));
+        KnownQueue known = awaitKnown(name).or(() -> awaitPresent(name)).orElse(null);
+        if (known == null) {
+            return;
+        }
+        List<String> groups = known.definition().groups();
         // The first group takes all that the queue has, so no other node needs to know it in time.
         boolean waits =
                 !groups.isEmpty()

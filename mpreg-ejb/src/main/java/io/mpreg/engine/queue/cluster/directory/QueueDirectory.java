@@ -96,9 +96,16 @@ public final class QueueDirectory {
                                     || !context.isSelf(known.owner())
                                     || !registry.isStarting();
                     case ELECTING -> true;
+                    case ABSENT -> cluster.standing().isCurrent();
                     default -> cluster.standing().isCurrent() || registry.actsAlone();
                 };
         return trusted ? known : QueueLocation.unknown(known.node(), registry.obstacle());
+    }
+
+    /** Returns whether a name is free, or this node may define it provisionally. */
+    public boolean mayCreate(String name) {
+        return !places.containsKey(name)
+                && (cluster.standing().isCurrent() || registry.actsAlone());
     }
 
     /** Returns the open queue that this node owns or leads. */

@@ -144,8 +144,8 @@ final class ParkedMessages {
         QueueLocation location = parking.directory.locate(target);
         Member owner = location.owner();
         boolean creates =
-                location.state() == QueueLocation.State.ABSENT
-                        && target.equals(QueueEngineSettings.UNROUTABLE);
+                target.equals(QueueEngineSettings.UNROUTABLE)
+                        && parking.directory.mayCreate(target);
         boolean electing =
                 location.state() == QueueLocation.State.ELECTING
                         && context.cluster().standing().isCurrent();

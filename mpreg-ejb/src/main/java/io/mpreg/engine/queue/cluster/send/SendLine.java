@@ -170,8 +170,18 @@ final class SendLine {
                 sends.isClosed()
                         || location.isOverdue(context.now() - oldest.since, context.settings());
         boolean behind = sends.parking.isAhead(queue) && parks(oldest);
-        if (location.state() == QueueLocation.State.ABSENT && !overdue) {
-            return missing(oldest);
+        if (!overdue
+                && to == null
+                && oldest.options.creates()
+                && sends.directory.mayCreate(queue)) {
+            creation = loop.wakeWhen(sends.creation.createFor(queue, oldest.options.sender()));
+            return false;
+        }
+        if (!overdue
+                && location.state() == QueueLocation.State.ABSENT
+                && !oldest.options.creates()) {
+            sends.fail(waiting.remove(), MpregRequestException.notFound("queue", queue));
+            return true;
         }
         if (parks(oldest) && (overdue || (behind && !sends.parking.isAlmostThrough(queue)))) {
             sends.park(queue, waiting.remove());
@@ -189,15 +199,6 @@ final class SendLine {
     private boolean parks(OpenSend send) {
         return send.send.terms().guarantee() != Guarantee.FIRE_AND_FORGET
                 && (send.options.park() || context.settings().parks(queue));
-    }
-
-    private boolean missing(OpenSend oldest) {
-        if (oldest.options.creates()) {
-            creation = loop.wakeWhen(sends.creation.createFor(queue, oldest.options.sender()));
-            return false;
-        }
-        sends.fail(waiting.remove(), MpregRequestException.notFound("queue", queue));
-        return true;
     }
 
     /** Sends the next run; returns false if the oldest send must stay behind parked ones. */
