@@ -313,7 +313,7 @@ final class PersistentNames {
                         Standing standing = peers.cluster.standing();
                         if (!standing.isCurrent() && !registry.actsAlone()) {
                             standing.whenCurrent()
-                                    .whenComplete((current, failure) -> again(name, Duration.ZERO));
+                                    .whenComplete((current, failure) -> again(name, POLL));
                         } else if (step.isEmpty()) {
                             again(name, RETRY);
                         } else {
