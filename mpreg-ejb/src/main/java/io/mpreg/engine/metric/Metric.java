@@ -34,7 +34,9 @@ public enum Metric {
     MEMORY_LIMIT_BYTES(Type.GAUGE, "Size of the memory budget"),
     CLUSTER_MEMBERS(Type.GAUGE, "Members that this node sees", "state"),
     NODE_CURRENT(Type.GAUGE, "1 while this node misses no definition"),
-    NOT_CURRENT_REFUSED(Type.COUNTER, "Held requests refused while this node was not current"),
+    NOT_CURRENT_REFUSED(
+            Type.COUNTER,
+            "Guaranteed publications, routed sends, atomic operations and queries refused while this node was not current"),
     NODE_ID_TAKEN(Type.GAUGE, "1 while another node has this node's id"),
     NODES_AWAY(Type.GAUGE, "Nodes that have left without an orderly stop"),
     REGISTRY_HAS_LEADER(Type.GAUGE, "1 while this node reaches a leader of the registry"),
