@@ -8,8 +8,8 @@ import io.mpreg.wire.json.Json;
 import io.mpreg.wire.json.JsonException;
 import io.mpreg.wire.json.RawJson;
 import io.mpreg.wire.json.Utf8;
-import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
+import io.mpreg.wire.text.MalformedTextException;
+import io.mpreg.wire.text.SavedText;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 
@@ -46,20 +46,13 @@ final class Payloads {
         return argument;
     }
 
-    /** Decodes UTF-8, or UTF-16 with a byte order mark, and removes the last line break. */
+    /** Decodes a saved text and removes the last line break. */
     static String decode(byte[] bytes) {
-        int start = bytes.length < 2 ? 0 : ByteBuffer.wrap(bytes).getChar();
         try {
-            return (start == 0xFEFF || start == 0xFFFE
-                            ? StandardCharsets.UTF_16
-                            : StandardCharsets.UTF_8)
-                    .newDecoder()
-                    .decode(ByteBuffer.wrap(bytes))
-                    .toString()
-                    .replaceAll("\\A\uFEFF|\\r?\\n\\z", "");
-        } catch (CharacterCodingException e) {
+            return SavedText.decode(bytes).replaceAll("\\r?\\n\\z", "");
+        } catch (MalformedTextException e) {
             throw CommandFailure.wrongUse(
-                    "the payload is not UTF-8; convert it, or send its bytes with --content-type");
+                    "the payload: " + e.getMessage() + ", or send its bytes with --content-type");
         }
     }
 

@@ -1,0 +1,9 @@
+/**
+ * Text as people type and save it. The node, the CDI integration and the tools read files, request
+ * bodies and configuration values with these classes. Start at {@link
+ * io.mpreg.wire.text.SavedText}.
+ */
+@NullMarked
+package io.mpreg.wire.text;
+
+import org.jspecify.annotations.NullMarked;
