@@ -5,6 +5,7 @@ import io.mpreg.api.MpregException;
 import io.mpreg.api.Payload;
 import io.mpreg.wire.json.Json;
 import io.mpreg.wire.json.RawJson;
+import java.util.Arrays;
 import java.util.Base64;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -22,6 +23,7 @@ public final class Payloads {
     private static final String BYTES = "$bytes";
     private static final String CONTENT_TYPE = "contentType";
     private static final String OCTETS = "application/octet-stream";
+    private static final byte[] ESCAPED_DOLLAR = {'\\', 'u', '0', '0', '2', '4'};
 
     private Payloads() {}
 
@@ -52,11 +54,30 @@ public final class Payloads {
         return Payload.json(Json.write(value));
     }
 
+    /**
+     * Returns whether JSON text may have a field whose name starts with {@code $}, as a reference
+     * has.
+     */
+    public static boolean mayHaveSpecialField(byte[] utf8) {
+        for (int i = 1; i < utf8.length; i++) {
+            if ((utf8[i] == '$' || (utf8[i] == '\\' && isEscapedDollar(utf8, i)))
+                    && utf8[i - 1] == '"') {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private static boolean isEscapedDollar(byte[] utf8, int at) {
+        int end = Math.min(utf8.length, at + ESCAPED_DOLLAR.length);
+        return Arrays.equals(utf8, at, end, ESCAPED_DOLLAR, 0, ESCAPED_DOLLAR.length);
+    }
+
     private static Payload fromText(RawJson value) {
         if (!mayBeForm(value.utf8())) {
             return Payload.json(value.utf8());
         }
-        return Json.parse(value.utf8()) instanceof Map<?, ?> map && isForm(map)
+        return Json.message(value.utf8()) instanceof Map<?, ?> map && isForm(map)
                 ? fromFrame(map)
                 : Payload.json(value.utf8());
     }

@@ -9,7 +9,7 @@ import io.mpreg.wire.bin.PublishForm;
 import io.mpreg.wire.bin.StringCache;
 import io.mpreg.wire.json.Json;
 import io.mpreg.wire.json.JsonException;
-import java.util.Set;
+import io.mpreg.wire.json.RawPaths;
 
 /**
  * A decoder either reads its input or refuses it with its own exception, and every decoded value
@@ -30,7 +30,7 @@ class DecoderFuzzTest {
     @FuzzTest
     void request(byte[] bytes) {
         try {
-            Json.write(Json.parse(bytes, Set.of("payload", "value", "commands")));
+            Json.write(Json.parse(bytes, RawPaths.of("payload", "value", "commands")));
         } catch (JsonException expected) {
             return;
         }

@@ -17,6 +17,8 @@ import io.mpreg.wire.bin.StringCache;
 import io.mpreg.wire.json.BatchSplitter;
 import io.mpreg.wire.json.Json;
 import io.mpreg.wire.json.JsonException;
+import io.mpreg.wire.json.RawPaths;
+import io.mpreg.wire.rpc.ResultForm;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.RejectedExecutionException;
@@ -35,6 +37,20 @@ final class FrameDispatcher {
 
     /** A payload of 64 MiB plus its envelope. */
     private static final long MAX_ASSEMBLED_BYTES = 96L << 20;
+
+    /** The places of payloads and values in replies and pushes. */
+    private static final RawPaths PAYLOADS =
+            ResultForm.VALUES.and(
+                    "payload",
+                    "messages.payload",
+                    "operations.payload",
+                    "value",
+                    "values.*",
+                    "oldValue",
+                    "newValue",
+                    "result",
+                    "args.*",
+                    "kwargs.*");
 
     private final PendingRequests pending;
     private final UnconfirmedRequests unconfirmed;
@@ -78,7 +94,7 @@ final class FrameDispatcher {
     private void text(byte[] utf8) {
         Object tree;
         try {
-            tree = Json.message(utf8);
+            tree = Json.message(utf8, PAYLOADS);
         } catch (JsonException e) {
             BatchSplitter.of(utf8).forEach(this::piece);
             return;
@@ -95,7 +111,7 @@ final class FrameDispatcher {
      */
     private void piece(byte[] utf8) {
         try {
-            one(Json.message(utf8));
+            one(Json.message(utf8, PAYLOADS));
         } catch (JsonException e) {
             PendingRequests.Entry entry =
                     BatchSplitter.text(utf8, "id").map(id -> take(number(id))).orElse(null);

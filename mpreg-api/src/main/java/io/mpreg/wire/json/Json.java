@@ -3,7 +3,6 @@ package io.mpreg.wire.json;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,7 +38,7 @@ public final class Json {
      * @throws JsonException if the text is anything else
      */
     public static @Nullable Object parse(byte[] utf8) {
-        return new JsonReader(utf8, MAX_DEPTH).document();
+        return new JsonReader(utf8, MAX_DEPTH).document(RawPaths.NONE);
     }
 
     /**
@@ -48,18 +47,27 @@ public final class Json {
      * @throws JsonException if the text is anything else
      */
     public static @Nullable Object message(byte[] utf8) {
-        return new JsonReader(utf8, MAX_DEPTH + ENVELOPE_DEPTH).document();
+        return message(utf8, RawPaths.NONE);
     }
 
     /**
-     * Reads one object or an array of objects, and keeps some fields as {@link RawJson}. These
-     * fields are validated and may use the full nesting limit.
+     * Reads a message or an array of messages, and keeps some values as {@link RawJson}.
      *
-     * @param raw the names of these fields
+     * @throws JsonException if the text is anything else
+     */
+    public static @Nullable Object message(byte[] utf8, RawPaths raw) {
+        return new JsonReader(utf8, MAX_DEPTH + ENVELOPE_DEPTH).document(raw);
+    }
+
+    /**
+     * Reads a request or an array of requests, and keeps some values as {@link RawJson}. These
+     * values are validated and may use the full nesting limit. All other strings must be whole
+     * characters.
+     *
      * @throws JsonException if the text is not JSON
      */
-    public static @Nullable Object parse(byte[] utf8, Set<String> raw) {
-        return new JsonReader(utf8, MAX_DEPTH, raw).document();
+    public static @Nullable Object parse(byte[] utf8, RawPaths raw) {
+        return new JsonReader(utf8, MAX_DEPTH, true).document(raw);
     }
 
     /**

@@ -7,7 +7,6 @@ import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** A recursive-descent reader over UTF-8 bytes. Not thread-safe. */
@@ -16,27 +15,24 @@ class JsonReader extends JsonScanner {
     /** Integers with fewer digits always fit a long; with this many they may. */
     private static final int MAX_LONG_DIGITS = 19;
 
-    private final Set<String> raw;
-    private int rawDepth;
+    private final boolean wholeCharacters;
 
     JsonReader(byte[] in, int maxDepth) {
-        this(in, maxDepth, Set.of());
+        this(in, maxDepth, false);
     }
 
     /**
      * Creates a reader.
      *
-     * @param raw the fields of the outermost objects whose values are kept as text
+     * @param wholeCharacters whether a lone surrogate is refused in the strings that it decodes
      */
-    JsonReader(byte[] in, int maxDepth, Set<String> raw) {
+    JsonReader(byte[] in, int maxDepth, boolean wholeCharacters) {
         super(in, maxDepth);
-        this.raw = raw;
+        this.wholeCharacters = wholeCharacters;
     }
 
-    final @Nullable Object document() {
-        skipSpace();
-        rawDepth = at < end && in[at] == '[' ? 2 : 1;
-        Object value = value();
+    final @Nullable Object document(RawPaths raw) {
+        Object value = value(raw);
         finish();
         return value;
     }
@@ -92,14 +88,17 @@ class JsonReader extends JsonScanner {
         return name;
     }
 
-    final @Nullable Object value() {
+    final @Nullable Object value(RawPaths raw) {
+        if (raw.isRaw()) {
+            return slice();
+        }
         skipSpace();
         if (at >= end) {
             throw error("the text ends where a value should be");
         }
         return switch (in[at]) {
-            case '{' -> object();
-            case '[' -> array();
+            case '{' -> object(raw);
+            case '[' -> array(raw.item());
             case '"' -> string();
             case 't' -> literal("true", true);
             case 'f' -> literal("false", false);
@@ -108,35 +107,35 @@ class JsonReader extends JsonScanner {
         };
     }
 
-    private Map<String, @Nullable Object> object() {
+    private Map<String, @Nullable Object> object(RawPaths raw) {
         Map<String, @Nullable Object> object = new LinkedHashMap<>();
         if (begin('}')) {
             return object;
         }
-        boolean outermost = depth == rawDepth && !raw.isEmpty();
+
         do {
             String name = name();
-            object.put(name, outermost ? field(name) : value());
+            object.put(name, raw == RawPaths.NONE ? value(raw) : field(name, raw.field(name)));
         } while (nextItem('}'));
         depth--;
         return object;
     }
 
-    private @Nullable Object field(String name) {
+    private @Nullable Object field(String name, RawPaths raw) {
         try {
-            return raw.contains(name) ? slice() : value();
+            return value(raw);
         } catch (JsonException e) {
             throw e.in(name);
         }
     }
 
-    private List<@Nullable Object> array() {
+    private List<@Nullable Object> array(RawPaths raw) {
         List<@Nullable Object> array = new ArrayList<>();
         if (begin(']')) {
             return array;
         }
         do {
-            array.add(value());
+            array.add(value(raw));
         } while (nextItem(']'));
         depth--;
         return array;
@@ -159,7 +158,7 @@ class JsonReader extends JsonScanner {
             start = at;
             plain();
         }
-        if (!raw.isEmpty() && Utf8.hasLoneSurrogate(text)) {
+        if (wholeCharacters && Utf8.hasLoneSurrogate(text)) {
             // Payloads pass through unchanged, but a name or id must be encodable in UTF-8.
             throw new JsonException("a string has a lone surrogate, at byte " + at);
         }

@@ -72,7 +72,7 @@ final class ShapeFitter extends JsonReader {
 
     private void scalar(JsonShape shape) {
         int from = at;
-        Object value = value();
+        Object value = value(RawPaths.NONE);
         String other = shape.scalar(value);
         if (other != null) {
             replace(from, other);

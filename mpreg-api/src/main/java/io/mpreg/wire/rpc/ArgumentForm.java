@@ -189,7 +189,7 @@ final class ArgumentForm {
     /** Encodes a payload, and quotes it if its text could be read as a reference. */
     private static Object ready(Payload payload) {
         Object frame = Payloads.toFrame(payload);
-        boolean needsQuoting = payload.isJson() && payload.text().contains("\"$");
+        boolean needsQuoting = payload.isJson() && Payloads.mayHaveSpecialField(payload.bytes());
         return needsQuoting ? Map.of(LITERAL, frame) : frame;
     }
 }

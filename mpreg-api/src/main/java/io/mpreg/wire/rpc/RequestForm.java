@@ -15,6 +15,7 @@ import io.mpreg.wire.Payloads;
 import io.mpreg.wire.bin.CallForm;
 import io.mpreg.wire.json.Json;
 import io.mpreg.wire.json.RawJson;
+import io.mpreg.wire.json.RawPaths;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -29,6 +30,9 @@ import org.jspecify.annotations.Nullable;
  * <p><b>Threads.</b> Thread-safe if its codec is.
  */
 public final class RequestForm {
+
+    /** The places of the commands' arguments in a request. */
+    public static final RawPaths ARGUMENTS = RawPaths.of("commands.args.*", "commands.kwargs.*");
 
     private final ValueCodec codec;
     private final ArgumentForm arguments;
@@ -223,7 +227,7 @@ public final class RequestForm {
         return value == null ? null : Payloads.toFrame(codec.encode(value));
     }
 
-    /** Reads a request written by {@link #of}; the arguments become JSON trees. */
+    /** Reads a request that {@link #of} wrote, parsed with {@link #ARGUMENTS}. */
     public static RpcRequest request(Fields object) {
         boolean shaped = object.fields().get("progress") instanceof Map;
         return new RpcRequest(

@@ -9,6 +9,7 @@ import io.mpreg.api.rpc.LevelResult;
 import io.mpreg.api.rpc.RpcResult;
 import io.mpreg.wire.Fields;
 import io.mpreg.wire.Payloads;
+import io.mpreg.wire.json.RawPaths;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -23,6 +24,14 @@ import org.jspecify.annotations.Nullable;
  * <p><b>Threads.</b> Thread-safe if its codec is.
  */
 public final class ResultForm {
+
+    /** The places of the commands' values in a result. */
+    public static final RawPaths VALUES =
+            RawPaths.of(
+                    "results.*",
+                    "outcomes.*.value",
+                    "intermediate.results.*",
+                    "intermediate.accumulated.*");
 
     private final ValueCodec codec;
 

@@ -17,7 +17,6 @@ import io.mpreg.wire.Millis;
 import io.mpreg.wire.Payloads;
 import io.mpreg.wire.json.Json;
 import io.mpreg.wire.json.JsonException;
-import io.mpreg.wire.json.RawJson;
 import io.mpreg.wire.rpc.RequestForm;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
@@ -25,7 +24,6 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The encodings of a deferred operation. In a frame it is a JSON object. In storage it is a version
@@ -93,30 +91,14 @@ public final class DeferredForm {
 
     /** Returns the request of a call, with raw JSON as its arguments, as if it came in a frame. */
     public static RpcRequest request(DeferredOperation.Call call) {
-        Fields parsed = object(call.request().bytes());
-        Map<String, @Nullable Object> request = parsed.each(value -> value);
-        request.put(
-                "commands",
-                parsed.objects("commands").stream().map(DeferredForm::withRawArguments).toList());
-        return RequestForm.request(new Fields(request, Fields.Source.CLIENT))
-                .requestId(call.requestId());
-    }
-
-    /* As a map, a reference would count as a literal value. */
-    private static Map<String, @Nullable Object> withRawArguments(Fields command) {
-        Map<String, @Nullable Object> raw = command.each(value -> value);
-        raw.put("args", command.items("args").stream().map(DeferredForm::raw).toList());
-        raw.put("kwargs", command.object("kwargs").each(DeferredForm::raw));
-        return raw;
-    }
-
-    private static RawJson raw(@Nullable Object tree) {
-        return new RawJson(Json.write(tree));
+        return RequestForm.request(object(call.request().bytes())).requestId(call.requestId());
     }
 
     private static Fields object(byte[] json) {
         try {
-            return new Fields(Fields.of(Json.parse(json)).fields(), Fields.Source.CLIENT);
+            return new Fields(
+                    Fields.of(Json.message(json, RequestForm.ARGUMENTS)).fields(),
+                    Fields.Source.CLIENT);
         } catch (JsonException e) {
             throw unreadable(String.valueOf(e.getMessage()));
         }

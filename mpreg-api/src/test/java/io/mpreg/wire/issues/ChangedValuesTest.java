@@ -11,11 +11,11 @@ import io.mpreg.api.codec.Codecs;
 import io.mpreg.api.codec.ValueCodec;
 import io.mpreg.wire.json.Json;
 import io.mpreg.wire.json.JsonException;
+import io.mpreg.wire.json.RawPaths;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -75,7 +75,7 @@ class ChangedValuesTest {
     @Test
     void halfACharacterInANameIsRefused() {
         byte[] frame = "{\"payload\":\"\\ud83d\",\"headers\":{\"k\":\"\\ud83d\"}}".getBytes(UTF_8);
-        assertThatThrownBy(() -> Json.parse(frame, Set.of("payload")))
+        assertThatThrownBy(() -> Json.parse(frame, RawPaths.of("payload")))
                 .isInstanceOf(JsonException.class)
                 .hasMessageStartingWith("headers: a string has a lone surrogate");
     }

@@ -12,7 +12,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
-import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class JsonTest {
@@ -36,7 +35,7 @@ class JsonTest {
                         Json.parse(
                                 utf8(
                                         "{\"op\":\"x\",\"payload\": {\"payload\" : 1.50}, \"h\":{\"payload\":2}}"),
-                                Set.of("payload"));
+                                RawPaths.of("payload"));
         assertThat(text(frame.get("payload"))).isEqualTo("{\"payload\" : 1.50}");
         assertThat(frame.get("h")).isEqualTo(Map.of("payload", 2L));
 
@@ -44,7 +43,7 @@ class JsonTest {
                 (List<?>)
                         Json.parse(
                                 utf8(" [{\"payload\":[1, 2]},{\"payload\":null}]"),
-                                Set.of("payload"));
+                                RawPaths.of("payload"));
         assertThat(text(((Map<?, ?>) batch.get(0)).get("payload"))).isEqualTo("[1, 2]");
         assertThat(text(((Map<?, ?>) batch.get(1)).get("payload"))).isEqualTo("null");
     }

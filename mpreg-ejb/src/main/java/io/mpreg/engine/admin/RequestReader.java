@@ -8,6 +8,7 @@ import io.mpreg.engine.admin.spi.RestRequest;
 import io.mpreg.engine.log.LogText;
 import io.mpreg.wire.json.Json;
 import io.mpreg.wire.json.JsonException;
+import io.mpreg.wire.json.RawPaths;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.List;
@@ -23,6 +24,8 @@ import org.jspecify.annotations.Nullable;
  * does not describe. A misspelt filter must not discard all dead letters. Immutable.
  */
 final class RequestReader {
+    private static final RawPaths PAYLOAD = RawPaths.of("payload");
+
     private final OpenApi api;
     private final int maxBody;
 
@@ -142,7 +145,7 @@ final class RequestReader {
                         "the body has more than " + maxBody + " bytes (mpreg.transport.max-frame)",
                         Map.of("limit", maxBody));
             }
-            Object tree = bytes.length == 0 ? Map.of() : Json.parse(bytes, Set.of("payload"));
+            Object tree = bytes.length == 0 ? Map.of() : Json.parse(bytes, PAYLOAD);
             if (!(tree instanceof Map<?, ?>)) {
                 throw MpregRequestException.field("body", "it must be a JSON object");
             }

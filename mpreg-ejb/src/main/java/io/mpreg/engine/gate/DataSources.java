@@ -10,9 +10,9 @@ import io.mpreg.engine.topic.Escape;
 import io.mpreg.engine.topic.TopicName;
 import io.mpreg.engine.topic.TopicPattern;
 import io.mpreg.wire.json.Json;
+import io.mpreg.wire.json.RawPaths;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 
 /**
  * Traces copied data to the queue, region, function or topic that they come from, so that a copy
@@ -20,7 +20,7 @@ import java.util.Set;
  */
 public final class DataSources {
     private static final String TOPIC_QUEUES = TopicQueues.name("");
-    private static final Set<String> UNPARSED = Set.of("payload", "value", "values", "result");
+    private static final RawPaths UNPARSED = RawPaths.of("payload", "value", "values", "result");
 
     private DataSources() {}
 

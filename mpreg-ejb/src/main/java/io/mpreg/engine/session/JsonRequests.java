@@ -8,11 +8,11 @@ import io.mpreg.engine.session.core.SessionCore;
 import io.mpreg.wire.json.BatchSplitter;
 import io.mpreg.wire.json.Json;
 import io.mpreg.wire.json.JsonException;
+import io.mpreg.wire.json.RawPaths;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,8 +23,15 @@ import org.jspecify.annotations.Nullable;
 final class JsonRequests {
 
     /** Fields that are passed on as raw bytes. */
-    private static final Set<String> RAW =
-            Set.of("payload", "value", "expected", "member", "commands", "entries");
+    private static final RawPaths RAW =
+            RawPaths.of(
+                    "payload",
+                    "value",
+                    "expected",
+                    "member",
+                    "commands",
+                    "entries",
+                    "operations.payload");
 
     /** Bytes of a skipped frame that are searched for request ids. */
     private static final int PREFIX_BYTES = 4 << 10;

@@ -7,13 +7,13 @@ import io.mpreg.engine.route.ControlView;
 import io.mpreg.engine.route.UnifiedMessage;
 import io.mpreg.engine.rpc.graph.EventPlan;
 import io.mpreg.engine.rpc.graph.LazyJson;
-import io.mpreg.engine.rpc.graph.PayloadTrees;
 import io.mpreg.engine.rpc.graph.ValueCondition;
 import io.mpreg.engine.rpc.graph.ValuePath;
 import io.mpreg.engine.topic.Escape;
 import io.mpreg.engine.topic.TopicName;
 import io.mpreg.engine.topic.TopicPattern;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /** The filter of an awaited event: it matches messages and extracts the event's value. */
@@ -78,8 +78,9 @@ final class EventMatcher {
         if (inner.isEmpty() || !message.topic().isControl() || !message.payload().isJson()) {
             return body;
         }
-        if (body.tree() instanceof Map<?, ?> map && map.containsKey(inner)) {
-            return new LazyJson(PayloadTrees.payload(map.get(inner)));
+        Optional<Payload> value = body.field(inner);
+        if (value.isPresent()) {
+            return new LazyJson(value.get());
         }
         return plan.spec().type() == EventDependency.Type.QUEUE_MESSAGE
                 ? body

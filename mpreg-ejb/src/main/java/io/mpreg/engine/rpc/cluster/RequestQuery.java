@@ -10,6 +10,7 @@ import io.mpreg.wire.Fields;
 import io.mpreg.wire.bin.BinaryReader;
 import io.mpreg.wire.bin.BinaryWriter;
 import io.mpreg.wire.json.Json;
+import io.mpreg.wire.rpc.ResultForm;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
@@ -68,6 +69,6 @@ record RequestQuery(Kind kind, String id, Caller caller, String digest) {
 
     static Fields object(byte[] frame) {
         BinaryReader in = CallFrames.open(frame, 0, frame.length);
-        return Fields.of(Json.parse(in.bytes(in.number())));
+        return Fields.of(Json.message(in.bytes(in.number()), ResultForm.VALUES));
     }
 }

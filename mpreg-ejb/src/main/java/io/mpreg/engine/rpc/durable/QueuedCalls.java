@@ -289,7 +289,8 @@ public final class QueuedCalls implements CallStore {
     }
 
     private static RpcResult read(Payload payload, ClientContext caller) {
-        return new ResultForm(caller.codec()).result(Fields.of(Json.parse(payload.bytes())));
+        return new ResultForm(caller.codec())
+                .result(Fields.of(Json.message(payload.bytes(), ResultForm.VALUES)));
     }
 
     /** Cancels a request without blocking; returns false if none is open under that id. */

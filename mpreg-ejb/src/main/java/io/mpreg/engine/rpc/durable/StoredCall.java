@@ -67,10 +67,17 @@ record StoredCall(
     static StoredCall read(Payload payload) {
         Fields object;
         try {
-            object = Fields.of(payload.isJson() ? Json.parse(payload.bytes()) : null);
+            object =
+                    Fields.of(
+                            payload.isJson()
+                                    ? Json.message(payload.bytes(), RequestForm.ARGUMENTS)
+                                    : null);
         } catch (JsonException e) {
             throw MpregException.of(
-                    ErrorCode.PROTOCOL, "the request is not JSON: " + e.getMessage(), Map.of(), e);
+                    ErrorCode.PROTOCOL,
+                    "the request cannot be read: " + e.getMessage(),
+                    Map.of(),
+                    e);
         }
         return new StoredCall(
                 RequestForm.request(object),

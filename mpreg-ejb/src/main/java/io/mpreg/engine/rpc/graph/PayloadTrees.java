@@ -5,6 +5,7 @@ import io.mpreg.api.MpregException;
 import io.mpreg.api.Payload;
 import io.mpreg.wire.json.Json;
 import io.mpreg.wire.json.JsonException;
+import io.mpreg.wire.json.JsonPart;
 import io.mpreg.wire.json.RawJson;
 import java.util.Base64;
 import java.util.LinkedHashMap;
@@ -24,9 +25,14 @@ public final class PayloadTrees {
         if (tree instanceof RawJson raw) {
             return Payload.json(raw.utf8());
         }
-        Payload bytes = tree instanceof Map<?, ?> map ? binary(map) : null;
+        Object content =
+                tree instanceof JsonPart part && !part.isScalar() ? JsonPart.open(part) : tree;
+        Payload bytes = content instanceof Map<?, ?> map ? binary(map) : null;
         if (bytes != null) {
             return bytes;
+        }
+        if (tree instanceof JsonPart part) {
+            return Payload.json(part.utf8());
         }
         try {
             return Payload.json(Json.write(tree));
@@ -50,8 +56,8 @@ public final class PayloadTrees {
     /** Decodes a {@code $bytes} object; returns null for any other object. */
     static @Nullable Payload binary(Map<?, ?> map) {
         if (map.size() != 2
-                || !(map.get(BYTES) instanceof String base64)
-                || !(map.get(CONTENT_TYPE) instanceof String type)) {
+                || !(JsonPart.open(map.get(BYTES)) instanceof String base64)
+                || !(JsonPart.open(map.get(CONTENT_TYPE)) instanceof String type)) {
             return null;
         }
         try {
@@ -59,16 +65,5 @@ public final class PayloadTrees {
         } catch (IllegalArgumentException e) {
             return null;
         }
-    }
-
-    /** Returns whether JSON text may contain a field name that starts with {@code $}. */
-    static boolean mayHaveSpecialField(byte[] utf8) {
-        for (int i = 0; i < utf8.length; i++) {
-            byte b = utf8[i];
-            if (b == '$' || (b == '\\' && i + 1 < utf8.length && utf8[i + 1] == 'u')) {
-                return true;
-            }
-        }
-        return false;
     }
 }

@@ -7,8 +7,10 @@ import io.mpreg.api.Payload;
 import io.mpreg.api.Value;
 import io.mpreg.api.rpc.Ref;
 import io.mpreg.engine.gate.ClientContext;
+import io.mpreg.wire.Payloads;
 import io.mpreg.wire.json.Json;
 import io.mpreg.wire.json.JsonException;
+import io.mpreg.wire.json.JsonPart;
 import io.mpreg.wire.json.RawJson;
 import java.math.BigDecimal;
 import java.math.BigInteger;
@@ -33,6 +35,9 @@ final class TemplateParser {
 
     private final ClientContext caller;
     private final Events events;
+
+    /** The number of {@code $lit} quotes that were removed so far. */
+    private int unquoted;
 
     /** The source of names for events that arguments refer to. */
     @FunctionalInterface
@@ -79,6 +84,9 @@ final class TemplateParser {
         if (value instanceof RawJson raw) {
             return json(command, place, raw.utf8(), depth);
         }
+        if (value instanceof JsonPart part) {
+            return part(command, place, part, depth);
+        }
         if (value instanceof Value carried) {
             return new Template.Constant(carried.payload());
         }
@@ -119,11 +127,11 @@ final class TemplateParser {
     }
 
     private Template json(String command, String place, byte[] utf8, int depth) {
-        if (!PayloadTrees.mayHaveSpecialField(utf8)) {
+        if (!Payloads.mayHaveSpecialField(utf8)) {
             return new Template.Constant(Payload.json(utf8));
         }
         try {
-            return template(command, place, Json.parse(utf8), depth + 1);
+            return part(command, place, JsonPart.of(utf8), depth);
         } catch (JsonException e) {
             throw MpregException.of(
                     ErrorCode.BAD_REQUEST,
@@ -131,6 +139,18 @@ final class TemplateParser {
                     Map.of("field", place, "reason", String.valueOf(e.getMessage())),
                     e);
         }
+    }
+
+    /* Only an object or array with a reference or a quote inside is written anew. */
+    private Template part(String command, String place, JsonPart part, int depth) {
+        if (!part.isScalar()) {
+            int before = unquoted;
+            Template template = template(command, place, JsonPart.open(part), depth);
+            if (!(template instanceof Template.Constant) || unquoted != before) {
+                return template;
+            }
+        }
+        return new Template.Constant(PayloadTrees.payload(part));
     }
 
     private Template list(String command, String place, Collection<?> values, int depth) {
@@ -148,10 +168,11 @@ final class TemplateParser {
 
     private Template object(String command, String place, Map<?, ?> map, int depth) {
         if (map.size() == 1 && map.containsKey(LITERAL)) {
+            unquoted++;
             return new Template.Constant(literal(map.get(LITERAL)));
         }
         if (map.size() == 1 && map.containsKey(REF)) {
-            Object target = map.get(REF);
+            Object target = JsonPart.open(map.get(REF));
             if (target instanceof Ref ref) {
                 return reference(command, place, ref);
             }
@@ -161,9 +182,10 @@ final class TemplateParser {
             }
             return reference(command, place, path);
         }
-        if (map.get(EVENT) instanceof String pattern
-                && (map.size() == 1 || (map.size() == 2 && map.get(FIELD) instanceof String))) {
-            Object field = map.get(FIELD);
+        if (JsonPart.open(map.get(EVENT)) instanceof String pattern
+                && (map.size() == 1
+                        || (map.size() == 2 && JsonPart.open(map.get(FIELD)) instanceof String))) {
+            Object field = JsonPart.open(map.get(FIELD));
             return event(command, place, pattern, field == null ? "" : (String) field);
         }
         Payload binary = PayloadTrees.binary(map);
@@ -183,6 +205,9 @@ final class TemplateParser {
     }
 
     private Payload literal(@Nullable Object value) {
+        if (value instanceof JsonPart part) {
+            return Payload.json(part.utf8());
+        }
         return value instanceof RawJson || isPlain(value)
                 ? PayloadTrees.payload(value)
                 : caller.encode(value);

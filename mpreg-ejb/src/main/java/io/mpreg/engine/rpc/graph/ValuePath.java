@@ -1,5 +1,6 @@
 package io.mpreg.engine.rpc.graph;
 
+import io.mpreg.wire.json.JsonPart;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -113,11 +114,12 @@ public record ValuePath(List<Object> steps) {
         return at + 2;
     }
 
-    /** Returns the part of a tree at this path. */
+    /** Returns the part of a tree or of a {@link JsonPart} at this path. */
     @Nullable Object in(@Nullable Object tree) throws Missing {
         Object value = tree;
         for (int i = 0; i < steps.size(); i++) {
             Object step = steps.get(i);
+            value = JsonPart.open(value);
             value = step instanceof Integer index ? item(value, index, i) : field(value, step, i);
         }
         return value;

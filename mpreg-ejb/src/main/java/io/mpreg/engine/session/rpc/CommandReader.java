@@ -8,6 +8,7 @@ import io.mpreg.engine.topic.TopicPattern;
 import io.mpreg.wire.json.Json;
 import io.mpreg.wire.json.JsonException;
 import io.mpreg.wire.json.RawJson;
+import io.mpreg.wire.json.RawPaths;
 import io.mpreg.wire.rpc.ConditionForm;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -21,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 /** Reads the commands of a request. Arguments are passed on as raw bytes. */
 final class CommandReader {
 
-    private static final Set<String> RAW = Set.of("args", "kwargs");
+    private static final RawPaths RAW = RawPaths.of("args", "kwargs");
 
     private CommandReader() {}
 
