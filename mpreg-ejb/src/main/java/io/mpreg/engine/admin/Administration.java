@@ -6,6 +6,7 @@ import io.mpreg.api.MpregLimitException;
 import io.mpreg.api.MpregSystem;
 import io.mpreg.api.Payload;
 import io.mpreg.engine.admin.inquiry.AuditLog;
+import io.mpreg.engine.admin.inquiry.EntityTag;
 import io.mpreg.engine.admin.inquiry.Handlers;
 import io.mpreg.engine.admin.inquiry.Inquiry;
 import io.mpreg.engine.admin.inquiry.MetricHistory;
@@ -140,6 +141,7 @@ public final class Administration implements AutoCloseable {
                                     result,
                                     "purged",
                                     "invalidated",
+                                    "ended",
                                     "recovered",
                                     "replaced",
                                     "messageId",
@@ -161,10 +163,16 @@ public final class Administration implements AutoCloseable {
         if (request.method().equals("POST") && result.text("state").equals("RUNNING")) {
             return new RestResponse(202, Map.of("Location", "/tasks/" + result.text("task")), body);
         }
-        return new RestResponse(
-                result.flag("created") ? 201 : 200,
-                result.containsKey("etag") ? Map.of("ETag", result.text("etag")) : Map.of(),
-                body);
+        int status = result.flag("created") ? 201 : 200;
+        if (!result.containsKey("etag")) {
+            return new RestResponse(status, Map.of(), body);
+        }
+        String tag = EntityTag.of(result.text("etag"), body.bytes());
+        return request.method().equals("GET")
+                        && EntityTag.isListed(
+                                tag, request.conditions().getOrDefault("If-None-Match", ""))
+                ? new RestResponse(304, Map.of("ETag", tag), Payload.json(new byte[0]))
+                : new RestResponse(status, Map.of("ETag", tag), body);
     }
 
     /** Returns the metrics as Prometheus text, without the names that the caller may not see. */

@@ -98,12 +98,19 @@ final class OpenApi {
     }
 
     static String decode(String place, String text) {
+        String decoded;
         try {
-            return URLDecoder.decode(text, StandardCharsets.UTF_8);
+            decoded = URLDecoder.decode(text, StandardCharsets.UTF_8);
         } catch (IllegalArgumentException e) {
             throw MpregRequestException.field(
                     place, "its percent-encoding is broken; write % as %25");
         }
+        // The decoder puts U+FFFD in place of bytes that are not UTF-8.
+        if (decoded.indexOf('\uFFFD') >= 0
+                && !text.toUpperCase(Locale.ROOT).contains("%EF%BF%BD")) {
+            throw MpregRequestException.field(place, "it is not percent-encoded UTF-8");
+        }
+        return decoded;
     }
 
     /** Returns the schema of a request body or a response; empty if there is none. */

@@ -9,8 +9,11 @@ import io.mpreg.engine.log.LogText;
 import io.mpreg.wire.json.Json;
 import io.mpreg.wire.json.JsonException;
 import io.mpreg.wire.json.RawPaths;
+import io.mpreg.wire.text.MalformedTextException;
+import io.mpreg.wire.text.SavedText;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -24,6 +27,12 @@ import org.jspecify.annotations.Nullable;
  * does not describe. A misspelt filter must not discard all dead letters. Immutable.
  */
 final class RequestReader {
+    /**
+     * The path segment of a name that the query gives. Clients, proxies and servers resolve dot
+     * segments and refuse control characters in a path, even encoded ones.
+     */
+    private static final String IN_QUERY = "-";
+
     private static final RawPaths PAYLOAD = RawPaths.of("payload");
 
     private final OpenApi api;
@@ -41,7 +50,7 @@ final class RequestReader {
         for (Row listed : match.operation().rows("parameters")) {
             Row parameter = api.resolve(listed);
             String name = parameter.text("name");
-            if (parameter.text("in").equals("query")) {
+            if (parameter.text("in").equals("query") || match.names().text(name).equals(IN_QUERY)) {
                 parameters.put(name, parameter);
             } else {
                 fields.with(name, request.conditions().get(name));
@@ -75,11 +84,15 @@ final class RequestReader {
                 fields.with(name, true);
             } else if (parts.length == 2 && !parts[1].isEmpty()) {
                 fields.with(name, convert(name, OpenApi.decode(name, parts[1]), type));
+            } else if (parameter.text("in").equals("path")) {
+                throw MpregRequestException.field(name, "it is empty");
             }
         }
         parameters.forEach(
                 (name, parameter) -> {
-                    if (parameter.flag("required") && !fields.containsKey(name)) {
+                    if (parameter.flag("required")
+                            && parameter.text("in").equals("query")
+                            && !fields.containsKey(name)) {
                         throw MpregRequestException.field(name, "it is missing");
                     }
                 });
@@ -145,18 +158,23 @@ final class RequestReader {
                         "the body has more than " + maxBody + " bytes (mpreg.transport.max-frame)",
                         Map.of("limit", maxBody));
             }
-            Object tree = bytes.length == 0 ? Map.of() : Json.parse(bytes, PAYLOAD);
+            Object tree = bytes.length == 0 ? Map.of() : Json.parse(utf8(bytes), PAYLOAD);
             if (!(tree instanceof Map<?, ?>)) {
                 throw MpregRequestException.field("body", "it must be a JSON object");
             }
             Row body = Row.of(tree);
             checkObject("", body, schema);
             return body;
-        } catch (JsonException e) {
-            throw MpregRequestException.field("body", "it is not JSON: " + e.getMessage());
+        } catch (JsonException | MalformedTextException e) {
+            throw MpregRequestException.field("body", String.valueOf(e.getMessage()));
         } catch (IOException e) {
             throw MpregRequestException.field("body", "it did not arrive whole");
         }
+    }
+
+    private static byte[] utf8(byte[] body) {
+        boolean plain = body.length > 1 && body[0] == '{' && body[1] != 0;
+        return plain ? body : SavedText.decode(body).getBytes(StandardCharsets.UTF_8);
     }
 
     private void checkObject(String place, Row object, Row schema) {

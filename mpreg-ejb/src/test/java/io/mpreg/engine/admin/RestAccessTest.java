@@ -41,6 +41,7 @@ class RestAccessTest extends RestFixture {
                         "POST /topics/t/messages {'payload':1}",
                         "POST /regions/r/invalidate {'key':'k'}",
                         "DELETE /sessions/s",
+                        "DELETE /sessions?user=ann",
                         "POST /breakers/s/open",
                         "POST /breakers/link:x/open",
                         "DELETE /nodes/b",

@@ -91,6 +91,17 @@ class RestClusterTest extends RestFixture {
     }
 
     @Test
+    void allSessionsOfAUserAreEndedOnEveryMember() {
+        connect("a");
+        List<String> frames = connect("b");
+        send(400, "DELETE /sessions");
+        send(400, "DELETE /sessions?user=");
+        assertThat(send(200, "DELETE /sessions?user=bob")).containsEntry("ended", 0L);
+        assertThat(send(200, "DELETE /sessions?user=Ann&reason=left")).containsEntry("ended", 2L);
+        assertThat(frames).last().asString().contains("left");
+    }
+
+    @Test
     void aPublicationIsFollowedToAnotherMember() {
         connect("b", "'op':'subscribe','subscription':'s','patterns':['orders.#']");
         String id = send(200, "POST /topics/orders.eu/messages {'payload':1}").text("messageId");

@@ -16,6 +16,7 @@ import io.mpreg.engine.transport.spi.Channel;
 import io.mpreg.wire.json.Json;
 import java.io.ByteArrayInputStream;
 import java.net.URLEncoder;
+import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -44,6 +45,7 @@ public abstract class RestFixture {
     protected String at = "a";
     protected Caller caller = OPERATOR;
     Map<String, String> conditions = Map.of();
+    Charset charset = StandardCharsets.UTF_8;
     RestResponse last;
 
     static Caller user(String name, String role) {
@@ -90,9 +92,7 @@ public abstract class RestFixture {
     protected Row send(String line) {
         String[] parts = line.split(" ", 3);
         String[] target = parts[1].split("\\?", 2);
-        byte[] body =
-                (parts.length > 2 ? parts[2].replace('\'', '"') : "")
-                        .getBytes(StandardCharsets.UTF_8);
+        byte[] body = (parts.length > 2 ? parts[2].replace('\'', '"') : "").getBytes(charset);
         last =
                 doors.get(at)
                         .answer(
@@ -103,6 +103,10 @@ public abstract class RestFixture {
                                         target.length > 1 ? target[1] : "",
                                         conditions,
                                         new ByteArrayInputStream(body)));
+        if (last.status() == 304) {
+            assertThat(last.body().bytes()).isEmpty();
+            return new Row();
+        }
         Object answer = Json.message(last.body().bytes());
         check(
                 line,

@@ -3,11 +3,14 @@ package io.mpreg.engine.admin;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.mpreg.engine.admin.inquiry.Row;
+import java.nio.charset.Charset;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class RestQueuesTest extends RestFixture {
     @BeforeEach
@@ -32,6 +35,89 @@ class RestQueuesTest extends RestFixture {
         conditions = Map.of("If-Match", changed.text("etag"));
         send(200, "DELETE /queues/eu%2Fm+%C3%BC");
         assertThat(column("/queues", "queue")).isEmpty();
+    }
+
+    @Test
+    void theETagChangesWithTheBodyWhileIfMatchComparesTheSettings() {
+        send(201, "PUT /queues/q");
+        get("/queues/q");
+        String running = last.headers().get("ETag");
+        conditions = Map.of("If-None-Match", "\"other\", W/" + running);
+        send(304, "GET /queues/q");
+        assertThat(last.headers()).containsEntry("ETag", running);
+        send(200, "POST /queues/q/pause");
+        get("/queues/q");
+        assertThat(last.headers().get("ETag")).isNotEqualTo(running);
+        conditions = Map.of("If-Match", running);
+        send(200, "PATCH /queues/q {'maxRetries':9}");
+    }
+
+    @Test
+    void allowNamesHead() {
+        send(405, "POST /queues/q");
+        assertThat(last.headers()).containsEntry("Allow", "GET, HEAD, PUT, PATCH, DELETE");
+    }
+
+    @Test
+    void aNameThatNoPathCanHoldIsGivenInTheQuery() {
+        for (String queue : List.of("-", "messages", "-?queue=.", "-?queue=x%2F..%2F..")) {
+            send(201, "PUT /queues/" + queue);
+        }
+        send(200, "POST /queues/-/messages {'payload':1}");
+        send(200, "POST /queues/-/messages?queue=. {'payload':1}");
+        send(400, "DELETE /queues/-/messages?queue=");
+        send(400, "DELETE /queues/messages?queue=.");
+        assertThat(send(200, "DELETE /queues/-/messages?queue=.")).containsEntry("purged", 1L);
+        assertThat(column("/queues", "queue")).containsExactly("-", ".", "messages", "x/../..");
+        assertThat(column("/queues", "ready")).containsExactly(1L, 0L, 0L, 0L);
+        nodes.client("a").cache("..").put("a\tb", 1);
+        assertThat(get("/regions/-/entries/-?region=..&key=a%09b")).containsEntry("found", true);
+    }
+
+    @Test
+    void aNameInAnotherEncodingIsRefused() {
+        assertThat(send(400, "GET /regions/r/entries/M%FCller").text("detail")).contains("UTF-8");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE"})
+    void aBodyIsTakenAsAnEditorSavedIt(String encoding) {
+        charset = Charset.forName(encoding);
+        send(200, "POST /queues/q/messages \uFEFF{'payload':[ 'ü', 1e2 ]}\r\n");
+        assertThat(only("/queues/q/messages?payload").row("payload"))
+                .containsEntry("text", "[ \"ü\", 1e2 ]");
+        assertThat(send(400, "POST /queues/q/dead-letters/discard \uFEFF").text("detail"))
+                .containsOnlyOnce("not JSON");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"{'headers':{}}", "{'headers':{},'cause':null}", "{'topic':''}", "' '"})
+    void aFilterThatNarrowsNothingDiscardsNothing(String filter) {
+        kill("q", "x", "y");
+        send(400, "POST /queues/q/dead-letters/discard {'filter':" + filter + "}");
+        assertThat(get("/queues/q")).containsEntry("dead", 2L);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"{}", "{'key':null}", "{'pattern':''}", "{'tag':''}", "{'key':''}"})
+    void anEmptySelectorInvalidatesNothing(String selector) {
+        nodes.client("a").cache("r").put("k", 1);
+        send("POST /regions/r/invalidate " + selector);
+        assertThat(get("/regions/r/entries/k")).containsEntry("found", true);
+    }
+
+    @Test
+    void aLongCauseNeverHasToTravelInAUrl() {
+        String cause = "ж".repeat(8_000);
+        kill("q", cause + "1", cause + "2");
+        for (String sort : List.of("-messages", "cause")) {
+            String path = "/queues/q/dead-letters/causes?limit=1&sort=" + sort;
+            assertThat(get(path).text("cursor")).hasSizeBetween(1, 2_000);
+            assertThat(column(path, "cause")).containsExactlyInAnyOrder(cause + "1", cause + "2");
+        }
+        Row first = get("/queues/q/dead-letters/causes").rows("items").get(0);
+        assertThat(column("/queues/q/dead-letters?causeId=" + first.text("causeId"), "cause"))
+                .containsExactly(first.text("cause"));
     }
 
     @Test

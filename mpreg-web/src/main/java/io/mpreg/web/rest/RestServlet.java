@@ -74,6 +74,9 @@ public class RestServlet extends HttpServlet {
                                         name,
                                         name.equals("Location") ? base(request) + value : value));
 
+        if (answer.status() == HttpServletResponse.SC_NOT_MODIFIED) {
+            return;
+        }
         response.setContentType(answer.body().contentType());
         response.setContentLength(answer.body().size());
         if (!request.getMethod().equals("HEAD")) {

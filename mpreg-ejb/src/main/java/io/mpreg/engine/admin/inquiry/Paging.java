@@ -11,6 +11,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
+import java.util.UUID;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -32,6 +33,9 @@ public record Paging(String sort, List<String> identity, List<String> searched, 
     public static final int SIZE = 100;
 
     private static final String KEY = "$key";
+
+    /** The characters of a text that decide its order. A cursor holds no more, so it fits a URL. */
+    private static final int ORDERED_LENGTH = 256;
 
     /** Creates the paging of a list whose first identifying field is searched. */
     public static Paging by(String sort, String... identity) {
@@ -106,7 +110,7 @@ public record Paging(String sort, List<String> identity, List<String> searched, 
                                     identity.stream()
                                             .map(row::text)
                                             .collect(Collectors.joining("\n"));
-                            row.put(KEY, key + "\n" + repeats.merge(key, 1, Integer::sum));
+                            row.put(KEY, bounded(key) + "\n" + repeats.merge(key, 1, Integer::sum));
                             if (after.isEmpty() || order.compare(row, after.get()) > 0) {
                                 first.add(row);
                             }
@@ -135,12 +139,28 @@ public record Paging(String sort, List<String> identity, List<String> searched, 
                     new Row()
                             .withFrom(items.get(items.size() - 1), KEY, field(in))
                             .with("$sort", sort(in));
+            last.computeIfPresent(
+                    field(in),
+                    (name, value) -> value instanceof String text ? beginning(text) : value);
             page.with(
                     "cursor",
                     Base64.getUrlEncoder().withoutPadding().encodeToString(Json.write(last)));
         }
         items.forEach(item -> item.remove(KEY));
         return page.with("unanswered", unanswered);
+    }
+
+    /** Returns a short text that stands for a text of any length in a URL. */
+    public static String digest(String text) {
+        return UUID.nameUUIDFromBytes(Json.write(text)).toString();
+    }
+
+    private static String beginning(String text) {
+        return text.substring(0, Math.min(text.length(), ORDERED_LENGTH));
+    }
+
+    private static String bounded(String key) {
+        return key.length() <= ORDERED_LENGTH ? key : beginning(key) + digest(key);
     }
 
     private Optional<Row> position(Inquiry in) {
@@ -172,7 +192,7 @@ public record Paging(String sort, List<String> identity, List<String> searched, 
         String field = field(in);
         Comparator<Row> ascending =
                 Comparator.<Row>comparingDouble(row -> row.number(field))
-                        .thenComparing(row -> row.text(field))
+                        .thenComparing(row -> beginning(row.text(field)))
                         .thenComparing(row -> row.flag(field));
         return (sort(in).startsWith("-") ? ascending.reversed() : ascending)
                 .thenComparing(row -> row.text(KEY));

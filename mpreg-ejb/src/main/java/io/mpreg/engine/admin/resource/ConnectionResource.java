@@ -26,6 +26,7 @@ final class ConnectionResource {
                         Paging.by("session", "session").searching("node", "user", "client", "name"),
                         ConnectionResource::sessions)
                 .add("endSession", in -> in.run("session.end"))
+                .add("endSessions", in -> in.run("session.end"))
                 .add("listLinks", ConnectionResource::links)
                 .add("getFederationPlan", in -> in.run("federation.plan"))
                 .addList(

@@ -55,12 +55,13 @@ final class DeadLetterTask {
                         ? new Row().with("reason", part)
                         : in.given().row("filter");
         RedriveSpec spec = spec(in.given(), Fields.of(filter));
-        boolean onlyNulls =
-                filter.isEmpty()
-                        && in.given().get("filter") instanceof Map<?, ?> sent
-                        && !sent.isEmpty();
+        // Null members are left out of the row, and no headers are no condition.
+        boolean narrowsNothing =
+                in.given().get("filter") instanceof Map<?, ?> sent
+                        && !sent.isEmpty()
+                        && filter.values().stream().allMatch(Map.of()::equals);
         if (action.equals("discard")
-                && (onlyNulls || spec.reason().filter(String::isBlank).isPresent())) {
+                && (narrowsNothing || spec.reason().filter(String::isBlank).isPresent())) {
             throw MpregRequestException.field(
                     "filter", "it is empty; leave it out to discard all dead letters");
         }

@@ -72,6 +72,12 @@ final class MessageResource {
                 || in.text("messageId").equalsIgnoreCase(id.toString());
     }
 
+    private static boolean hasCause(Inquiry in, String cause) {
+        return (in.text("cause").isEmpty() || in.text("cause").equals(cause))
+                && (in.text("causeId").isEmpty()
+                        || in.text("causeId").equals(Paging.digest(cause)));
+    }
+
     private static Row waiting(Inquiry in) {
         Items items = new Items(in);
         Predicate<String> filter = Paging.filter(in);
@@ -111,8 +117,7 @@ final class MessageResource {
         BiPredicate<String, String> wanted =
                 (reason, error) ->
                         (filter.test(reason) || filter.test(error))
-                                && (in.text("cause").isEmpty()
-                                        || in.text("cause").equals(cause(reason, error)));
+                                && hasCause(in, cause(reason, error));
         // Choosing the ids first spares reading the other dead letters from the store.
         List<Ulid> ids =
                 in.queues().deadLetters(in.text("queue")).stream()
@@ -173,6 +178,7 @@ final class MessageResource {
         var times = letters.stream().mapToLong(DeadLetterCause::diedAt).summaryStatistics();
         return new Row()
                 .with("cause", cause)
+                .with("causeId", Paging.digest(cause))
                 .with("reason", letters.get(0).reason())
                 .with("messages", letters.size())
                 .with("firstAt", Instant.ofEpochMilli(times.getMin()))

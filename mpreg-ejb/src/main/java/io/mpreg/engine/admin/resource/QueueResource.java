@@ -3,6 +3,7 @@ package io.mpreg.engine.admin.resource;
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.MpregRequestException;
+import io.mpreg.engine.admin.inquiry.EntityTag;
 import io.mpreg.engine.admin.inquiry.Handlers;
 import io.mpreg.engine.admin.inquiry.Inquiry;
 import io.mpreg.engine.admin.inquiry.MetricHistory;
@@ -19,14 +20,11 @@ import io.mpreg.wire.name.NameGrammar;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.UUID;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Queues and their settings. A request about one queue runs at its owner or leader. */
 final class QueueResource {
     private static final int MAX_APPLICATIONS = 5;
-    private static final Pattern ANY_ETAG = Pattern.compile("\\s*\\*\\s*");
 
     private final Handlers handlers;
     private final MetricHistory history;
@@ -171,7 +169,7 @@ final class QueueResource {
     }
 
     private static String etag(Row info) {
-        return "\"" + UUID.nameUUIDFromBytes(Json.write(info.row("config"))) + "\"";
+        return EntityTag.of(Json.write(info.row("config")));
     }
 
     private Row put(Inquiry in) {
@@ -202,17 +200,12 @@ final class QueueResource {
 
     private static void checkConditions(Inquiry in) {
         String etag = etag(in.run("queue.info"));
-        if (!in.text("If-Match").isEmpty() && !lists(in.text("If-Match"), etag)) {
+        if (!in.text("If-Match").isEmpty() && !EntityTag.isListed(etag, in.text("If-Match"))) {
             throw unmet(in, "has other settings than those of If-Match; read it again");
         }
-        if (lists(in.text("If-None-Match"), etag)) {
+        if (EntityTag.isListed(etag, in.text("If-None-Match"))) {
             throw unmet(in, "exists, which If-None-Match forbids");
         }
-    }
-
-    /* Shells drop the quotes of a tag, and compressing proxies mark it as weak. */
-    private static boolean lists(String header, String etag) {
-        return ANY_ETAG.matcher(header).matches() || header.contains(etag.replace("\"", ""));
     }
 
     private static MpregException unmet(Inquiry in, String reason) {

@@ -41,8 +41,9 @@ public record RestResponse(int status, Map<String, String> headers, Payload body
         return problem;
     }
 
-    /** Creates the error for a method that a path does not have. */
-    public static MpregException wrongMethod(String allowed) {
+    /** Creates the error for a method that a path does not have. A path with GET also has HEAD. */
+    public static MpregException wrongMethod(String methods) {
+        String allowed = methods.replace("GET", "GET, HEAD");
         return MpregException.of(
                 ErrorCode.BAD_REQUEST,
                 "this path takes only " + allowed,
