@@ -36,6 +36,8 @@ public final class HeapDisk implements ReplicaDisk {
     private boolean failing;
     private boolean doubtful;
     private long capacity = Long.MAX_VALUE;
+    private int errorType;
+    private int errorIn;
 
     /** Creates a disk whose record limit is also the interval of snapshots. */
     public HeapDisk(int recordBytes) {
@@ -63,6 +65,38 @@ public final class HeapDisk implements ReplicaDisk {
     /** Makes the next flush report a failure, although it stores everything. */
     public synchronized void doubtNextFlush() {
         doubtful = true;
+    }
+
+    /**
+     * Makes one later operation within a callback of MicroRaft throw an {@link OutOfMemoryError}.
+     *
+     * @param type the record type whose appends count; 0 for all operations
+     * @param nth the number of the operation, from 1 on; 0 for none
+     */
+    public synchronized void runOutOfMemory(int type, int nth) {
+        errorType = type;
+        errorIn = nth;
+    }
+
+    public synchronized boolean awaitsError() {
+        return errorIn > 0;
+    }
+
+    private static boolean isInMicroRaft() {
+        return StackWalker.getInstance()
+                .walk(
+                        frames ->
+                                frames.anyMatch(
+                                        frame -> frame.getClassName().startsWith("io.microraft.")));
+    }
+
+    private void count(int type) {
+        if (errorIn > 0
+                && (errorType == 0 || errorType == type)
+                && isInMicroRaft()
+                && --errorIn == 0) {
+            throw new OutOfMemoryError("simulated");
+        }
     }
 
     public synchronized void failing(boolean fails) {
@@ -123,6 +157,7 @@ public final class HeapDisk implements ReplicaDisk {
     @Override
     public synchronized long append(int type, byte[] header, byte[] body) {
         assertThat(header.length + body.length).isLessThanOrEqualTo(recordBytes);
+        count(type);
         long position = ++positions;
         JournalRecord record =
                 new JournalRecord(
@@ -137,6 +172,7 @@ public final class HeapDisk implements ReplicaDisk {
 
     @Override
     public synchronized void release(long[] dead) {
+        count(0);
         boolean stored = hasPower();
         for (long position : dead) {
             current.remove(position);
@@ -148,6 +184,7 @@ public final class HeapDisk implements ReplicaDisk {
 
     @Override
     public synchronized void flush() {
+        count(0);
         flushes++;
         if (hasPower()) {
             unflushed.forEach(Runnable::run);
@@ -166,6 +203,7 @@ public final class HeapDisk implements ReplicaDisk {
 
     @Override
     public synchronized boolean isFull() {
+        count(0);
         return capacity != Long.MAX_VALUE && liveBytes() > capacity;
     }
 

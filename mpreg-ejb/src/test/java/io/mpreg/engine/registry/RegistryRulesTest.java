@@ -22,6 +22,8 @@ import io.mpreg.api.topic.TopicClient;
 import io.mpreg.engine.cluster.spi.Standing;
 import io.mpreg.engine.consensus.HeapDisk;
 import io.mpreg.engine.journal.spi.JournalSettings;
+import io.mpreg.engine.metric.Metric;
+import io.mpreg.engine.node.LocalNode;
 import io.mpreg.engine.registry.spi.RegistryStatus;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -541,5 +543,63 @@ class RegistryRulesTest {
         lab.publish("c", "q", 1);
 
         assertThat(lab.drain("c", "q", "gone")).isEmpty();
+    }
+
+    @Test
+    void anErrorInTheStoreOfAVoterLeavesItsLogSound() {
+        String leader = lab.status("a").leader().orElseThrow();
+        String voter = leader.equals("b") ? "c" : "b";
+        lab.kill(voter);
+        lab.pass(6_000);
+        List.of("p", "q", "r").forEach(queue -> lab.create(leader, queue));
+        int entries = 3;
+        lab.nodes.registryDisk(voter).runOutOfMemory(entries, 2);
+        lab.start(voter).pass(3_000);
+        lab.kill(voter);
+        lab.start(voter).pass(3_000);
+
+        lab.assertOneRegistry();
+        assertThat(lab.errors)
+                .singleElement()
+                .asString()
+                .contains("MPREG-3001", "OutOfMemoryError");
+        lab.errors.clear();
+    }
+
+    @Test
+    void aStartingNodeCallsNoOwnerAwayThatItHasNotMet() {
+        lab.create("a", "q");
+        lab.stop("c");
+        lab.nodes.network().isolate("c");
+        lab.launch("c");
+        lab.pass(6_000);
+
+        assertThatThrownBy(() -> lab.send("c", "q", QueueMessage.of(1)))
+                .hasMessageContaining("not current")
+                .hasMessageNotContaining("is away");
+        assertThat(lab.warnings()).noneMatch(line -> line.contains("is away"));
+    }
+
+    @Test
+    void aQueueWithoutAnOwnerIsReportedAfterARollingRestartUntilItIsDeleted() {
+        lab.start("d").create("a", "q");
+        lab.kill("a");
+        lab.pass(10_000);
+        for (String id : List.of("b", "c", "d")) {
+            lab.stop(id);
+            lab.start(id).pass(10_000);
+        }
+        lab.pass(20_000);
+        LocalNode node = lab.nodes.node("d");
+        assertThat(node.monitor().alerts().active())
+                .map(alert -> alert.type())
+                .contains("owner_missing", "member_missing");
+        assertThat(node.metrics().read().sum(Metric.OWNERLESS_QUEUES)).isEqualTo(1);
+
+        assertThat(lab.at("b").delete("q")).isTrue();
+        lab.pass(20_000);
+        assertThat(node.monitor().alerts().active())
+                .map(alert -> alert.type())
+                .containsExactly("member_missing");
     }
 }

@@ -105,8 +105,11 @@ final class AttachmentIndex {
     }
 
     private void resize(int capacity) {
-        refs = Arrays.copyOf(refs, capacity);
-        positions = Arrays.copyOf(positions, capacity);
+        // All three change or none, also without memory.
+        long[] newRefs = Arrays.copyOf(refs, capacity);
+        long[] newPositions = Arrays.copyOf(positions, capacity);
         summaries = Arrays.copyOf(summaries, capacity);
+        refs = newRefs;
+        positions = newPositions;
     }
 }

@@ -1,6 +1,5 @@
 package io.mpreg.engine.consensus.log;
 
-import io.mpreg.api.MpregException;
 import io.mpreg.engine.consensus.spi.Attachment;
 import io.mpreg.engine.consensus.spi.EntryContent;
 import io.mpreg.engine.consensus.spi.ReplicaCodec;
@@ -180,6 +179,9 @@ public final class ReplicaLog {
 
     public void append(long index, int term, EntryHandle entry) {
         EntryContent content = Objects.requireNonNull(entry.content);
+        if (index != lastIndex() + 1) {
+            throw new IllegalStateException("entry " + index + " does not follow " + lastIndex());
+        }
         try {
             for (int i = 0; i < entry.attachments; i++) {
                 write(
@@ -195,7 +197,7 @@ public final class ReplicaLog {
                             term,
                             entry.attachments << Byte.SIZE | entry.kind.ordinal(),
                             content.body());
-        } catch (MpregException e) {
+        } catch (RuntimeException | Error e) {
             truncateFrom(index);
             throw e;
         }
@@ -386,7 +388,7 @@ public final class ReplicaLog {
                                         Math.min(bytes.length, (i + 1) * partBytes)));
             }
             positions[0] = write(RecordHead.SNAPSHOT, index, parts, received ? 1 : 0, members);
-        } catch (MpregException e) {
+        } catch (RuntimeException | Error e) {
             discard(Arrays.stream(positions).filter(position -> position != 0).toArray());
             throw e;
         }
@@ -427,10 +429,14 @@ public final class ReplicaLog {
         byte[] header =
                 new RecordHead(identity.self().token(), ref, attachment.summaryLength(), 0)
                         .toBytes(attachment.header());
-        into.add(
-                ref,
-                disk.append(type, header, attachment.body()),
-                Arrays.copyOf(attachment.header(), attachment.summaryLength()));
+        byte[] summary = Arrays.copyOf(attachment.header(), attachment.summaryLength());
+        long position = disk.append(type, header, attachment.body());
+        try {
+            into.add(ref, position, summary);
+        } catch (RuntimeException | Error e) {
+            discard(position);
+            throw e;
+        }
     }
 
     private long write(int type, long key, int number, int detail, byte[] body) {

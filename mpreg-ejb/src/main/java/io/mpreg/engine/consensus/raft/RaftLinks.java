@@ -38,6 +38,7 @@ final class RaftLinks implements Transport {
     private final ReplicaHost host;
     private final ReplicaLog log;
     private final RaftClock clock;
+    private final RunFailure failure;
     private final Supplier<RaftNodeImpl> node;
     private final long campaignsFrom;
     private final Map<String, Long> lastSent = new HashMap<>();
@@ -53,11 +54,13 @@ final class RaftLinks implements Transport {
             ReplicaHost host,
             ReplicaLog log,
             RaftClock clock,
+            RunFailure failure,
             Supplier<RaftNodeImpl> node,
             long campaignsFrom) {
         this.host = host;
         this.log = log;
         this.clock = clock;
+        this.failure = failure;
         this.node = node;
         this.campaignsFrom = campaignsFrom;
     }
@@ -110,7 +113,10 @@ final class RaftLinks implements Transport {
 
     @Override
     public void send(RaftEndpoint target, RaftMessage message) {
-        ReplicaId to = RaftMember.of(target);
+        failure.unlessFailed(() -> send(RaftMember.of(target), message));
+    }
+
+    private void send(ReplicaId to, RaftMessage message) {
         long now = clock.millis();
         Member member =
                 isWithheld(to, message, now) ? null : host.cluster().member(to.node()).orElse(null);

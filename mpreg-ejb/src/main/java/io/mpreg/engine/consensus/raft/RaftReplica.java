@@ -72,7 +72,7 @@ public final class RaftReplica {
                 var unused = run.leave();
             }
             run.start();
-        } catch (RuntimeException e) {
+        } catch (RuntimeException | Error e) {
             failed(e);
         }
     }
@@ -83,6 +83,8 @@ public final class RaftReplica {
             failures = 0;
         }
         Duration pause = Duration.ofSeconds(1L << Math.min(failures++, MAX_DOUBLINGS));
+        // The log comes last, since it may run out of memory too.
+        host.platform().timers().schedule(pause, () -> thread.execute(this::restart));
         LOG.log(
                 Logger.Level.ERROR,
                 "MPREG-3001: the replica of group "
@@ -91,7 +93,6 @@ public final class RaftReplica {
                         + pause.toSeconds()
                         + " s",
                 cause);
-        host.platform().timers().schedule(pause, () -> thread.execute(this::restart));
     }
 
     /** Handles a frame of a given size, or drops it if too many wait. */
@@ -201,7 +202,7 @@ public final class RaftReplica {
                             log.delete();
                         }
                         closed.complete(null);
-                    } catch (RuntimeException e) {
+                    } catch (RuntimeException | Error e) {
                         closed.completeExceptionally(e);
                     }
                 });

@@ -62,6 +62,7 @@ final class RaftRun implements StateMachine, RaftNodeExecutor {
     private final ReplicatedMachine machine;
     private final Executor thread;
     private final Consumer<Throwable> onFailure;
+    private final RunFailure failure = new RunFailure();
     private final Random random;
     private final RaftStorage storage;
     private final RaftLinks links;
@@ -70,7 +71,6 @@ final class RaftRun implements StateMachine, RaftNodeExecutor {
     private final SnapshotSchedule snapshots;
     private @Nullable LeaderTerm leading;
     private @Nullable GroupStatus announced;
-    private @Nullable Throwable failure;
     private Placement placement = Placement.NONE;
     private long booked;
     private long lastIndexAtTick;
@@ -95,12 +95,13 @@ final class RaftRun implements StateMachine, RaftNodeExecutor {
                 new RaftClock(host.platform().clock()::nanos, fresh ? LEADER_TIMEOUT_MS : 1);
         boolean firstLeader = fresh && identity.founders().get(0).equals(identity.self());
         random = new Random(host.tokens().getAsLong());
-        storage = new RaftStorage(log, machine, () -> node().state().commitIndex());
+        storage = new RaftStorage(log, machine, failure, () -> node().state().commitIndex());
         links =
                 new RaftLinks(
                         host,
                         log,
                         clock,
+                        failure,
                         this::node,
                         firstLeader ? 0 : clock.millis() + LEADER_TIMEOUT_MS);
         node =
@@ -113,7 +114,7 @@ final class RaftRun implements StateMachine, RaftNodeExecutor {
                                 .setTransport(links)
                                 .setStateMachine(this)
                                 .setExecutor(this)
-                                .setRaftNodeReportListener(report -> changed())
+                                .setRaftNodeReportListener(report -> failure.record(this::changed))
                                 .setRandom(random)
                                 .setClock(clock)
                                 .build();
@@ -184,8 +185,8 @@ final class RaftRun implements StateMachine, RaftNodeExecutor {
 
     void stop() {
         stopped = true;
-        changed();
         book(0);
+        changed();
     }
 
     /**
@@ -196,23 +197,23 @@ final class RaftRun implements StateMachine, RaftNodeExecutor {
         if (stopped) {
             return;
         }
-        try {
-            task.run();
-            if (leading != null) {
-                leading.propose();
-            }
-            if (node.getStatus() == RaftNodeStatus.TERMINATED) {
-                throw new IllegalStateException("MicroRaft has stopped");
-            }
-            snapshots.run(node, leading == null ? null : leading.followers);
-        } catch (RuntimeException | Error e) {
-            failure = failure == null ? e : failure;
-        }
-        Throwable cause = failure;
+        failure.unlessFailed(task);
+        failure.unlessFailed(this::afterTask);
+        Throwable cause = failure.cause();
         if (cause != null) {
-            stop();
+            failure.record(this::stop);
             onFailure.accept(cause);
         }
+    }
+
+    private void afterTask() {
+        if (leading != null) {
+            leading.propose();
+        }
+        if (node.getStatus() == RaftNodeStatus.TERMINATED) {
+            throw new IllegalStateException("MicroRaft has stopped");
+        }
+        snapshots.run(node, leading == null ? null : leading.followers);
     }
 
     private void tick() {
@@ -312,20 +313,9 @@ final class RaftRun implements StateMachine, RaftNodeExecutor {
         }
     }
 
-    /* MicroRaft would log a failure of the machine and go on, with a state that differs from the other replicas'. */
-    private void change(Runnable action) {
-        try {
-            if (failure == null) {
-                action.run();
-            }
-        } catch (RuntimeException | Error e) {
-            failure = e;
-        }
-    }
-
     @Override
     public Object runOperation(long index, Object operation) {
-        change(() -> apply(index, (EntryHandle) operation));
+        failure.unlessFailed(() -> apply(index, (EntryHandle) operation));
         return operation;
     }
 
@@ -343,7 +333,7 @@ final class RaftRun implements StateMachine, RaftNodeExecutor {
 
     @Override
     public void takeSnapshot(long index, Consumer<Object> chunks) {
-        change(
+        failure.require(
                 () ->
                         chunks.accept(
                                 new SnapshotHandle(
@@ -353,14 +343,11 @@ final class RaftRun implements StateMachine, RaftNodeExecutor {
                                                     placement.write(out);
                                                 }),
                                         false)));
-        if (failure != null) {
-            throw new IllegalStateException("the state machine has failed", failure);
-        }
     }
 
     @Override
     public void installSnapshot(long index, List<Object> chunks) {
-        change(
+        failure.unlessFailed(
                 () -> {
                     BinaryReader in = ReplicaCodec.read(log.snapshotBytes());
                     machine.restore(MachineImage.read(in));
@@ -376,18 +363,21 @@ final class RaftRun implements StateMachine, RaftNodeExecutor {
 
     @Override
     public void execute(Runnable task) {
-        task.run();
+        failure.record(task);
     }
 
     @Override
     public void submit(Runnable task) {
-        thread.execute(() -> step(task));
+        failure.record(() -> thread.execute(() -> step(task)));
     }
 
     @Override
     public void schedule(Runnable task, long delay, TimeUnit unit) {
-        host.platform()
-                .timers()
-                .schedule(Duration.ofNanos(unit.toNanos(delay)), () -> submit(task));
+        failure.record(
+                () ->
+                        host.platform()
+                                .timers()
+                                .schedule(
+                                        Duration.ofNanos(unit.toNanos(delay)), () -> submit(task)));
     }
 }

@@ -22,12 +22,18 @@ import java.util.stream.Stream;
 final class RaftStorage implements RaftStore {
     private final ReplicaLog log;
     private final ReplicatedMachine machine;
+    private final RunFailure failure;
     private final LongSupplier commitIndex;
     private long previousSnapshot;
 
-    RaftStorage(ReplicaLog log, ReplicatedMachine machine, LongSupplier commitIndex) {
+    RaftStorage(
+            ReplicaLog log,
+            ReplicatedMachine machine,
+            RunFailure failure,
+            LongSupplier commitIndex) {
         this.log = log;
         this.machine = machine;
+        this.failure = failure;
         this.commitIndex = commitIndex;
     }
 
@@ -102,6 +108,10 @@ final class RaftStorage implements RaftStore {
 
     @Override
     public void persistAndFlushTerm(RaftTermPersistentState state) {
+        failure.require(() -> saveTerm(state));
+    }
+
+    private void saveTerm(RaftTermPersistentState state) {
         log.saveVote(
                 new ReplicaLog.Vote(
                         state.getTerm(),
@@ -111,6 +121,10 @@ final class RaftStorage implements RaftStore {
 
     @Override
     public void persistLogEntries(List<LogEntry> entries) {
+        failure.require(() -> append(entries));
+    }
+
+    private void append(List<LogEntry> entries) {
         for (LogEntry entry : entries) {
             EntryHandle handle = RaftCodec.handle(entry);
             log.append(entry.getIndex(), entry.getTerm(), handle);
@@ -120,6 +134,10 @@ final class RaftStorage implements RaftStore {
 
     @Override
     public void persistSnapshotChunk(SnapshotChunk chunk) {
+        failure.require(() -> saveSnapshot(chunk));
+    }
+
+    private void saveSnapshot(SnapshotChunk chunk) {
         SnapshotHandle snapshot = (SnapshotHandle) chunk.getOperation();
         byte[] members = RaftCodec.members(chunk.getTerm(), chunk.getGroupMembersView());
         previousSnapshot = log.snapshotIndex();
@@ -138,13 +156,13 @@ final class RaftStorage implements RaftStore {
 
     @Override
     public void truncateLogEntriesFrom(long index) {
-        log.truncateFrom(index);
+        failure.require(() -> log.truncateFrom(index));
     }
 
     @Override
     public void truncateLogEntriesUntil(long index) {
         // MicroRaft keeps a number of entries, whatever their size.
-        log.raiseFloor(Math.max(index, previousSnapshot));
+        failure.require(() -> log.raiseFloor(Math.max(index, previousSnapshot)));
     }
 
     @Override
@@ -154,6 +172,6 @@ final class RaftStorage implements RaftStore {
 
     @Override
     public void flush() {
-        log.flush();
+        failure.require(log::flush);
     }
 }
