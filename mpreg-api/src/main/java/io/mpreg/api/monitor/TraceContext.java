@@ -4,11 +4,15 @@ import io.mpreg.api.Correlation;
 import io.mpreg.api.Headers;
 import io.mpreg.api.MpregRequestException;
 import io.mpreg.api.spi.TraceScope;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * A W3C trace context. While a listener, consumer or function runs, its thread has the context of
@@ -19,9 +23,10 @@ import java.util.regex.Pattern;
  * new TraceContext(request.getHeader("traceparent"), "").run(() -> mpreg.rpc().execute(calls));
  * }</pre>
  *
- * @param traceparent the value of the header {@code traceparent}
+ * @param traceparent the value of the header {@code traceparent}; it is converted to lower case
  * @param tracestate the value of the header {@code tracestate}; empty if there is none. One of more
- *     than 512 characters is dropped
+ *     than 512 characters loses its entries of more than 128 characters, and then its last ones,
+ *     until it fits
  * @since 0.1
  */
 public record TraceContext(String traceparent, String tracestate) {
@@ -30,9 +35,10 @@ public record TraceContext(String traceparent, String tracestate) {
     public static final String TRACE_STATE = "tracestate";
 
     private static final int MAX_STATE = 512;
+    private static final int LONG_ENTRY = 128;
     private static final Pattern FORM =
             Pattern.compile(
-                    "(?!ff)[0-9a-f]{2}-(?!0{32})[0-9a-f]{32}-(?!0{16})[0-9a-f]{16}-[0-9a-f]{2}(-[!-~]{1,200})?");
+                    "(?!ff|00.{54})[0-9a-f]{2}-(?!0{32})[0-9a-f]{32}-(?!0{16})[0-9a-f]{16}-[0-9a-f]{2}(-[!-~]{1,200})?");
 
     /**
      * Validates a context.
@@ -40,23 +46,39 @@ public record TraceContext(String traceparent, String tracestate) {
      * @throws MpregRequestException if {@code traceparent} is malformed
      */
     public TraceContext {
-        traceparent = normalized(traceparent);
+        traceparent = traceparent.strip().toLowerCase(Locale.ROOT);
         if (!FORM.matcher(traceparent).matches()) {
             throw MpregRequestException.field(
                     Headers.TRACE_PARENT,
                     "it must be 00-<32 hex digits>-<16 hex digits>-<2 hex digits>, with ids that are not zero");
         }
-        tracestate = tracestate.length() > MAX_STATE ? "" : tracestate;
+        tracestate = tracestate.length() > MAX_STATE ? shortened(tracestate) : tracestate;
     }
 
-    private static String normalized(String traceparent) {
-        return traceparent.strip().toLowerCase(Locale.ROOT);
+    private static String shortened(String state) {
+        List<String> entries =
+                Stream.of(state.split(","))
+                        .map(String::strip)
+                        .filter(entry -> !entry.isEmpty())
+                        .collect(Collectors.toCollection(ArrayList::new));
+        int excess = String.join(",", entries).length() - MAX_STATE;
+        for (int limit : new int[] {LONG_ENTRY, 0}) {
+            for (int i = entries.size() - 1; i >= 0 && excess > 0; i--) {
+                if (entries.get(i).length() > limit) {
+                    excess -= entries.remove(i).length() + 1;
+                }
+            }
+        }
+        return String.join(",", entries);
     }
 
-    /** Returns the context in headers or fields; empty if it is absent or malformed. */
+    /**
+     * Returns the context in headers or fields; empty if it is absent or malformed, as one in upper
+     * case is.
+     */
     public static Optional<TraceContext> in(Map<?, ?> headers) {
         return headers.get(Headers.TRACE_PARENT) instanceof String parent
-                        && FORM.matcher(normalized(parent)).matches()
+                        && FORM.matcher(parent.strip()).matches()
                 ? Optional.of(
                         new TraceContext(
                                 parent,
