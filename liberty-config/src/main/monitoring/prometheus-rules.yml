@@ -1,5 +1,6 @@
 # Alerting rules for /mpreg/metrics. They expect one scrape job for each cluster.
 # A node's own queues, below mpreg., keep results and messages for absent peers on purpose.
+# An OpenTelemetry collector appends _total to the names of buckets.
 groups:
   - name: mpreg
     rules:
@@ -21,6 +22,12 @@ groups:
         keep_firing_for: 2m
         labels: {severity: warning}
         annotations: {summary: "{{ $labels.instance }} sees replica groups that lack a current replica"}
+      - alert: MpregQueueWithoutOwner
+        expr: max by (job) (mpreg_ownerless_queues) > 0
+        for: 1m
+        keep_firing_for: 2m
+        labels: {severity: critical}
+        annotations: {summary: "No node serves {{ $value }} queues; /mpreg/api/v1/alerts names them"}
       - alert: MpregCriticalAlert
         expr: mpreg_alerts{severity="critical"} > 0
         for: 1m
@@ -28,19 +35,19 @@ groups:
         labels: {severity: critical}
         annotations: {summary: "{{ $labels.instance }} has critical alerts; see /mpreg/api/v1/alerts"}
       - alert: MpregQueueStalled
-        expr: mpreg_queue_oldest_seconds{queue!~"mpreg[.].*"} > 300
+        expr: max by (job, queue) (mpreg_queue_oldest_seconds{queue!~"mpreg[.].*"}) > 300
         for: 5m
         keep_firing_for: 2m
         labels: {severity: warning}
         annotations: {summary: "Queue {{ $labels.queue }} has a message that has waited {{ $value | humanizeDuration }}"}
       - alert: MpregQueueWithoutConsumers
-        expr: mpreg_queue_messages{state="ready",queue!~"mpreg[.].*"} > 0 and on (job, instance, queue) mpreg_queue_consumers == 0
+        expr: max by (job, queue) (mpreg_queue_messages{state="ready",queue!~"mpreg[.].*"} > 0 and on (job, instance, queue) mpreg_queue_consumers == 0)
         for: 10m
         keep_firing_for: 2m
         labels: {severity: warning}
         annotations: {summary: "Queue {{ $labels.queue }} has messages and no consumer"}
       - alert: MpregDeadLetters
-        expr: increase(mpreg_queue_dead_total[10m]) > 0
+        expr: sum by (job, queue) (increase(mpreg_queue_dead_total[10m])) > 0
         for: 0m
         keep_firing_for: 2m
         labels: {severity: warning}
@@ -58,7 +65,7 @@ groups:
         labels: {severity: warning}
         annotations: {summary: "More than 5% of the calls of {{ $labels.function }} fail"}
       - alert: MpregSlowDisk
-        expr: histogram_quantile(0.99, rate(mpreg_journal_force_seconds_bucket[5m])) > 0.1
+        expr: histogram_quantile(0.99, rate({__name__=~"mpreg_journal_force_seconds_bucket(_total)?"}[5m])) > 0.1
         for: 10m
         keep_firing_for: 2m
         labels: {severity: warning}
@@ -70,11 +77,11 @@ groups:
         labels: {severity: warning}
         annotations: {summary: "{{ $labels.instance }} has nearly used up mpreg.node.memory"}
       - alert: MpregLinkDown
-        expr: max by (job, cluster) (mpreg_link_up) == 0
+        expr: max by (job, remote_cluster) (mpreg_link_up) == 0
         for: 1m
         keep_firing_for: 2m
         labels: {severity: critical}
-        annotations: {summary: "The link to cluster {{ $labels.cluster }} is down"}
+        annotations: {summary: "The link to cluster {{ $labels.remote_cluster }} is down"}
       - alert: MpregUndecidedTransactions
         expr: mpreg_transactions_undecided > 0
         for: 5m

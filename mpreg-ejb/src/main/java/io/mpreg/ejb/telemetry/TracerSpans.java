@@ -58,8 +58,8 @@ final class TracerSpans implements Spans {
                             messaging(operation + " " + name, operation, name, SpanKind.PRODUCER);
                     case PROCESS ->
                             messaging(operation + " " + name, operation, name, SpanKind.CONSUMER);
-                    case CALL -> rpc(operation, name, SpanKind.CLIENT);
-                    case EXECUTE -> rpc(operation, name, SpanKind.SERVER);
+                    case CALL -> rpc(name, SpanKind.CLIENT);
+                    case EXECUTE -> rpc(name, SpanKind.SERVER);
                     case CACHE -> tracer.spanBuilder(name);
                 };
         builder.setParent(
@@ -82,12 +82,16 @@ final class TracerSpans implements Spans {
                 .setSpanKind(kind)
                 .setAttribute("messaging.system", "mpreg")
                 .setAttribute("messaging.operation.name", operation)
+                .setAttribute(
+                        "messaging.operation.type", kind == SpanKind.PRODUCER ? "send" : "process")
                 .setAttribute("messaging.destination.name", destination);
     }
 
-    private SpanBuilder rpc(String operation, String function, SpanKind kind) {
-        return tracer.spanBuilder(operation + " " + function)
+    private SpanBuilder rpc(String function, SpanKind kind) {
+        return tracer.spanBuilder(function)
                 .setSpanKind(kind)
+                .setAttribute("rpc.system.name", "mpreg")
+                // The same, for backends that follow earlier conventions.
                 .setAttribute("rpc.system", "mpreg")
                 .setAttribute("rpc.method", function);
     }
@@ -109,9 +113,9 @@ final class TracerSpans implements Spans {
         }
 
         @Override
-        public void end(boolean success) {
-            if (!success) {
-                span.setStatus(StatusCode.ERROR);
+        public void end(String error) {
+            if (!error.isEmpty()) {
+                span.setStatus(StatusCode.ERROR).setAttribute("error.type", error);
             }
             span.end();
         }

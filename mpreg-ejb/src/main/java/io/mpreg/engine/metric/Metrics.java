@@ -20,8 +20,11 @@ import org.jspecify.annotations.Nullable;
  * the timer's thread.
  */
 public final class Metrics {
-    /** The label value under which the values beyond the limit are summed. */
-    public static final String OTHER = "other";
+    /**
+     * The label value under which a source reports the rest beyond its own limit. It is no valid
+     * name.
+     */
+    public static final String OTHER = "(other)";
 
     /** The limit of values of one label. */
     public static final int MAX_VALUES = 1_000;
@@ -31,8 +34,9 @@ public final class Metrics {
     private final Clock clock;
     private final List<Consumer<MetricSink>> sources = new CopyOnWriteArrayList<>();
 
-    /* By label, the values with series of their own. A value keeps its place while it is reported, so that counters do not move in and out of OTHER. */
+    /* By label, the values with series of their own. A value keeps its place while it is reported, so that counters do not move in and out of the overflow. */
     private Map<String, Set<String>> admitted = new HashMap<>();
+    private final Overflow overflow = new Overflow();
     private @Nullable MetricSnapshot recent;
     private long recentAt;
 
@@ -55,6 +59,7 @@ public final class Metrics {
         Reading reading = new Reading(visible);
         sources.forEach(source -> source.accept(reading));
         admitted = reading.reported;
+        overflow.sum(reading.beyond, visible, reading.snapshot);
         return reading.snapshot;
     }
 
@@ -72,6 +77,7 @@ public final class Metrics {
     private final class Reading implements MetricSink {
         private final BiPredicate<String, String> visible;
         private final MetricSnapshot snapshot = new MetricSnapshot();
+        private final MetricSnapshot beyond = new MetricSnapshot();
         private final Map<String, Set<String>> reported = new HashMap<>();
 
         Reading(BiPredicate<String, String> visible) {
@@ -94,18 +100,20 @@ public final class Metrics {
                 double value,
                 Optional<DurationHistogram> durations,
                 String[] given) {
-            String[] labels = given;
-            if (given.length > 0) {
-                String label = metric.labels().get(0);
-                if (!admit(label, given[0])) {
-                    labels = given.clone();
-                    labels[0] = OTHER;
-                }
-                if (!visible.test(label, given[0])) {
-                    return;
-                }
+            Series series = new Series(List.of(given), value, durations);
+            if (given.length == 0) {
+                snapshot.add(metric, series);
+                return;
             }
-            snapshot.add(metric, new Series(List.of(labels), value, durations));
+            String label = metric.labels().get(0);
+            if (given[0].equals(OTHER) || !admit(label, given[0])) {
+                beyond.add(metric, series);
+                return;
+            }
+            overflow.admitted(label, given[0]);
+            if (visible.test(label, given[0])) {
+                snapshot.add(metric, series);
+            }
         }
 
         private boolean admit(String label, String value) {

@@ -1,6 +1,7 @@
 package io.mpreg.engine.metric;
 
 import io.mpreg.engine.time.DurationHistogram;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -17,6 +18,13 @@ public record Series(List<String> labels, double value, Optional<DurationHistogr
                 labels,
                 value + other.value,
                 durations.flatMap(own -> other.durations.map(own::plus)));
+    }
+
+    /** Returns this series with another value of the first label. */
+    Series named(String first) {
+        List<String> renamed = new ArrayList<>(labels);
+        renamed.set(0, first);
+        return new Series(List.copyOf(renamed), value, durations);
     }
 
     Series max(Series other) {

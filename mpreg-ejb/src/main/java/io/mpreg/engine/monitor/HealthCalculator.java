@@ -42,10 +42,7 @@ final class HealthCalculator {
         double p95Ms = reading.p95() / NANOS_PER_MILLI;
         double score = 1;
         if (reading.recent() >= MIN_OPERATIONS) {
-            // These latencies include the application's own time. A slow function shows up as
-            // timeouts, and a slow subscriber as drops.
-            boolean errorsOnly = system == MpregSystem.RPC || system == MpregSystem.PUBSUB;
-            score = score(reading.errorRate(), errorsOnly ? 0 : p95Ms);
+            score = score(reading.errorRate(), isJudgedByLatency(system) ? p95Ms : 0);
             sum += score;
             judged++;
             if (status(score) != HealthStatus.HEALTHY) {
@@ -64,6 +61,14 @@ final class HealthCalculator {
                 system,
                 new SystemHealth(
                         status(score), score, reading.operations(), reading.errorRate(), p95Ms));
+    }
+
+    /**
+     * Returns false if a system's latency includes the application's own time. A slow function
+     * shows up as timeouts, and a slow subscriber as drops.
+     */
+    static boolean isJudgedByLatency(MpregSystem system) {
+        return system != MpregSystem.RPC && system != MpregSystem.PUBSUB;
     }
 
     static double score(double errorRate, double p95Ms) {

@@ -115,7 +115,7 @@ public interface Monitor {
         if (span == null) {
             return headers;
         }
-        span.end(true);
+        span.end("");
         return span.context().onto(headers);
     }
 }

@@ -115,7 +115,9 @@ public final class MonitorReader implements MonitorClient {
         for (MpregSystem system : MpregSystem.values()) {
             MeterSnapshot reading = monitor.meter(system).read();
             if (reading.recent() >= HealthCalculator.MIN_OPERATIONS) {
-                readings.add(AlertType.LATENCY, system.label(), reading.p95() / 1e9);
+                if (HealthCalculator.isJudgedByLatency(system)) {
+                    readings.add(AlertType.LATENCY, system.label(), reading.p95() / 1e9);
+                }
                 readings.add(AlertType.ERROR_RATE, system.label(), reading.errorRate());
             }
         }

@@ -22,13 +22,19 @@ public interface Spans {
         CACHE
     }
 
+    /** The error of a step that has none with a code: its listener has thrown or rejected. */
+    String REJECTED = "rejected";
+
     /** A span that has begun. */
     interface OpenSpan {
 
         /** Returns the context for the span's children. */
         TraceContext context();
 
-        void end(boolean success);
+        /**
+         * Ends the span, with the code of its error or {@link #REJECTED}; empty after a success.
+         */
+        void end(String error);
     }
 
     /**
@@ -53,6 +59,6 @@ public interface Spans {
                                                 parent,
                                                 headers.correlationId().orElse(""),
                                                 elapsedNanos)
-                                        .end(success));
+                                        .end(success ? "" : REJECTED));
     }
 }

@@ -75,7 +75,7 @@ final class ClusterWatch {
                 systems.info().cluster(),
                 () -> status(systems).leader().isEmpty());
         watch(alerts, AlertType.NOT_CURRENT, self, () -> !status(systems).current());
-        watch(alerts, AlertType.ID_TAKEN, self, this::isIdTaken);
+        watch(alerts, AlertType.ID_TAKEN, self, () -> isIdTaken(systems));
         watch(
                 alerts,
                 AlertType.PROVISIONAL_DEFINITIONS,
@@ -95,7 +95,8 @@ final class ClusterWatch {
                 .toList();
     }
 
-    private boolean isIdTaken() {
+    /** Returns whether the node is kept out of its cluster, because another node has its id. */
+    static boolean isIdTaken(Systems systems) {
         return systems.cluster().filter(cluster -> cluster.discovery().idTaken()).isPresent();
     }
 
@@ -123,7 +124,7 @@ final class ClusterWatch {
         out.value(
                 Metric.NOT_CURRENT_REFUSED,
                 systems.sharedRegistry().map(ClusterRegistry::refused).orElse(0L));
-        out.value(Metric.NODE_ID_TAKEN, isIdTaken() ? 1 : 0);
+        out.value(Metric.NODE_ID_TAKEN, isIdTaken(systems) ? 1 : 0);
         out.value(Metric.NODES_AWAY, away().size());
         out.value(Metric.REGISTRY_HAS_LEADER, status.leader().isPresent() ? 1 : 0);
         out.value(Metric.PROVISIONAL_DEFINITIONS, status.provisional());

@@ -181,10 +181,11 @@ public final class LocalNode implements MpregNode, AutoCloseable {
 
     /**
      * Returns whether the node has been current since its start, or serves without that by its
-     * policy.
+     * policy. A node whose id is taken is not ready.
      */
     public boolean isReady() {
-        return registry().map(ClusterRegistry::isReady).orElse(true);
+        return registry().map(ClusterRegistry::isReady).orElse(true)
+                && !ClusterWatch.isIdTaken(systems);
     }
 
     /** Returns the federation; empty unless it is configured. */

@@ -9,6 +9,7 @@ import io.mpreg.api.queue.QueueMessage;
 import io.mpreg.api.queue.QueueSpec;
 import io.mpreg.api.rpc.FunctionSpec;
 import io.mpreg.engine.node.SimulatedNodes;
+import io.opentelemetry.api.common.AttributeKey;
 import io.opentelemetry.api.trace.Span;
 import io.opentelemetry.api.trace.StatusCode;
 import io.opentelemetry.context.Scope;
@@ -120,13 +121,26 @@ class TelemetryExportTest {
                         "deliver > listener",
                         "listener > send jobs",
                         "listener > process jobs",
-                        "listener > call tax",
-                        "call tax > execute tax",
-                        "execute tax > cache.put");
+                        "listener > tax",
+                        "tax > tax",
+                        "tax > cache.put");
         assertThat(all)
                 .filteredOn(span -> span.getStatus().getStatusCode() == StatusCode.ERROR)
-                .extracting(SpanData::getName)
-                .containsExactly("execute tax", "call tax");
+                .map(
+                        span ->
+                                span.getKind()
+                                        + " "
+                                        + attribute(span, "rpc.system.name")
+                                        + " "
+                                        + attribute(span, "error.type"))
+                .containsExactly("SERVER mpreg MPREG-1003", "CLIENT mpreg MPREG-1003");
+        assertThat(all)
+                .map(span -> span.getName() + ": " + attribute(span, "messaging.operation.type"))
+                .contains(
+                        "publish: send",
+                        "deliver: process",
+                        "send jobs: send",
+                        "process jobs: process");
         assertThat(Span.current().getSpanContext().isValid()).isFalse();
     }
 
@@ -152,5 +166,9 @@ class TelemetryExportTest {
                         "mpreg.queue.work.seconds.bucket{le=\"+Inf\", node=\"a\", queue=\"jobs\"}1.0");
         exports.forEach(Runnable::run);
         assertThat(metrics.collectAllMetrics()).isEmpty();
+    }
+
+    private static String attribute(SpanData span, String name) {
+        return span.getAttributes().get(AttributeKey.stringKey(name));
     }
 }

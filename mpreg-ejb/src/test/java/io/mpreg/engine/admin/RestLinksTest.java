@@ -50,7 +50,7 @@ class RestLinksTest extends RestFixture {
             assertThat(get("/links").list("edges"))
                     .isNotEmpty()
                     .isEqualTo(get("/federation/plan").list("edges"));
-            assertThat(scrape()).contains("mpreg_link_up{cluster=\"b\"} 1");
+            assertThat(scrape()).contains("mpreg_link_up{cluster=\"b\",remote_cluster=\"b\"} 1");
             send(200, "POST /breakers/link:b/open");
             clusters.advance(1_000);
             assertThat(only("/breakers")).containsEntry("state", "OPEN");

@@ -142,12 +142,13 @@ class RestRegistryTest extends RestFixture {
     }
 
     @Test
-    void aNodeWhoseIdIsTakenRaisesAnAlert() {
+    void aNodeWhoseIdIsTakenRaisesAnAlertAndIsNotReady() {
         cluster("a");
         nodes.network().takeId("a");
         pass(20_000);
         assertThat(column("/alerts", "alert")).containsExactly("id_taken");
         assertThat(scrape()).contains("mpreg_node_id_taken 1");
+        assertThat(nodes.node("a").isReady()).isFalse();
     }
 
     @Test

@@ -14,6 +14,8 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The shipped rules, the dashboard and the manual use the real names of metrics and labels. */
 class MonitoringFilesTest {
@@ -59,7 +61,7 @@ class MonitoringFilesTest {
     }
 
     private static void check(String query) {
-        Set<String> labels = new HashSet<>(Set.of("instance", "job", "le"));
+        Set<String> labels = new HashSet<>(Set.of("__name__", "instance", "job", "le"));
         List<String> names = matches("(mpreg_\\w+)", query);
         assertThat(names).isNotEmpty();
         for (String name : names) {
@@ -88,5 +90,14 @@ class MonitoringFilesTest {
                 .results()
                 .map(match -> match.group(1))
                 .toList();
+    }
+
+    /* A target's own label replaces the label "cluster", and a collector appends a suffix to buckets. */
+    @ParameterizedTest
+    @ValueSource(strings = {"prometheus-rules.yml", "grafana-dashboard.json"})
+    void theQueriesWorkWhateverTheCarrierRenames(String file) throws IOException {
+        assertThat(Files.readString(FOLDER.resolve(file)))
+                .doesNotContainPattern("by \\([^)]*\\bcluster\\b")
+                .doesNotContainPattern("_bucket(?!\\(_total\\)\\?)");
     }
 }

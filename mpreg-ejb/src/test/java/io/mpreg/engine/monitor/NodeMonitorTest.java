@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.within;
 import io.mpreg.api.MpregSystem;
 import io.mpreg.api.NodeInfo;
 import io.mpreg.api.Ulid;
+import io.mpreg.api.monitor.Alert;
 import io.mpreg.api.monitor.HealthReport;
 import io.mpreg.api.monitor.HealthStatus;
 import io.mpreg.api.monitor.MonitorEvent;
@@ -13,6 +14,7 @@ import io.mpreg.engine.time.Platform;
 import io.mpreg.engine.time.UlidSource;
 import io.mpreg.engine.time.VirtualTime;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
@@ -205,5 +207,24 @@ class NodeMonitorTest {
         assertThat(monitor(MonitorSettings.defaults()).trackingId(MpregSystem.QUEUE))
                 .startsWith("q-")
                 .hasSize(2 + Ulid.LENGTH);
+    }
+
+    @Test
+    void onlySystemsThatAreJudgedByTheirLatencyRaiseItsAlert() {
+        NodeMonitor monitor = monitor(MonitorSettings.defaults());
+        for (int i = 0; i < 100; i++) {
+            for (MpregSystem system :
+                    List.of(MpregSystem.PUBSUB, MpregSystem.RPC, MpregSystem.CACHE)) {
+                monitor.record(event(system, true, Duration.ofSeconds(10).toNanos()));
+            }
+        }
+        time.advance(MonitorSettings.defaults().interval());
+        monitor.review();
+
+        assertThat(monitor.alerts().active())
+                .map(Alert::message)
+                .singleElement()
+                .asString()
+                .contains("latency of cache");
     }
 }

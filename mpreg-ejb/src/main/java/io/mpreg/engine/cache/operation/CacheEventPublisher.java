@@ -237,7 +237,7 @@ public final class CacheEventPublisher {
                                                     parent,
                                                     cause.correlation().orElse(""),
                                                     0)
-                                            .end(true));
+                                            .end(""));
         }
     }
 

@@ -408,7 +408,7 @@ public final class LinkTable {
     public void report(MetricSink out) {
         slots.forEach(
                 (cluster, slot) -> {
-                    out.histogram(Metric.LINK_SECONDS, slot.meter.roundTrips, cluster);
+                    out.histogram(Metric.LINK_SECONDS, slot.meter.roundTrips, cluster, cluster);
                     out.value(Metric.CONNECTIONS, slot.connection == null ? 0 : 1, "federation");
                     out.value(
                             Metric.CONNECTION_BYTES,

@@ -129,6 +129,7 @@ public final class GatewayDesk {
                                 out.value(
                                         Metric.LINK_UP,
                                         link.state() == LinkStatus.State.DOWN ? 0 : 1,
+                                        link.cluster(),
                                         link.cluster()));
         gateway.links.report(out);
     }

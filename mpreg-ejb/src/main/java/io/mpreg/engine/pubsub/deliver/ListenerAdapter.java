@@ -264,7 +264,7 @@ public final class ListenerAdapter {
         try {
             boolean handled = deliver(message, replayed, deliveries);
             if (span != null) {
-                span.end(handled);
+                span.end(handled ? "" : Spans.REJECTED);
             }
         } finally {
             Correlation.leave(before);

@@ -174,7 +174,7 @@ final class FunctionRun implements Runnable {
 
     private void finish(AttemptEnd end) {
         if (span != null) {
-            span.end(end instanceof AttemptEnd.Returned);
+            span.end(end.outcome().error().map(CommandOutcome.Error::code).orElse(""));
         }
         if (measured != null) {
             attempt.measured(

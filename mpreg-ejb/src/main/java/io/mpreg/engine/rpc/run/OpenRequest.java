@@ -3,6 +3,7 @@ package io.mpreg.engine.rpc.run;
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.Headers;
 import io.mpreg.api.MpregException;
+import io.mpreg.api.rpc.CommandOutcome;
 import io.mpreg.api.rpc.RpcRequest;
 import io.mpreg.api.rpc.RpcResult;
 import io.mpreg.api.spi.TraceScope;
@@ -128,9 +129,17 @@ public abstract sealed class OpenRequest permits SingleCall, GraphRequest {
         onEnd.accept(this);
         events.requestCompleted(now - acceptedAt, composed.successRate());
         if (span != null) {
-            span.end(composed.successRate() == 100);
+            span.end(firstError(composed));
         }
         result.complete(composed);
+    }
+
+    private static String firstError(RpcResult result) {
+        return result.outcomes().values().stream()
+                .flatMap(outcome -> outcome.error().stream())
+                .map(CommandOutcome.Error::code)
+                .findFirst()
+                .orElse(result.successRate() == 100 ? "" : ErrorCode.EXECUTION_FAILED.id());
     }
 
     /** Fails the request after an internal error. The caller gets only the id of the log entry. */
@@ -138,7 +147,7 @@ public abstract sealed class OpenRequest permits SingleCall, GraphRequest {
         release();
         commands().forEach(CommandRun::abort);
         if (span != null) {
-            span.end(false);
+            span.end(ErrorCode.INTERNAL.id());
         }
         onEnd.accept(this);
         String incident = services.host().ulids().next().toString();
