@@ -1,8 +1,10 @@
 package io.mpreg.engine.route;
 
 import io.mpreg.api.Guarantee;
+import io.mpreg.api.MpregSystem;
 import io.mpreg.api.NodeInfo;
 import io.mpreg.api.route.Explanation;
+import io.mpreg.engine.gate.Permissions;
 import io.mpreg.engine.topic.TopicName;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -77,7 +79,7 @@ final class Explainer {
     private static Explanation.Receiver receiver(Target target) {
         Interest interest = target.interest();
         return new Explanation.Receiver(
-                interest.system(),
+                system(interest),
                 interest.id(),
                 target.node(),
                 target.cluster(),
@@ -89,12 +91,22 @@ final class Explainer {
         Interest interest = out.match().interest();
         Reach reach = interest.reach();
         return new Explanation.Exclusion(
-                interest.system(),
+                system(interest),
                 interest.id(),
                 reach.node().isEmpty() ? node.node() : reach.node(),
                 reach.cluster().isEmpty() ? node.cluster() : reach.cluster(),
                 out.match().pattern().value(),
                 out.reason());
+    }
+
+    /* A function that topics call is a group of subscriptions to the router. */
+    private static boolean isTrigger(Interest interest) {
+        return interest.kind() == InterestKind.SUBSCRIPTION
+                && interest.id().startsWith(Permissions.FUNCTION_GROUP);
+    }
+
+    private static MpregSystem system(Interest interest) {
+        return isTrigger(interest) ? MpregSystem.RPC : interest.system();
     }
 
     private static String why(Target target) {
@@ -106,7 +118,7 @@ final class Explainer {
                         : reach.federationPath().isEmpty()
                                 ? "by way of " + reach.path()
                                 : "by way of clusters " + reach.federationPath();
-        return interest.kind()
+        return (isTrigger(interest) ? InterestKind.PROVIDER : interest.kind())
                 + ", pattern '"
                 + target.pattern()
                 + "' matches, reached "

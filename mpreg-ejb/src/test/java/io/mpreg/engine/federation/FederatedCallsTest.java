@@ -86,7 +86,9 @@ class FederatedCallsTest extends FederationFixture {
                     return "far";
                 });
 
-        assertThat(call("a-2", Command.of("x", "us.prices.total"))).isEqualTo("far");
+        RpcResult result = world.await(begin("a-2", Command.of("x", "us.prices.total")));
+        assertThat(result.result("x").as(String.class)).isEqualTo("far");
+        assertThat(result.outcomes().get("x").node()).isEqualTo("b/b-2");
         assertFails(ErrorCode.UNKNOWN_FUNCTION, "prices.total", () -> call("a-2", TOTAL));
     }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.mpreg.api.Guarantee;
 import io.mpreg.api.MpregRequestException;
+import io.mpreg.api.MpregSystem;
 import io.mpreg.api.Registration;
 import io.mpreg.api.Ulid;
 import io.mpreg.api.route.Explanation;
@@ -132,8 +133,13 @@ class TopicsThatCallTest {
         TopicName topic = TopicName.of("orders.eu.placed");
         node.rpc.register(TAXES, half);
         assertThat(Routes.explain(node.router, topic, Optional.empty()).receivers())
-                .extracting(Explanation.Receiver::id)
-                .containsExactly("function taxes.compute");
+                .singleElement()
+                .satisfies(
+                        receiver -> {
+                            assertThat(receiver.id()).isEqualTo("function taxes.compute");
+                            assertThat(receiver.system()).isEqualTo(MpregSystem.RPC);
+                            assertThat(receiver.why()).startsWith("PROVIDER");
+                        });
         CallNode off = new CallNode(new MemoryStore(), false);
         Registration registered = off.rpc.register(TAXES, half);
         off.publish(order(2, Guarantee.FIRE_AND_FORGET));

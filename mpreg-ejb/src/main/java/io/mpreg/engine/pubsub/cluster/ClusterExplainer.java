@@ -178,7 +178,8 @@ final class ClusterExplainer {
                                             "reached here",
                                             "reached by way of [" + node.node() + "]");
             boolean group =
-                    line.system() == MpregSystem.PUBSUB && interests.group(line.id()) != null;
+                    (line.system() == MpregSystem.PUBSUB || line.system() == MpregSystem.RPC)
+                            && interests.group(line.id()) != null;
             receivers.add(
                     new Explanation.Receiver(
                             line.system(),

@@ -32,6 +32,9 @@ final class CallFrames {
     private static final int MEASURED = 4;
     private static final int HAS_HEADERS = 8;
 
+    /** The tag of the node in a result; that of its measurement is {@link #MEASURED}. */
+    private static final int NODE = 16;
+
     private static final int RETURNED = 0;
     private static final int RAISED = 1;
     private static final int REFUSED = 2;
@@ -114,8 +117,14 @@ final class CallFrames {
      * The result of an attempt.
      *
      * @param load the attempts that the provider still has, from all nodes
+     * @param node the node that a gateway has chosen; empty within a cluster
      */
-    record End(long number, int load, AttemptEnd end, @Nullable Measurement measurement) {
+    record End(
+            long number, int load, AttemptEnd end, @Nullable Measurement measurement, String node) {
+
+        End(long number, int load, AttemptEnd end, @Nullable Measurement measurement) {
+            this(number, load, end, measurement, "");
+        }
 
         End(long number, int load, AttemptEnd end) {
             this(number, load, end, null);
@@ -136,6 +145,9 @@ final class CallFrames {
                         .number(measurement.ranNanos())
                         .number(usage.map(used -> Math.round(used.cpuMs() * 1e6) + 1).orElse(0L))
                         .number(usage.map(used -> used.allocatedBytes().orElse(-1) + 1).orElse(0L));
+            }
+            if (!node.isEmpty()) {
+                out.octet(NODE).text(node);
             }
             return out.end();
         }
@@ -163,11 +175,17 @@ final class CallFrames {
                         case DENIED -> new AttemptEnd.Denied(in.text());
                         default -> new AttemptEnd.Raised(in.text());
                     };
-            return new End(
-                    number,
-                    load,
-                    end,
-                    in.hasMoreFields() && in.octet() == MEASURED ? readMeasurement(in) : null);
+            int tag = nextTag(in);
+            Measurement measurement = null;
+            if (tag == MEASURED) {
+                measurement = readMeasurement(in);
+                tag = nextTag(in);
+            }
+            return new End(number, load, end, measurement, tag == NODE ? in.text() : "");
+        }
+
+        private static int nextTag(BinaryReader in) {
+            return in.hasMoreFields() ? in.octet() : 0;
         }
 
         private static Measurement readMeasurement(BinaryReader in) {

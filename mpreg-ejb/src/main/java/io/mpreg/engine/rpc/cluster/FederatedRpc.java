@@ -262,7 +262,8 @@ public final class FederatedRpc implements ForeignCalls {
 
         private void end(AttemptEnd end) {
             finish();
-            outcome.ended(new CallFrames.End(0, 0, end).write().toBytes());
+            String node = tried.isEmpty() ? host.node().node() : tried.get(tried.size() - 1).node();
+            outcome.ended(new CallFrames.End(0, 0, end, null, node).write().toBytes());
         }
 
         void finish() {

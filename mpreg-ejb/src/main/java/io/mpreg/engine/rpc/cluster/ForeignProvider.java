@@ -17,7 +17,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 
 /**
- * A function of another cluster, whose gateway chooses the node. Its node is {@code cluster/*}.
+ * A function of another cluster, whose gateway chooses the node. Its node is {@code cluster/*}, and
+ * that of an answered attempt {@code cluster/node}.
  *
  * <p><b>Threads.</b> Thread-safe.
  */
@@ -94,7 +95,11 @@ final class ForeignProvider implements Provider {
         @Override
         public void ended(byte[] result) {
             close();
-            attempt.end(CallFrames.End.read(CallFrames.open(result, 0, result.length)).end());
+            CallFrames.End frame = CallFrames.End.read(CallFrames.open(result, 0, result.length));
+            if (!frame.node().isEmpty()) {
+                attempt.ranOn(reach.cluster() + "/" + frame.node());
+            }
+            attempt.end(frame.end());
         }
 
         @Override

@@ -31,6 +31,7 @@ public final class Attempt {
     private final List<Runnable> cancelActions = new ArrayList<>(1);
     private volatile State state = State.OPEN;
     private volatile @Nullable Measurement measurement;
+    private volatile @Nullable String node;
 
     public Attempt(Invocation invocation, Listener listener) {
         this.invocation = invocation;
@@ -107,5 +108,15 @@ public final class Attempt {
     /** Returns the provider's measurement; null if there is none. */
     public @Nullable Measurement measurement() {
         return measurement;
+    }
+
+    /** Records the node that a provider of several nodes has chosen, before the attempt ends. */
+    public void ranOn(String chosen) {
+        node = chosen;
+    }
+
+    /** Returns the node that the provider has chosen; null if it has named none. */
+    public @Nullable String node() {
+        return node;
     }
 }

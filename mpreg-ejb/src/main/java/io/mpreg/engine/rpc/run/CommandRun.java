@@ -153,6 +153,7 @@ final class CommandRun implements Attempt.Listener {
     private void invoke(Provider next, Invocation invocation) {
         tried.add(next);
         provider = next;
+        attempt = null;
         if (attempts() == 1 && !enterRunning()) {
             return;
         }
@@ -452,6 +453,11 @@ final class CommandRun implements Attempt.Listener {
     /** Returns the node of the latest attempt; empty if there was no attempt. */
     String node() {
         Provider latest = provider;
+        Attempt last = attempt;
+        String chosen = last == null ? null : last.node();
+        if (chosen != null) {
+            return chosen;
+        }
         return latest == null ? "" : latest.node();
     }
 
