@@ -216,7 +216,7 @@ final class Systems implements AutoCloseable {
                     exchange::client, settings.router().topicRpc(), settings.router().maxHops());
             rpc.gauges(monitor::gauge);
             monitor.gauge("queue.leftOut", queues::leftOut);
-            rpc.keepRequestsIn(queues::client, queues::visit);
+            rpc.keepRequestsIn(queues::client, queues::visit, queues::dropOldest);
             rpc.keepResultsIn(
                     new CachedResults(
                             cache,

@@ -12,6 +12,7 @@ import io.mpreg.api.queue.WaitingMessage;
 import io.mpreg.engine.queue.cluster.OwnerRequests;
 import io.mpreg.engine.queue.cluster.protocol.ArgumentForm;
 import io.mpreg.engine.queue.spi.MessageContent;
+import io.mpreg.engine.queue.state.QueueContents;
 import io.mpreg.wire.bin.BinaryReader;
 import java.util.ArrayList;
 import java.util.List;
@@ -45,6 +46,8 @@ public final class OwnerOperation<A, R> {
                     Long.class,
                     Effect.REMOVES,
                     (at, queue, none) -> at.purgeDeadLetters(queue));
+    static final OwnerOperation<Ids, Ids> DROP_OLDEST =
+            of("drop oldest", Ids.class, Ids.class, Effect.REMOVES, OwnerOperation::dropOldest);
     static final OwnerOperation<Boolean, Boolean> PAUSE =
             of(
                     "pause",
@@ -78,13 +81,16 @@ public final class OwnerOperation<A, R> {
                     Effect.REMOVES,
                     (at, queue, spec) -> at.redriving(queue, spec, any -> true).begin());
     private static final List<OwnerOperation<?, ?>> ALL =
-            List.of(PURGE, PURGE_DEAD, PAUSE, INFO, LIST, REDRIVE);
+            List.of(PURGE, PURGE_DEAD, DROP_OLDEST, PAUSE, INFO, LIST, REDRIVE);
 
     private final String name;
     private final Class<A> argument;
     private final Class<R> result;
     private final Effect effect;
     private final Body<A, CompletableFuture<R>> body;
+
+    /** The ids of messages. */
+    public record Ids(List<Ulid> ids) {}
 
     /** The result of {@code info}. */
     public record Info(Optional<QueueInfo> queue) {}
@@ -160,6 +166,12 @@ public final class OwnerOperation<A, R> {
                 result,
                 effect != Effect.REMOVES,
                 () -> body.run(at, queue, given));
+    }
+
+    private static Ids dropOldest(LocalQueues at, String queue, Ids spared) {
+        return new Ids(
+                at.own(queue).call(state -> QueueContents.dropOldest(state, spared.ids)).stream()
+                        .toList());
     }
 
     private static Listing list(LocalQueues at, Selection selection) {

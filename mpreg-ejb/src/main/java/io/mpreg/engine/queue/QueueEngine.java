@@ -4,6 +4,7 @@ import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.MpregRequestException;
 import io.mpreg.api.NodeInfo;
+import io.mpreg.api.Ulid;
 import io.mpreg.api.codec.Codecs;
 import io.mpreg.api.queue.Durability;
 import io.mpreg.api.queue.QueueClient;
@@ -42,6 +43,7 @@ import io.mpreg.engine.queue.spi.QueueStore;
 import io.mpreg.engine.queue.spi.ReplicaSettings;
 import io.mpreg.engine.queue.spi.SendOrigin;
 import io.mpreg.engine.queue.spi.StoredQueue;
+import io.mpreg.engine.queue.state.QueueContents;
 import io.mpreg.engine.queue.state.QueueState;
 import io.mpreg.engine.registry.spi.Definition;
 import io.mpreg.engine.registry.spi.SharedRegistry;
@@ -56,6 +58,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
@@ -255,17 +258,34 @@ public final class QueueEngine implements AutoCloseable {
         if (members == null) {
             new QueueInspector(get(queue)).browse(Integer.MAX_VALUE, BrowsePosition.START, each);
         } else {
-            client(
-                            new ClientContext(
-                                    Caller.NODE,
-                                    Codecs.plain(),
-                                    members.context.gate(),
-                                    Runnable::run),
-                            false)
+            nodeClient(members)
                     .browse(
                             new QueuePages.Page(queue, Integer.MAX_VALUE, Optional.empty()),
                             each::test);
         }
+    }
+
+    /**
+     * Removes the oldest message that is not spared from a queue without consumers, and yields its
+     * id.
+     */
+    public CompletionStage<Optional<Ulid>> dropOldest(String queue, List<Ulid> spared) {
+        ClusterQueues members = clusterOf(queue);
+        return members == null
+                ? CompletableFuture.completedFuture(
+                        get(queue).call(state -> QueueContents.dropOldest(state, spared)))
+                : members.requests
+                        .run(
+                                OwnerOperation.DROP_OLDEST.call(
+                                        nodeClient(members), queue, new OwnerOperation.Ids(spared)))
+                        .thenApply(dropped -> dropped.ids().stream().findAny());
+    }
+
+    private LocalQueues nodeClient(ClusterQueues members) {
+        return client(
+                new ClientContext(
+                        Caller.NODE, Codecs.plain(), members.context.gate(), Runnable::run),
+                false);
     }
 
     /** Returns a queue, or throws if it does not exist. */

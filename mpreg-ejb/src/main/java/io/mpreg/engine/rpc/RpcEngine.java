@@ -13,6 +13,7 @@ import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.gate.Gate;
 import io.mpreg.engine.gate.GateSettings;
 import io.mpreg.engine.memory.MemoryBudget;
+import io.mpreg.engine.metric.Metric;
 import io.mpreg.engine.metric.MetricSink;
 import io.mpreg.engine.monitor.Activity;
 import io.mpreg.engine.monitor.Monitor;
@@ -24,11 +25,13 @@ import io.mpreg.engine.rpc.cluster.FederatedRpc;
 import io.mpreg.engine.rpc.durable.CallServices;
 import io.mpreg.engine.rpc.durable.DurableCalls;
 import io.mpreg.engine.rpc.durable.KeptCalls;
+import io.mpreg.engine.rpc.durable.WaitingResults;
 import io.mpreg.engine.rpc.provider.ProviderSelector;
 import io.mpreg.engine.rpc.provider.Providers;
 import io.mpreg.engine.rpc.run.OpenRequests;
 import io.mpreg.engine.rpc.spi.CallView;
 import io.mpreg.engine.rpc.spi.ForeignCalls;
+import io.mpreg.engine.rpc.spi.QueueTrimmer;
 import io.mpreg.engine.rpc.spi.QueueVisitor;
 import io.mpreg.engine.rpc.spi.ResultCache;
 import io.mpreg.engine.rpc.spi.RpcHost;
@@ -39,6 +42,7 @@ import io.mpreg.engine.time.UlidSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import java.util.concurrent.atomic.LongAdder;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -67,6 +71,8 @@ public final class RpcEngine implements AutoCloseable {
 
     private final ClientContext own;
     private final TopicTriggers topics;
+    private final WaitingResults waitingResults;
+    private final LongAdder droppedResults = new LongAdder();
     private volatile DurableCalls durable = DurableCalls.NONE;
     private volatile ResultCache resultCache = ResultCache.NONE;
     private volatile @Nullable ClusterRpc cluster;
@@ -125,6 +131,7 @@ public final class RpcEngine implements AutoCloseable {
                         memory.account("rpc"),
                         memory.account("rpc keys", bytes -> providers.sweep()));
         waits = new EventWaitRegistry(host);
+        waitingResults = new WaitingResults(host);
         requests =
                 new OpenRequests(
                         host,
@@ -175,9 +182,11 @@ public final class RpcEngine implements AutoCloseable {
         topics.from(clients, enabled, maxHops);
     }
 
-    /** Reports the metrics of triggers and progress events, each with its name. */
+    /** Reports the metrics of triggers, durable results and progress events, each with its name. */
     public void gauges(BiConsumer<String, Supplier<? extends Number>> registry) {
         topics.gauges(registry);
+        registry.accept("rpc.results.dropped", droppedResults::sum);
+        registry.accept("rpc.results.waitingBytes", waitingResults::bytes);
         registry.accept("rpc.progress.refused", requests.callerTopics()::refused);
     }
 
@@ -187,12 +196,24 @@ public final class RpcEngine implements AutoCloseable {
      *
      * @param queues creates a queue client for a context
      * @param visitor reads the messages of a queue
+     * @param trimmer makes room among the results
      */
-    public void keepRequestsIn(Function<ClientContext, QueueClient> queues, QueueVisitor visitor) {
+    public void keepRequestsIn(
+            Function<ClientContext, QueueClient> queues,
+            QueueVisitor visitor,
+            QueueTrimmer trimmer) {
         durable =
                 new KeptCalls(
                         new CallServices(
-                                host, requests, queues.apply(own), visitor, topics::publish, own));
+                                host,
+                                requests,
+                                queues.apply(own),
+                                visitor,
+                                trimmer,
+                                topics::publish,
+                                own,
+                                waitingResults,
+                                droppedResults));
     }
 
     /**
@@ -227,6 +248,7 @@ public final class RpcEngine implements AutoCloseable {
     /** Reports the metrics of RPC. */
     public void report(MetricSink out) {
         requests.report(out);
+        out.value(Metric.RPC_RESULTS_DROPPED, droppedResults.sum());
     }
 
     /** Returns the port for calls between clusters. */

@@ -41,9 +41,10 @@ class CancelledConsumerSettlesTest {
     }
 
     @Test
-    void itsTimeRunsOutLikeAnyOther() {
+    void itsDeliveriesReturnWithoutAnAttemptWhenTheirTimeIsUp() {
         node.client.create(
                 QueueSpec.builder("q")
+                        .maxRetries(0)
                         .ackTimeout(Duration.ofSeconds(5))
                         .backoff(Duration.ZERO)
                         .build());
@@ -51,7 +52,7 @@ class CancelledConsumerSettlesTest {
         node.consume("q").consumer.close();
         Inbox other = node.consume("q");
         node.pass(Duration.ofSeconds(5));
-        assertThat(other.last().attempt()).isEqualTo(2);
+        assertThat(other.last().attempt()).isEqualTo(1);
     }
 
     @Test

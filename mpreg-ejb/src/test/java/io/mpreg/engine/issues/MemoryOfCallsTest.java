@@ -62,7 +62,7 @@ class MemoryOfCallsTest {
         RpcEngine rpc =
                 new RpcEngine(
                         RpcSettings.defaults(), NODE, platform, ulids, router, Monitor.OFF, memory);
-        rpc.keepRequestsIn(queues::client, queues::visit);
+        rpc.keepRequestsIn(queues::client, queues::visit, queues::dropOldest);
         client =
                 rpc.client(
                         new ClientContext(

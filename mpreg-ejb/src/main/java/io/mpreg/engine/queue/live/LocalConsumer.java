@@ -47,6 +47,7 @@ public final class LocalConsumer extends ConsumerState implements Consumer, Coop
     private static final int BATCH = 32;
     private static final int DELIVERIES_PER_TURN = 1024;
     private static final int SAMPLED = 15;
+    private static final long READ_AGAIN_MS = 5_000;
 
     public final LiveQueue live;
     final Map<String, String> details;
@@ -315,7 +316,11 @@ public final class LocalConsumer extends ConsumerState implements Consumer, Coop
                     Logger.Level.WARNING,
                     "message " + delivery.messageId() + " is unreadable",
                     LogText.of(e));
-            live.settlements().unreadable(delivery, reason(e));
+            if (e.code() == ErrorCode.STORAGE_CORRUPT) {
+                live.settlements().unreadable(delivery, reason(e));
+            } else {
+                live.run(s -> s.postpone(delivery, READ_AGAIN_MS));
+            }
             return;
         }
         delivery.handed(live.shared().platform.clock().nanos());

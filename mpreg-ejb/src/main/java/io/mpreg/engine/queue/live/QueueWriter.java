@@ -1,5 +1,6 @@
 package io.mpreg.engine.queue.live;
 
+import io.mpreg.api.ErrorCode;
 import io.mpreg.api.Guarantee;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.Ulid;
@@ -23,6 +24,7 @@ import io.mpreg.engine.time.Deadlines;
 import java.lang.System.Logger;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
@@ -285,11 +287,25 @@ public final class QueueWriter {
         }
         if (!capacity.bytes().take(size)) {
             capacity.messages().release(1);
-            throw refusals.ofBytes().refusal();
+            throw size > capacity.bytes().limit() ? tooLarge(size) : refusals.ofBytes().refusal();
         }
         if (!capacity.hasMemory()) {
             capacity.release(size);
             throw shared.memory.refusal("the message");
         }
+    }
+
+    private MpregException tooLarge(int size) {
+        long limit = capacity.bytes().limit();
+        return MpregException.of(
+                ErrorCode.PAYLOAD_TOO_LARGE,
+                "the message has "
+                        + size
+                        + " bytes, but queue '"
+                        + queue.name()
+                        + "' holds "
+                        + limit
+                        + " in all (mpreg.queue.max-bytes)",
+                Map.of("queue", queue.name(), "limit", limit));
     }
 }

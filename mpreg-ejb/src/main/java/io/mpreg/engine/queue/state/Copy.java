@@ -69,6 +69,8 @@ public sealed class Copy {
         ACK,
         /** The delivery is returned without counting as an attempt. */
         RETURN,
+        /** Like {@link #RETURN}, and the next delivery follows after a pause. */
+        POSTPONE,
         /** The delivery has failed, and the next one may follow at once. */
         RETRY,
         /** The delivery has failed, and the next one follows after a pause. */

@@ -12,6 +12,7 @@ import static io.mpreg.engine.queue.state.Copy.Event.FOUND_DEAD;
 import static io.mpreg.engine.queue.state.Copy.Event.GIVE_UP;
 import static io.mpreg.engine.queue.state.Copy.Event.NO_CONSUMER;
 import static io.mpreg.engine.queue.state.Copy.Event.OFFER;
+import static io.mpreg.engine.queue.state.Copy.Event.POSTPONE;
 import static io.mpreg.engine.queue.state.Copy.Event.RETRY;
 import static io.mpreg.engine.queue.state.Copy.Event.RETURN;
 import static io.mpreg.engine.queue.state.Copy.Event.SKIP;
@@ -83,6 +84,7 @@ final class CopyLifecycle {
         on(READY, DISCARD, DONE, DEQUEUE, RELEASE, STORE_DONE),
         on(DELIVERED, ACK, DONE, FREE_KEY, RELEASE, STORE_DONE),
         on(DELIVERED, RETURN, READY, REQUEUE),
+        on(DELIVERED, POSTPONE, BACKOFF, SET_TIMER),
         on(DELIVERED, RETRY, READY, STORE_FAILURES, REQUEUE),
         on(DELIVERED, BACK_OFF, BACKOFF, STORE_FAILURES, SET_TIMER),
         on(DELIVERED, GIVE_UP, DEAD, FREE_KEY, RELEASE, STORE_DEAD, KEEP_DEAD),
@@ -305,9 +307,13 @@ final class CopyLifecycle {
 
     /**
      * Releases the capacity and the pinned deduplication keys of a message without active copies.
+     * One that ends unacknowledged, and not as a dead letter, loses its other keys too.
      */
     void releaseMessage(Copy copy, boolean acknowledged) {
         capacity.release(copy.size);
+        if (!acknowledged && copy.state == DONE) {
+            deduplication.forget(copy.terms, copy.id());
+        }
         if (copy.terms.guarantee() != Guarantee.EXACTLY_ONCE) {
             return;
         }

@@ -25,7 +25,8 @@ import org.jspecify.annotations.Nullable;
  * The deduplication keys of a queue. Guarded by the queue's lock.
  *
  * <p>The keys of an EXACTLY_ONCE message are pinned while it is in the queue. Other keys last for
- * the window; beyond {@link #MAX_KEYS} of them the oldest go first.
+ * the window, unless their message is discarded; beyond {@link #MAX_KEYS} of them the oldest go
+ * first.
  */
 public final class Deduplication {
 
@@ -140,6 +141,28 @@ public final class Deduplication {
         pinnable(terms, id).forEach(key -> unpin(key, id));
     }
 
+    /** Removes the unpinned keys of a discarded message, so that it can be sent again. */
+    void forget(DeliveryTerms terms, Ulid id) {
+        if (!recent.isEmpty()) {
+            windowed(terms, id).forEach(key -> removeRecent(key, id));
+        }
+    }
+
+    /** Returns the keys that any mode gives a message for the window. */
+    List<DedupeKey> windowed(DeliveryTerms terms, Ulid id) {
+        DedupeKey given = new DedupeKey.Given(terms.dedupeId().orElseGet(id::toString));
+        DedupeKey print = prints.get(id);
+        return print == null ? List.of(given) : List.of(given, print);
+    }
+
+    private void removeRecent(DedupeKey key, Ulid id) {
+        Mark mark = recent.get(key);
+        if (mark != null && mark.first.id().equals(id)) {
+            recent.remove(key);
+            prints.remove(id, key);
+        }
+    }
+
     /* Returns the keys that any mode pins, because the mode may have changed since the send. */
     private static List<DedupeKey> pinnable(DeliveryTerms terms, Ulid id) {
         return terms.guarantee() == Guarantee.EXACTLY_ONCE
@@ -158,11 +181,7 @@ public final class Deduplication {
     public void remove(List<DedupeKey> keys, FirstSend first) {
         for (DedupeKey key : keys) {
             unpin(key, first.id());
-            Mark mark = recent.get(key);
-            if (mark != null && mark.first.id().equals(first.id())) {
-                recent.remove(key);
-                prints.remove(first.id(), key);
-            }
+            removeRecent(key, first.id());
         }
     }
 

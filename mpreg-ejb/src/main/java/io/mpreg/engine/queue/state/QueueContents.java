@@ -4,6 +4,7 @@ import io.mpreg.api.Ulid;
 import io.mpreg.engine.queue.spi.Addressee;
 import io.mpreg.engine.queue.spi.ConsumerName;
 import io.mpreg.engine.queue.spi.DeadLetterCause;
+import io.mpreg.engine.queue.spi.DedupeKey;
 import io.mpreg.engine.queue.spi.Failures;
 import io.mpreg.engine.queue.spi.StoredCopies;
 import io.mpreg.engine.queue.spi.StoredHead;
@@ -16,6 +17,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -25,7 +27,7 @@ import java.util.stream.Stream;
  * step.
  *
  * @param messages the unfinished messages and the dead letters, in the order of delivery
- * @param marks the deduplication keys whose window is open
+ * @param marks the deduplication keys whose window is open, apart from those of the messages
  */
 public record QueueContents(List<Held> messages, List<StoredMark> marks) {
     /** A message as recovery would find it. */
@@ -47,7 +49,17 @@ public record QueueContents(List<Held> messages, List<StoredMark> marks) {
                 byMessage.values().stream()
                         .map(copies -> describe(state, queue, copies, causes, retryAges))
                         .toList(),
-                state.deduplication().openMarks(queue, state.now(), millis));
+                marks(state, queue, millis));
+    }
+
+    /* The next owner derives the keys of a message from it. A stored mark would outlast its purge. */
+    private static List<StoredMark> marks(QueueState state, int queue, long millis) {
+        Deduplication keys = state.deduplication();
+        Map<Ulid, List<DedupeKey>> derived = new HashMap<>();
+        all(state).forEach(copy -> derived.put(copy.id(), keys.windowed(copy.terms, copy.id())));
+        return keys.openMarks(queue, state.now(), millis).stream()
+                .filter(mark -> !derived.getOrDefault(mark.id(), List.of()).contains(mark.key()))
+                .toList();
     }
 
     private static Held describe(
@@ -174,6 +186,27 @@ public record QueueContents(List<Held> messages, List<StoredMark> marks) {
                     Objects.requireNonNull(state.groups.all().get(0).ready.take()),
                     Copy.Event.SKIP);
         }
+    }
+
+    /**
+     * Removes the first message that is not spared from a queue that has no consumers, and returns
+     * its id.
+     */
+    public static Optional<Ulid> dropOldest(QueueState state, List<Ulid> spared) {
+        Set<Ulid> staying = new HashSet<>(spared);
+        ReadyCopies ready = state.groups.all().get(0).ready;
+        List<Copy> passed = new ArrayList<>();
+        Copy oldest = ready.take();
+        while (oldest != null && staying.contains(oldest.id())) {
+            passed.add(oldest);
+            oldest = ready.take();
+        }
+        passed.forEach(ready::putBack);
+        if (oldest == null) {
+            return Optional.empty();
+        }
+        state.copies.fire(oldest, Copy.Event.SKIP);
+        return Optional.of(oldest.id());
     }
 
     /** Returns whether the queue has neither messages nor dead letters. */

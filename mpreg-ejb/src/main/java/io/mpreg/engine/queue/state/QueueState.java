@@ -484,6 +484,21 @@ public final class QueueState {
         return true;
     }
 
+    /**
+     * Takes a delivery back without counting an attempt, and lets later copies pass it for a pause
+     * in milliseconds.
+     */
+    public void postpone(DeliveryState delivery, long pause) {
+        if (!settle(delivery)) {
+            return;
+        }
+        if (delivery.copy() instanceof Copy.Directed copy && copy.fanOut().hasEnded()) {
+            fanOut.cancel(copy);
+        } else {
+            copies.fire(delivery.copy(), Event.POSTPONE, Deadlines.after(step.now(), pause));
+        }
+    }
+
     /** Sets the acknowledgement timeout of a delivery, counted from now. */
     public boolean extend(DeliveryState delivery, Duration time) {
         if (!delivery.hasCopy() || delivery.settled) {
@@ -572,6 +587,9 @@ public final class QueueState {
             inFlight.extend(delivery, end);
         } else if (delivery.aliveUntil > step.now()) {
             inFlight.extend(delivery, delivery.aliveUntil);
+        } else if (delivery.holder.gone) {
+            // The listener of a closed consumer may never have looked at it.
+            giveBack(delivery);
         } else {
             String more = delivery.aliveUntil == Long.MIN_VALUE ? "" : " and its extension";
             fail(

@@ -117,6 +117,7 @@ final class CallKeeper {
             calls.open();
             term.set(new Term(led.get(), calls));
             endPastTerm();
+            pair.applyLimits();
         }
     }
 

@@ -1,8 +1,10 @@
 package io.mpreg.engine.rpc.durable;
 
+import io.mpreg.api.queue.QueueClient;
 import io.mpreg.api.queue.QueueSpec;
 import io.mpreg.engine.rpc.spi.DurableSettings;
 import java.time.Duration;
+import java.util.List;
 import java.util.function.LongSupplier;
 
 /**
@@ -68,22 +70,39 @@ public final class CallQueues {
 
     /** Creates the missing queues; it blocks. */
     public void create(int replicas) {
+        QueueClient queues = services.queues();
+        specs().stream()
+                .map(spec -> spec.replicas(replicas).build())
+                .filter(spec -> replicas > 1 || queues.info(spec.name()).isEmpty())
+                .forEach(queues::create);
+    }
+
+    /**
+     * Gives the queues the configured limits, which may have changed since their creation; it
+     * blocks.
+     */
+    public void applyLimits() {
+        QueueClient queues = services.queues();
+        specs().stream()
+                .map(QueueSpec.Builder::build)
+                .filter(
+                        spec ->
+                                queues.info(spec.name())
+                                        .filter(has -> !spec.differences(has.settings()).isEmpty())
+                                        .isPresent())
+                .forEach(queues::configure);
+    }
+
+    private List<QueueSpec.Builder> specs() {
         DurableSettings settings = services.host().settings().durable();
-        services.queues()
-                .create(
-                        QueueSpec.builder(resultQueue)
-                                .maxDepth(settings.maxResults())
-                                .timeToLive(settings.resultTime())
-                                .deadLetter(false)
-                                .replicas(replicas)
-                                .build());
-        services.queues()
-                .create(
-                        QueueSpec.builder(calls)
-                                .maxDepth(settings.maxCalls())
-                                .maxRetries(MAX_RETRIES)
-                                .ackTimeout(ACK_TIMEOUT)
-                                .replicas(replicas)
-                                .build());
+        return List.of(
+                QueueSpec.builder(resultQueue)
+                        .maxDepth(settings.maxResults())
+                        .timeToLive(settings.resultTime())
+                        .deadLetter(false),
+                QueueSpec.builder(calls)
+                        .maxDepth(settings.maxCalls())
+                        .maxRetries(MAX_RETRIES)
+                        .ackTimeout(ACK_TIMEOUT));
     }
 }

@@ -3,18 +3,24 @@ package io.mpreg.engine.rpc.durable;
 import io.mpreg.api.queue.QueueClient;
 import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.rpc.run.OpenRequests;
+import io.mpreg.engine.rpc.spi.QueueTrimmer;
 import io.mpreg.engine.rpc.spi.QueueVisitor;
 import io.mpreg.engine.rpc.spi.RpcHost;
+import java.util.concurrent.atomic.LongAdder;
 
 /**
  * The parts of a node that durable requests use.
  *
  * @param own the node's context, used to read arguments and write results
+ * @param dropped counts the results that have made room for newer ones
  */
 public record CallServices(
         RpcHost host,
         OpenRequests requests,
         QueueClient queues,
         QueueVisitor visitor,
+        QueueTrimmer trimmer,
         ResultPublication.Publisher publisher,
-        ClientContext own) {}
+        ClientContext own,
+        WaitingResults waiting,
+        LongAdder dropped) {}

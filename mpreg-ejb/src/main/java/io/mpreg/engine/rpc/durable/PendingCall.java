@@ -4,7 +4,10 @@ import io.mpreg.api.Payload;
 import io.mpreg.api.queue.Delivery;
 import io.mpreg.engine.rpc.run.OpenRequest;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,6 +21,8 @@ final class PendingCall {
     enum Action {
         /** Run the request. */
         RUN,
+        /** The request has run; publish and store its result. */
+        FINISH,
         /** The request is running; this redelivery is settled when it ends. */
         ALREADY_RUNNING,
         /** The request was stored twice; discard this copy. */
@@ -26,7 +31,21 @@ final class PendingCall {
         CANCELLED
     }
 
+    /**
+     * The end of a request that is not stored yet.
+     *
+     * @param value the value that has to be published first
+     */
+    record Finished(Payload result, Optional<Payload> value) {
+
+        long size() {
+            return (long) result.size() + value.map(Payload::size).orElse(0);
+        }
+    }
+
     private volatile StoredCall call;
+    private volatile @Nullable Finished finished;
+    private final AtomicReference<Runnable> endWait = new AtomicReference<>(() -> {});
     private volatile @Nullable Map<String, Integer> levels;
     private final CompletableFuture<String> stored = new CompletableFuture<>();
     private final CompletableFuture<Payload> ended = new CompletableFuture<>();
@@ -97,13 +116,31 @@ final class PendingCall {
             return Action.CANCELLED;
         }
         tries++;
-        return Action.RUN;
+        return finished == null ? Action.RUN : Action.FINISH;
     }
 
     /** Records the running request; returns true if it must be cancelled at once. */
     synchronized boolean started(OpenRequest started) {
         execution = started;
         return cancelled;
+    }
+
+    /** Returns the end of the request; null until it has one. */
+    @Nullable Finished finished() {
+        return finished;
+    }
+
+    void finished(Finished end) {
+        finished = end;
+    }
+
+    /** Counts the result among the waiting ones, until {@link #endWait}. */
+    void waitIn(WaitingResults waiting) {
+        endWait.getAndSet(waiting.add(Objects.requireNonNull(finished).size())).run();
+    }
+
+    void endWait() {
+        endWait.getAndSet(() -> {}).run();
     }
 
     /** Returns the unsettled delivery, if any. */

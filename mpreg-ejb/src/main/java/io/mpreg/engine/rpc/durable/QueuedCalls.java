@@ -63,6 +63,7 @@ public final class QueuedCalls implements CallStore {
     synchronized void createAndOpen() {
         if (consumer == null && !closed) {
             pair.create(1);
+            pair.applyLimits();
             open();
         }
     }
@@ -232,7 +233,13 @@ public final class QueuedCalls implements CallStore {
         String id = pending.call().requestId();
         pending.stored().complete(id);
         CompletableFuture.supplyAsync(
-                        () -> results.find(id).orElseThrow(), host.platform().workers())
+                        () ->
+                                results.find(id)
+                                        .orElseThrow(
+                                                () ->
+                                                        MpregRequestException.notFound(
+                                                                "request", id)),
+                        host.platform().workers())
                 .whenComplete(
                         (payload, error) -> {
                             if (error == null) {

@@ -1,7 +1,10 @@
 package io.mpreg.engine.rpc.durable;
 
+import io.mpreg.api.ErrorCode;
 import io.mpreg.api.Headers;
+import io.mpreg.api.MpregException;
 import io.mpreg.api.Payload;
+import io.mpreg.api.Ulid;
 import io.mpreg.api.queue.QueueClient;
 import io.mpreg.api.queue.QueueMessage;
 import io.mpreg.api.queue.SendReceipt;
@@ -9,15 +12,19 @@ import io.mpreg.api.rpc.Command;
 import io.mpreg.engine.gate.CallRights;
 import io.mpreg.engine.gate.Permissions;
 import io.mpreg.engine.memory.MemoryAccount;
+import io.mpreg.engine.rpc.run.OpenRequest;
 import io.mpreg.engine.rpc.spi.DurableSettings;
 import io.mpreg.engine.rpc.spi.QueueVisitor;
 import io.mpreg.engine.time.Clock;
 import io.mpreg.engine.time.Deadlines;
+import java.util.HashMap;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
@@ -25,7 +32,11 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The results of durable requests. They stay in a durable queue without consumers until they
- * expire. Memory holds an index of all ids and the most recently used results.
+ * expire, or until the queue is full and they are the oldest. Memory holds an index of all ids and
+ * the most recently used results.
+ *
+ * <p>A result is <em>pinned</em> until its request has left its own queue. Without the result, the
+ * next delivery would run the request again.
  *
  * <p><b>Threads.</b> Thread-safe.
  */
@@ -38,6 +49,7 @@ final class ResultStore {
     private static final int MAX_FUNCTIONS_LENGTH = 1024;
     private static final long MAX_BYTES = 16 << 20;
 
+    private final CallServices services;
     private final String queue;
     private final QueueClient queues;
     private final QueueVisitor visitor;
@@ -45,12 +57,18 @@ final class ResultStore {
     private final Clock clock;
     private final LinkedHashMap<String, IndexEntry> index = new LinkedHashMap<>();
     private final LinkedHashMap<String, Payload> cache = new LinkedHashMap<>(16, 0.75f, true);
+
+    /** The message ids of the pinned results, by request id. */
+    private final Map<String, Ulid> pinned = new HashMap<>();
+
     private final MemoryAccount account;
     private long bytes;
 
-    private record IndexEntry(String digest, String owner, String functions, long since) {}
+    private record IndexEntry(
+            Ulid messageId, String digest, String owner, String functions, long since) {}
 
     ResultStore(CallServices services, String queue, String account) {
+        this.services = services;
         this.queue = queue;
         this.queues = services.queues();
         this.visitor = services.visitor();
@@ -59,22 +77,34 @@ final class ResultStore {
         this.account = services.host().memory().account(account, this::reclaim);
     }
 
-    /** Indexes the results in the queue. */
+    /** Indexes the results in the queue, which another node may have changed. */
     void open() {
+        synchronized (this) {
+            index.clear();
+            pinned.clear();
+            shrink(0);
+        }
         visitor.visit(
                 queue,
                 result -> {
                     Headers headers = result.headers();
                     headers.get(REQUEST)
-                            .ifPresent(id -> note(id, headers, result.timestamp().toEpochMilli()));
+                            .ifPresent(
+                                    id ->
+                                            note(
+                                                    id,
+                                                    result.messageId(),
+                                                    headers,
+                                                    result.timestamp().toEpochMilli()));
                     return true;
                 });
     }
 
-    private synchronized void note(String requestId, Headers headers, long since) {
+    private synchronized void note(String requestId, Ulid messageId, Headers headers, long since) {
         index.put(
                 requestId,
                 new IndexEntry(
+                        messageId,
                         headers.get(DIGEST).orElse(""),
                         headers.get(OWNER).orElse(""),
                         headers.get(FUNCTIONS).orElse(""),
@@ -114,11 +144,25 @@ final class ResultStore {
             }
             entries.remove();
             uncache(entry.getKey());
+            unpin(entry.getKey());
         }
         return Optional.ofNullable(index.get(requestId)).map(IndexEntry::digest);
     }
 
-    /** Stores a result; it is durable when the stage completes. */
+    /** Pins the stored result of a request; returns false if it has none. */
+    synchronized boolean pin(String requestId) {
+        boolean stored = digest(requestId).isPresent();
+        if (stored) {
+            pinned.put(requestId, Objects.requireNonNull(index.get(requestId)).messageId());
+        }
+        return stored;
+    }
+
+    synchronized void unpin(String requestId) {
+        pinned.remove(requestId);
+    }
+
+    /** Stores and pins a result; it is durable when the stage completes. */
     CompletionStage<SendReceipt> put(StoredCall call, Payload result) {
         String id = call.requestId();
         String functions =
@@ -137,18 +181,85 @@ final class ResultStore {
                                 call.caller().owner(),
                                 FUNCTIONS,
                                 functions.length() <= MAX_FUNCTIONS_LENGTH ? functions : ""));
-        return queues.sendAsync(
-                        queue,
-                        QueueMessage.of(result)
-                                .headers(headers)
-                                .correlationId(call.correlationId()))
-                .thenApply(
-                        receipt -> {
-                            synchronized (this) {
-                                note(id, headers, clock.millis());
-                                cache(id, result);
-                            }
-                            return receipt;
+        Ulid messageId;
+        synchronized (this) {
+            messageId = pinned.computeIfAbsent(id, first -> services.host().ulids().next());
+        }
+        CompletableFuture<SendReceipt> stored = new CompletableFuture<>();
+        send(
+                QueueMessage.of(result)
+                        .messageId(messageId)
+                        .headers(headers)
+                        .correlationId(call.correlationId()),
+                stored);
+        return stored.thenApply(
+                receipt -> {
+                    synchronized (this) {
+                        note(id, messageId, headers, clock.millis());
+                        cache(id, result);
+                    }
+                    return receipt;
+                });
+    }
+
+    private void send(QueueMessage result, CompletableFuture<SendReceipt> stored) {
+        var unused =
+                queues.sendAsync(queue, result)
+                        .whenComplete(
+                                (receipt, failure) -> {
+                                    if (failure == null) {
+                                        stored.complete(receipt);
+                                    } else if (isFull(OpenRequest.failure(failure))) {
+                                        sendInPlaceOfOldest(result, stored, failure);
+                                    } else {
+                                        stored.completeExceptionally(failure);
+                                    }
+                                });
+    }
+
+    /* A shortage of memory or disk names no queue, and is no reason to give up results. */
+    private static boolean isFull(MpregException refusal) {
+        return refusal.code() == ErrorCode.LIMIT_REACHED && refusal.details().containsKey("queue");
+    }
+
+    /* A large result may replace thousands of small ones, so each round begins on a worker. */
+    private void sendInPlaceOfOldest(
+            QueueMessage result, CompletableFuture<SendReceipt> stored, Throwable refusal) {
+        var unused =
+                CompletableFuture.completedFuture(queue)
+                        .thenComposeAsync(
+                                full -> services.trimmer().dropOldest(full, pinnedIds()),
+                                services.host().platform().workers())
+                        .thenAccept(
+                                dropped -> {
+                                    if (dropped.isEmpty()) {
+                                        stored.completeExceptionally(refusal);
+                                    } else {
+                                        forget(dropped.get());
+                                        send(result, stored);
+                                    }
+                                })
+                        .exceptionally(
+                                failure -> {
+                                    stored.completeExceptionally(failure);
+                                    return null;
+                                });
+    }
+
+    private synchronized List<Ulid> pinnedIds() {
+        return List.copyOf(pinned.values());
+    }
+
+    private synchronized void forget(Ulid messageId) {
+        services.dropped().increment();
+        index.entrySet().stream()
+                .filter(entry -> entry.getValue().messageId().equals(messageId))
+                .map(Map.Entry::getKey)
+                .findFirst()
+                .ifPresent(
+                        requestId -> {
+                            index.remove(requestId);
+                            uncache(requestId);
                         });
     }
 

@@ -15,6 +15,7 @@ import io.mpreg.api.rpc.RpcResult;
 import io.mpreg.api.topic.PublishReceipt;
 import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.log.LogText;
+import io.mpreg.engine.rpc.durable.PendingCall.Finished;
 import io.mpreg.engine.rpc.run.OpenRequest;
 import io.mpreg.engine.rpc.run.OpenRequests;
 import io.mpreg.engine.rpc.spi.DurableSettings;
@@ -27,6 +28,7 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -36,7 +38,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The consumer of durable requests. It runs each one and acknowledges the delivery once the result
- * is stored.
+ * is stored. A result that cannot be published or stored waits in memory for the next delivery,
+ * which does not run the request again.
  *
  * <p><b>Threads.</b> Thread-safe.
  */
@@ -61,6 +64,7 @@ final class StoredCallRunner {
     private final OpenRequests requests;
     private final DurableSettings settings;
     private final ResultStore results;
+    private final WaitingResults waiting;
     private final LongSupplier clock;
     private final Map<String, PendingCall> pendingCalls;
     private final ResultPublication.Publisher publisher;
@@ -79,6 +83,7 @@ final class StoredCallRunner {
         this.requests = services.requests();
         this.settings = host.settings().durable();
         this.results = pair.results;
+        this.waiting = services.waiting();
         this.clock = pair.clock;
         this.pendingCalls = pendingCalls;
         this.publisher = services.publisher();
@@ -88,6 +93,7 @@ final class StoredCallRunner {
     /** Stops storing results. Requests that end from now on run again after the restart. */
     void close() {
         closed = true;
+        pendingCalls.values().forEach(PendingCall::endWait);
     }
 
     /** Closes the runner, and gives back the deliveries that it has, or still gets. */
@@ -114,7 +120,7 @@ final class StoredCallRunner {
             // Its delivery makes it a dead letter.
             return;
         }
-        if (results.digest(call.requestId()).isEmpty()) {
+        if (!results.pin(call.requestId())) {
             PendingCall pending = PendingCall.ofStored(call.outline());
             pending.levels(levels(call.request()));
             pendingCalls.putIfAbsent(call.requestId(), pending);
@@ -137,11 +143,13 @@ final class StoredCallRunner {
         PendingCall pending = pendingCalls.computeIfAbsent(id, key -> PendingCall.ofStored(call));
         if (results.digest(id).isPresent()) {
             pendingCalls.remove(id, pending);
-            delivery.ack();
+            pending.endWait();
+            acknowledge(id, delivery);
             return;
         }
         switch (pending.delivered(delivery, call)) {
             case RUN -> run(pending);
+            case FINISH -> finish(pending, Objects.requireNonNull(pending.finished()));
             case ALREADY_RUNNING -> delivery.extend(time(pending.call()).plus(GRACE));
             case DUPLICATE -> delivery.ack();
             case CANCELLED -> storeCancelled(pending);
@@ -149,6 +157,10 @@ final class StoredCallRunner {
     }
 
     private void run(PendingCall pending) {
+        if (waiting.isFull()) {
+            postpone(pending, "too many results of other requests wait to be stored");
+            return;
+        }
         StoredCall call = pending.call();
         Delivery<Payload> delivery = pending.delivery();
         if (delivery != null) {
@@ -193,34 +205,46 @@ final class StoredCallRunner {
         if (retryable.isPresent() && !isExpired(pending.call())) {
             postpone(pending, retryable.get().message());
         } else {
-            publishAndStore(pending, result);
+            Optional<Payload> value =
+                    pending.call()
+                            .publication()
+                            .flatMap(
+                                    any ->
+                                            result.results().values().stream()
+                                                    .map(Value::payload)
+                                                    .filter(
+                                                            payload ->
+                                                                    !ResultPublication.isNothing(
+                                                                            payload))
+                                                    .findFirst());
+            finish(pending, new Finished(encode(result), value));
         }
     }
 
     /** Publishes the value of a topic-triggered call, then stores the result. */
-    private void publishAndStore(PendingCall pending, RpcResult result) {
-        Optional<Payload> value =
-                result.results().values().stream()
-                        .map(Value::payload)
-                        .filter(payload -> !ResultPublication.isNothing(payload))
-                        .findFirst();
-        Optional<ResultPublication> publication = pending.call().publication();
-        if (closed || publication.isEmpty() || value.isEmpty()) {
-            store(pending, result);
+    private void finish(PendingCall pending, Finished end) {
+        if (closed || end.value().isEmpty()) {
+            store(pending, end.result());
             return;
         }
+        pending.finished(end);
+        StoredCall call = pending.call();
         CompletionStage<PublishReceipt> published;
         try {
-            published = publisher.publish(publication.get(), value.get(), result.correlationId());
+            published =
+                    publisher.publish(
+                            call.publication().orElseThrow(),
+                            end.value().get(),
+                            call.correlationId());
         } catch (MpregException e) {
             published = CompletableFuture.failedFuture(e);
         }
         published.whenComplete(
                 (receipt, error) -> {
-                    if (error == null || isExpired(pending.call())) {
-                        store(pending, result);
+                    if (error == null || isExpired(call)) {
+                        store(pending, end.result());
                     } else {
-                        postpone(
+                        finishLater(
                                 pending,
                                 "its result could not be published: "
                                         + OpenRequest.failure(error).getMessage());
@@ -238,7 +262,7 @@ final class StoredCallRunner {
         if (retryable && !isExpired(pending.call())) {
             postpone(pending, String.valueOf(error.getMessage()));
         } else {
-            store(pending, failedResult(pending, error));
+            store(pending, encode(failedResult(pending, error)));
         }
     }
 
@@ -251,7 +275,7 @@ final class StoredCallRunner {
             return;
         }
         pending.delayReason(reason);
-        int doubled = Math.min(pending.tries() - 1, 10);
+        int doubled = Math.min(Math.max(0, pending.tries() - 1), 10);
         long pause = Math.min(MAX_PAUSE_S, (long) FIRST_PAUSE_S << doubled);
         if (pending.levels() == null) {
             pending.levels(levels(pending.call().request()));
@@ -263,26 +287,40 @@ final class StoredCallRunner {
         }
     }
 
-    /** Stores the result of a request that was cancelled before it ran. */
+    /**
+     * Stores the result of a cancelled request that is not running. If it has run, that is its own,
+     * unpublished.
+     */
     void storeCancelled(PendingCall pending) {
+        Finished end = pending.finished();
         store(
                 pending,
-                failedResult(
-                        pending,
-                        MpregException.of(ErrorCode.CANCELLED, "the request was cancelled")));
+                end != null
+                        ? end.result()
+                        : encode(
+                                failedResult(
+                                        pending,
+                                        MpregException.of(
+                                                ErrorCode.CANCELLED,
+                                                "the request was cancelled"))));
     }
 
-    private void store(PendingCall pending, RpcResult result) {
+    private static Payload encode(RpcResult result) {
+        return Payload.json(Json.write(ResultForm.of(result)));
+    }
+
+    private void store(PendingCall pending, Payload result) {
         if (closed) {
             return;
         }
-        StoredCall call = pending.call();
-        Payload payload = Payload.json(Json.write(ResultForm.of(result)));
-        results.put(call, payload)
+        pending.finished(new Finished(result, Optional.empty()));
+        // The store may need the memory that the result has booked.
+        pending.endWait();
+        results.put(pending.call(), result)
                 .whenComplete(
                         (receipt, error) -> {
                             if (error == null) {
-                                stored(pending, payload);
+                                stored(pending, result);
                             } else {
                                 notStored(pending, result, OpenRequest.failure(error));
                             }
@@ -290,25 +328,58 @@ final class StoredCallRunner {
     }
 
     private void stored(PendingCall pending, Payload result) {
-        pendingCalls.remove(pending.call().requestId(), pending);
+        String id = pending.call().requestId();
+        pendingCalls.remove(id, pending);
+        pending.endWait();
         Delivery<Payload> delivery = pending.release();
         if (delivery != null) {
-            delivery.ack();
+            acknowledge(id, delivery);
         }
         pending.ended().complete(result);
     }
 
-    private void notStored(PendingCall pending, RpcResult result, MpregException error) {
-        if (error.code() == ErrorCode.PAYLOAD_TOO_LARGE && result.successRate() > 0) {
-            store(pending, failedResult(pending, error));
-            return;
+    private void acknowledge(String id, Delivery<Payload> delivery) {
+        var unused =
+                delivery.ack()
+                        .thenAccept(
+                                settled -> {
+                                    if (settled) {
+                                        results.unpin(id);
+                                    }
+                                });
+    }
+
+    private void notStored(PendingCall pending, Payload result, MpregException error) {
+        if (error.code() == ErrorCode.PAYLOAD_TOO_LARGE) {
+            Payload substitute =
+                    encode(
+                            failedResult(
+                                    pending,
+                                    MpregException.of(
+                                            error.code(),
+                                            "the request has run, but its result cannot be stored: "
+                                                    + error.getMessage())));
+            if (substitute.size() < result.size()) {
+                store(pending, substitute);
+                return;
+            }
         }
-        LOG.log(
-                Level.WARNING,
-                "the result of request {0} cannot be stored; the request will run again: {1}",
-                LogText.of(pending.call().requestId()),
-                LogText.of(error.getMessage()));
-        postpone(pending, "its result could not be stored: " + error.getMessage());
+        finishLater(pending, "its result could not be stored: " + error.getMessage());
+    }
+
+    private void finishLater(PendingCall pending, String reason) {
+        if (!reason.equals(pending.delayReason())) {
+            LOG.log(
+                    Level.WARNING,
+                    "request {0} has run, and waits because {1}",
+                    LogText.of(pending.call().requestId()),
+                    LogText.of(reason));
+        }
+        pending.waitIn(waiting);
+        if (closed || pending.ended().isDone()) {
+            pending.endWait();
+        }
+        postpone(pending, reason);
     }
 
     /** Builds a result in which every command ends with the same error. */

@@ -1,0 +1,42 @@
+package io.mpreg.engine.issues;
+
+import io.mpreg.api.ErrorCode;
+import io.mpreg.api.MpregException;
+import io.mpreg.engine.queue.MemoryStore;
+import io.mpreg.engine.queue.spi.QueueStore;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Proxy;
+
+/** A queue store on the heap, one of whose methods can be made to fail. */
+final class RefusingStore {
+
+    private final MemoryStore inner = new MemoryStore();
+    private String refused = "";
+    private ErrorCode code = ErrorCode.STORAGE;
+
+    QueueStore store() {
+        return (QueueStore)
+                Proxy.newProxyInstance(
+                        QueueStore.class.getClassLoader(),
+                        new Class<?>[] {QueueStore.class},
+                        (proxy, method, arguments) -> {
+                            if (method.getName().equals(refused)) {
+                                throw MpregException.of(code, "the store refuses");
+                            }
+                            try {
+                                return method.invoke(inner, arguments);
+                            } catch (InvocationTargetException e) {
+                                throw e.getCause();
+                            }
+                        });
+    }
+
+    void refuse(String method, ErrorCode with) {
+        refused = method;
+        code = with;
+    }
+
+    void recover() {
+        refused = "";
+    }
+}
