@@ -7,6 +7,7 @@ import io.mpreg.api.Guarantee;
 import io.mpreg.api.Headers;
 import io.mpreg.api.MpregClient;
 import io.mpreg.api.MpregLimitException;
+import io.mpreg.api.MpregSystem;
 import io.mpreg.api.Registration;
 import io.mpreg.api.Ulid;
 import io.mpreg.api.cache.CacheClient;
@@ -232,5 +233,21 @@ class CallsAndTopicsTest extends ClusterFixture {
         assertThat(client.monitor().metrics().get("rpc.triggers.retryBytes"))
                 .asString()
                 .matches("0(.0)?");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"a", "b"})
+    void everyNodeExplainsATriggerAsAFunction(String asked) {
+        serve("b", TRIGGERED);
+        pass(50);
+
+        assertThat(nodes.client(asked).explain("in").receivers())
+                .singleElement()
+                .satisfies(
+                        receiver -> {
+                            assertThat(receiver.system()).isEqualTo(MpregSystem.RPC);
+                            assertThat(receiver.node()).isEqualTo("b");
+                            assertThat(receiver.why()).contains("PROVIDER", "one member");
+                        });
     }
 }
