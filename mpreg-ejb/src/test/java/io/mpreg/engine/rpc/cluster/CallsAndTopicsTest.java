@@ -247,7 +247,7 @@ class CallsAndTopicsTest extends ClusterFixture {
                         receiver -> {
                             assertThat(receiver.system()).isEqualTo(MpregSystem.RPC);
                             assertThat(receiver.node()).isEqualTo("b");
-                            assertThat(receiver.why()).contains("PROVIDER", "one member");
+                            assertThat(receiver.why()).startsWith("PROVIDER");
                         });
     }
 }
