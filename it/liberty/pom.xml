@@ -171,6 +171,8 @@
             <mpreg.test.postgresql>${project.basedir}/../orders/postgresql</mpreg.test.postgresql>
             <mpreg.test.cli>${project.basedir}/../cli/mpreg</mpreg.test.cli>
             <mpreg.test.console>${project.basedir}/../../mpreg-web/src/test/js/console.browser.mjs</mpreg.test.console>
+            <!-- Browsers speak HTTP/2 over TLS; on WildFly they use the plain port. -->
+            <mpreg.test.console-tls>true</mpreg.test.console-tls>
             <mpreg.test.api>${project.basedir}/../../mpreg-api/target/mpreg-api-${project.version}.jar</mpreg.test.api>
             <mpreg.test.log>${project.build.directory}/usr/servers/contract/logs/messages.log</mpreg.test.log>
           </systemPropertyVariables>

@@ -10,7 +10,7 @@ const browser = await chromium.launch({ executablePath, args: ["--disable-gpu", 
 const faults = [];
 
 async function open(credentials, address = "") {
-  const opened = await browser.newPage({ viewport: WIDE, ...credentials });
+  const opened = await browser.newPage({ viewport: WIDE, ignoreHTTPSErrors: true, ...credentials });
   opened.on("pageerror", (error) => faults.push(error.stack));
   opened.on("console", (line) => /Content Security Policy/.test(line.text()) && faults.push(line.text()));
   opened.on("request", (request) => request.url().startsWith(origin) || faults.push(`external request: ${request.url()}`));

@@ -97,8 +97,7 @@ public class BrowserFilter extends HttpFilter {
         // After DNS rebinding a page reads without an origin. Scrapers come through sidecars under
         // any name.
         boolean rebound =
-                !host.isEmpty()
-                        && OriginRule.hasForeignName(settings, notes)
+                OriginRule.hasForeignName(settings, notes)
                         && !OriginRule.allowsAll(settings)
                         && !request.getServletPath().equals("/metrics")
                         && settings.origins().stream()
@@ -108,7 +107,9 @@ public class BrowserFilter extends HttpFilter {
                                                         listed.toLowerCase(Locale.ROOT), host));
         return rebound
                 ? Optional.of(
-                        "an open node on the loopback address answers only to localhost; list http://"
+                        "an open node on the loopback address answers only to localhost; list "
+                                + request.getScheme()
+                                + "://"
                                 + host
                                 + " in mpreg.transport.origins")
                 : Optional.empty();

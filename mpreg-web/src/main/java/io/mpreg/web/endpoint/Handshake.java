@@ -26,7 +26,7 @@ public final class Handshake extends ServerEndpointConfig.Configurator {
      * The details of a handshake.
      *
      * @param origin the Origin header; empty unless the client is a browser
-     * @param host the Host header
+     * @param host the host that the client asked for, in the form of the Host header
      * @param user the user authenticated by the container or by a ticket
      * @param address the remote address and port; empty if unknown
      * @param loopback whether the request came to the loopback address without a proxy
@@ -35,7 +35,7 @@ public final class Handshake extends ServerEndpointConfig.Configurator {
         static Notes of(HttpServletRequest request) {
             return new Notes(
                     Objects.requireNonNullElse(request.getHeader("Origin"), ""),
-                    Objects.requireNonNullElse(request.getHeader("Host"), ""),
+                    Handshake.host(request),
                     User.of(request.getUserPrincipal(), request::isUserInRole),
                     Handshake.address(request),
                     OriginRule.isDirectLoopback(request));
@@ -54,6 +54,17 @@ public final class Handshake extends ServerEndpointConfig.Configurator {
         } finally {
             REQUEST.remove();
         }
+    }
+
+    /* HTTP/2 has an authority in place of the header, which Open Liberty reports as name and port. */
+    private static String host(HttpServletRequest request) {
+        String header = request.getHeader("Host");
+        if (header != null && !header.isEmpty()) {
+            return header;
+        }
+        int port = request.getServerPort();
+        return request.getServerName()
+                + (port == OriginRule.defaultPort(request.getScheme()) ? "" : ":" + port);
     }
 
     static String address(HttpServletRequest request) {
@@ -84,7 +95,7 @@ public final class Handshake extends ServerEndpointConfig.Configurator {
                         NOTES,
                         new Notes(
                                 header(request, "Origin"),
-                                header(request, "Host"),
+                                http == null ? header(request, "Host") : host(http),
                                 User.of(request.getUserPrincipal(), request::isUserInRole),
                                 http == null ? "" : address(http),
                                 http != null && OriginRule.isDirectLoopback(http)));

@@ -74,11 +74,15 @@ final class OriginRule {
             if (authority == null || host.isEmpty()) {
                 return false;
             }
-            int standard = "https".equals(uri.getScheme()) ? 443 : 80;
+            int standard = defaultPort(uri.getScheme());
             return withPort(authority, standard).equals(withPort(host, standard));
         } catch (IllegalArgumentException e) {
             return false;
         }
+    }
+
+    static int defaultPort(String scheme) {
+        return "https".equals(scheme) ? 443 : 80;
     }
 
     private static String withPort(String authority, int standard) {

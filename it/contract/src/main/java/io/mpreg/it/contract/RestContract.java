@@ -152,6 +152,35 @@ public interface RestContract {
         assertThat(statusLine("/mpreg/metrics", "other.example")).contains("200");
     }
 
+    @Test
+    default void tellsItsOwnPagesFromOthersOverHttp2() throws Exception {
+        for (String own : List.of(URI.create(Node.https()).getAuthority(), "localhost")) {
+            Map<String, String> page = Map.of("origin", "https://" + own);
+            assertThat(Http2.get(own, "/mpreg/console/main.js", page)).contains("import ");
+            assertThat(Http2.get(own, API + "/queues", page)).contains("\"items\"");
+            assertThat(Http2.get(own, "/mpreg/access", page)).isEqualTo("{}");
+            assertThat(Http2.get(own, API + "/queues", Map.of("origin", "https://other.example")))
+                    .contains("may not use this path");
+        }
+    }
+
+    @Test
+    default void refusesAForeignHostNameOverHttp2() throws Exception {
+        assertThat(Http2.get("other.example", API + "/queues", Map.of()))
+                .contains("answers only to localhost; list https://other.example ");
+    }
+
+    @Test
+    default void takesTheLargestPayloadAndNamesTheLimitBeyond() throws Exception {
+        int limit = 16 << 20;
+        String topic = API + "/topics/rest.large/messages";
+        String quoted = "x".repeat(limit - 2);
+        assertThat(send("POST", topic, "{'payload':'" + quoted + "'}").statusCode()).isEqualTo(200);
+        HttpResponse<String> refused = send("POST", topic, "{'payload':'x" + quoted + "'}");
+        assertThat(refused.statusCode()).isEqualTo(413);
+        assertThat(refused.body()).contains(String.valueOf(limit));
+    }
+
     /* The JDK's client does not let its caller set the header Host. */
     private static String statusLine(String path, String host) throws IOException {
         URI node = URI.create(Node.http());

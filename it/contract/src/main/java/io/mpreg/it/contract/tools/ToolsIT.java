@@ -63,7 +63,7 @@ public class ToolsIT {
                 "node",
                 System.getProperty("mpreg.test.console"),
                 onPath("chromium").orElseThrow(),
-                Node.http(),
+                Boolean.getBoolean("mpreg.test.console-tls") ? Node.https() : Node.http(),
                 "target/console",
                 Users.bearer("vera", 600, "mpreg-viewer"));
     }
