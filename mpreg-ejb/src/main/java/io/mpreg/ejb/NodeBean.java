@@ -15,6 +15,7 @@ import io.mpreg.ejb.federation.FederationSockets;
 import io.mpreg.ejb.federation.GuardedDials;
 import io.mpreg.ejb.federation.LinkBreakers;
 import io.mpreg.ejb.health.NodeVitals;
+import io.mpreg.ejb.session.ClusterTickets;
 import io.mpreg.ejb.session.Departure;
 import io.mpreg.ejb.session.EndpointWatch;
 import io.mpreg.ejb.session.ExposureCheck;
@@ -270,7 +271,7 @@ public class NodeBean {
         }
     }
 
-    private static Tickets<User> tickets(
+    private static ClusterTickets tickets(
             NodeConfiguration configuration, LocalNode node, ServerPlatform platform) {
         Tickets<User> tickets =
                 new Tickets<>(
@@ -283,6 +284,10 @@ public class NodeBean {
                             () -> tickets.counted(fate));
         }
         node.sessions().onUserEnded(tickets::revoke);
-        return tickets;
+        // Open Liberty reads the members' answers on its request threads, two for each processor.
+        int maxWaiting = Math.max(2, Runtime.getRuntime().availableProcessors());
+        ClusterTickets shared = new ClusterTickets(tickets, node.cluster(), maxWaiting);
+        node.monitor().gauge("transport.tickets.unchecked", shared::unchecked);
+        return shared;
     }
 }

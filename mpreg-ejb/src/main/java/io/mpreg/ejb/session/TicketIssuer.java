@@ -2,7 +2,6 @@ package io.mpreg.ejb.session;
 
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
-import io.mpreg.engine.gate.Tickets;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.time.Duration;
 import java.util.Optional;
@@ -16,10 +15,10 @@ import org.jspecify.annotations.Nullable;
 @ApplicationScoped
 public class TicketIssuer implements TicketPort {
 
-    private volatile @Nullable Tickets<User> tickets;
+    private volatile @Nullable ClusterTickets tickets;
 
     /** Starts issuing tickets. */
-    public void open(Tickets<User> from) {
+    public void open(ClusterTickets from) {
         tickets = from;
     }
 
@@ -30,22 +29,28 @@ public class TicketIssuer implements TicketPort {
 
     @Override
     public String issue(User user) {
-        return opened().issue(user, user.name());
+        return opened().issue(user);
     }
 
     @Override
     public Duration lifetime() {
-        return opened().settings().lifetime();
+        return opened().lifetime();
     }
 
     @Override
     public Optional<User> redeem(String ticket) {
-        Tickets<User> from = tickets;
+        ClusterTickets from = tickets;
         return from == null ? Optional.empty() : from.redeem(ticket);
     }
 
-    private Tickets<User> opened() {
-        Tickets<User> from = tickets;
+    @Override
+    public Optional<User> redeemOwn(String ticket) {
+        ClusterTickets from = tickets;
+        return from == null ? Optional.empty() : from.redeemOwn(ticket);
+    }
+
+    private ClusterTickets opened() {
+        ClusterTickets from = tickets;
         if (from == null) {
             throw MpregException.of(
                     ErrorCode.UNAVAILABLE, "the node is starting or stopping; try again");

@@ -20,6 +20,14 @@ public interface TicketPort {
 
     Duration lifetime();
 
-    /** Redeems a ticket. Returns empty if it is unknown, used or expired. */
+    /**
+     * Redeems a ticket of any member of the cluster, and waits briefly for another member's answer.
+     * Returns empty if the ticket is unknown, used or expired.
+     *
+     * @throws io.mpreg.api.MpregUnavailableException if the issuing member gives no answer
+     */
     Optional<User> redeem(String ticket);
+
+    /** Redeems a ticket of this node without blocking. Returns empty for any other. */
+    Optional<User> redeemOwn(String ticket);
 }

@@ -77,7 +77,7 @@ final class NodeAdmission implements TcpAdmission {
         String ticket = preface.ticket();
         return ticket.length() > prefix.length()
                         && isSame(ticket.substring(0, prefix.length()), prefix)
-                ? ports.tickets().redeem(ticket.substring(prefix.length()))
+                ? ports.tickets().redeemOwn(ticket.substring(prefix.length()))
                 : Optional.empty();
     }
 

@@ -2,6 +2,7 @@ package io.mpreg.ejb.tcp;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.mpreg.ejb.session.ClusterTickets;
 import io.mpreg.ejb.session.Peer;
 import io.mpreg.ejb.session.PeerPort;
 import io.mpreg.ejb.session.SessionPort;
@@ -75,7 +76,7 @@ final class EchoNode implements SessionPort, PeerPort, AutoCloseable {
                         2,
                         Duration.ofSeconds(10));
         TicketIssuer issuer = new TicketIssuer();
-        issuer.open(tickets);
+        issuer.open(new ClusterTickets(tickets, Optional.empty(), 1));
         admission =
                 new NodeAdmission(
                         new NodeAdmission.Ports(this, issuer, this, this, chain -> owner.get()),

@@ -1,5 +1,6 @@
 package io.mpreg.web.security;
 
+import io.mpreg.api.MpregUnavailableException;
 import io.mpreg.api.cdi.security.ServerSecurity;
 import io.mpreg.ejb.session.SessionPort;
 import io.mpreg.ejb.session.TicketPort;
@@ -74,10 +75,19 @@ public class AuthenticationFilter extends HttpFilter {
                         && (!scheme.isEmpty() || ContainerUsers.certificates(request).isPresent());
         Optional<Instant> token =
                 TokenExpiry.of(Collections.list(request.getHeaders(AUTHORIZATION)));
+        Optional<User> holder = Optional.empty();
+        try {
+            holder = ticket(request).flatMap(Objects.requireNonNull(tickets)::redeem);
+        } catch (MpregUnavailableException e) {
+            if (node.settings().secured()) {
+                // The ticket may be valid, and a challenge would make a browser ask for a password.
+                response.setHeader(RefusalHeader.NAME, e.getMessage());
+                response.setStatus(HttpServletResponse.SC_SERVICE_UNAVAILABLE);
+                return;
+            }
+        }
         User user =
-                ticket(request)
-                        .flatMap(Objects.requireNonNull(tickets)::redeem)
-                        .filter(holder -> !holder.isAnonymous())
+                holder.filter(known -> !known.isAnonymous())
                         .orElseGet(() -> container.known(request, token));
         if ((required || offered) && user.isAnonymous() && expired(token).isEmpty()) {
             user = container.authenticate(request, response, token);

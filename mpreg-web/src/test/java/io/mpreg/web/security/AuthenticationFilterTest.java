@@ -3,6 +3,8 @@ package io.mpreg.web.security;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.mpreg.api.ErrorCode;
+import io.mpreg.api.MpregException;
 import io.mpreg.api.cdi.security.ServerSecurity;
 import io.mpreg.api.spi.Identity;
 import io.mpreg.ejb.session.Peer;
@@ -169,6 +171,17 @@ class AuthenticationFilterTest {
     }
 
     @Test
+    void aTicketThatCannotBeCheckedIsNeitherAdmittedNorChallenged() throws Exception {
+        query = "ticket=t.silent";
+        enter(true);
+        assertThat(passed).isNull();
+        assertThat(status).isEqualTo(503);
+        assertThat(headers).containsOnlyKeys(RefusalHeader.NAME);
+        enter(false);
+        assertThat(passed.getUserPrincipal()).isNull();
+    }
+
+    @Test
     void ignoresAnonymousTicketsAndTicketsOnOtherPaths() throws Exception {
         valid.put("t1", User.ANONYMOUS);
         query = "ticket=t1";
@@ -278,7 +291,15 @@ class AuthenticationFilterTest {
 
         @Override
         public Optional<User> redeem(String ticket) {
+            if (ticket.endsWith(".silent")) {
+                throw MpregException.of(ErrorCode.UNAVAILABLE, "node silent did not answer");
+            }
             return Optional.ofNullable(valid.remove(ticket));
+        }
+
+        @Override
+        public Optional<User> redeemOwn(String ticket) {
+            throw new AssertionError("a handshake may have the ticket of any member");
         }
     }
 }

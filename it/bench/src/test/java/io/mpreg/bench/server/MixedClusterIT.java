@@ -1,6 +1,7 @@
 package io.mpreg.bench.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.mpreg.api.cache.CacheClient;
 import io.mpreg.api.monitor.MonitorEvent;
@@ -10,10 +11,14 @@ import io.mpreg.api.rpc.FunctionSpec;
 import io.mpreg.client.MpregClients;
 import io.mpreg.client.RemoteMpregClient;
 import io.mpreg.client.RemoteOptions;
+import io.mpreg.wire.Fields;
+import io.mpreg.wire.json.Json;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.net.http.WebSocket;
+import java.net.http.WebSocketHandshakeException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,6 +28,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -76,6 +82,8 @@ class MixedClusterIT {
         NodeProbe.awaitCluster(specs);
         cross(specs.get(0), specs.get(1));
         cross(specs.get(1), specs.get(0));
+        useTicket(specs.get(0), specs.get(1));
+        useTicket(specs.get(1), specs.get(0));
 
         servers.stop(nodes.remove(1));
         try (NodeProbe probe = new NodeProbe(specs.get(0))) {
@@ -83,6 +91,34 @@ class MixedClusterIT {
                 TimeUnit.MILLISECONDS.sleep(50);
             }
             assertThat(probe.members()).containsExactly("mixed1");
+        }
+    }
+
+    private static void useTicket(NodeSpec issuer, NodeSpec other) throws Exception {
+        HttpClient page = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+        HttpRequest request =
+                HttpRequest.newBuilder(URI.create(issuer.http() + "/mpreg/api/ticket"))
+                        .header("Authorization", TestUsers.authorization())
+                        .POST(HttpRequest.BodyPublishers.noBody())
+                        .build();
+        byte[] answer = page.send(request, HttpResponse.BodyHandlers.ofByteArray()).body();
+        String query = "?ticket=" + Fields.of(Json.parse(answer)).text("ticket");
+        Function<NodeSpec, WebSocket> connect =
+                node ->
+                        page.newWebSocketBuilder()
+                                .subprotocols("mpreg.v1.json")
+                                .buildAsync(
+                                        URI.create(node.webSocket() + query),
+                                        new WebSocket.Listener() {})
+                                .join();
+        connect.apply(other).abort();
+        for (NodeSpec node : List.of(issuer, other)) {
+            assertThatThrownBy(() -> connect.apply(node))
+                    .cause()
+                    .isInstanceOfSatisfying(
+                            WebSocketHandshakeException.class,
+                            refusal ->
+                                    assertThat(refusal.getResponse().statusCode()).isEqualTo(401));
         }
     }
 
