@@ -96,9 +96,19 @@
                 <java classname="io.mpreg.it.contract.TestKeys" classpathref="maven.test.classpath" fork="true" failonerror="true">
                   <arg value="${keys}"/>
                 </java>
+                <!-- First without its optional paragraphs, then whole, then once more: the suite tests the result. -->
+                <property name="secured" location="../../liberty-config/src/main/wildfly/secured.cli"/>
+                <copy file="${secured}" tofile="${base}/trimmed.cli"/>
+                <replaceregexp file="${base}/trimmed.cli" match="# Optional.*?end-if" replace="" flags="gs"/>
+                <concat destfile="${base}/secured.cli">
+                  <file file="${base}/trimmed.cli"/>
+                  <file file="${secured}"/>
+                  <file file="${secured}"/>
+                  <filterchain><tokenfilter><filetokenizer/><replaceregex pattern="stop-embedded-server.*?embed-server [^\n]*" replace="" flags="gs"/></tokenfilter></filterchain>
+                </concat>
                 <exec executable="${servers}/wildfly-${wildfly.version}/bin/jboss-cli.sh" failonerror="true">
                   <env key="JAVA_OPTS" value="-Xmx256m -Djboss.server.base.dir=${base} -Dtokens.store=${keys}/tokens.p12"/>
-                  <arg value="--file=${project.basedir}/../../liberty-config/src/main/wildfly/secured.cli"/>
+                  <arg value="--file=${base}/secured.cli"/>
                 </exec>
                 <!-- Users ann, bob and cleo, whose passwords are NAME-secret; the digests are those of WildFly's add-user script. -->
                 <echo file="${base}/configuration/application-users.properties">ann=29fa363c6f361fe427800d309a4d66f0${line.separator}bob=8953c07c6fdccfba5a772611b245eb31${line.separator}cleo=bbeb2d00ab831de33910d8300e64247a${line.separator}</echo>

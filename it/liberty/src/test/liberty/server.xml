@@ -19,7 +19,8 @@
     <feature>localConnector-1.0</feature>
     <feature>usr:arquillian-support-jakarta-2.1</feature>
   </featureManager>
-  <httpEndpoint id="defaultHttpEndpoint" host="127.0.0.1" httpPort="${test.port}" httpsPort="${test.https.port}"/>
+  <httpEndpoint id="defaultHttpEndpoint" host="127.0.0.1" httpPort="${test.port}"/>
+  <variable name="https.port" value="${test.https.port}"/>
   <webContainer upgradewritetimeout="10000"/>
   <variable name="mpreg.transport.streams" defaultValue="true"/>
   <variable name="tls.key-store" value="${keys}/server.p12"/>

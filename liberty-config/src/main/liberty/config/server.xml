@@ -18,9 +18,8 @@
 
   <variable name="http.host" defaultValue="127.0.0.1"/>
   <variable name="http.port" defaultValue="9080"/>
-  <!-- No TLS unless it is set up: security/tls.xml. -->
-  <variable name="https.port" defaultValue="-1"/>
-  <httpEndpoint id="defaultHttpEndpoint" host="${http.host}" httpPort="${http.port}" httpsPort="${https.port}"/>
+  <!-- security/tls.xml adds the HTTPS port. A port or a default for it here would replace that file's. -->
+  <httpEndpoint id="defaultHttpEndpoint" host="${http.host}" httpPort="${http.port}"/>
 
   <!-- MPREG may carry the connections of its Java clients over the server's streams. The write timeout drops clients
        that stop reading. -->
@@ -41,6 +40,4 @@
   <enterpriseApplication id="mpreg" name="mpreg" location="mpreg.ear">
     <classloader commonLibraryRef="mpreg"/>
   </enterpriseApplication>
-
-  <mpMetrics authentication="false"/>
 </server>

@@ -5,7 +5,9 @@
     <feature>transportSecurity-1.0</feature>
   </featureManager>
 
-  <variable name="https.port" value="9443"/>
+  <variable name="https.port" defaultValue="9443"/>
+  <httpEndpoint id="defaultHttpEndpoint" httpsPort="${https.port}"/>
+
   <variable name="tls.key-store" defaultValue="${server.config.dir}/node.p12"/>
   <!-- Put the password in the server's variables/tls.key-store-password, or give it encrypted as {aes}... -->
   <variable name="tls.key-store-password" defaultValue=""/>
