@@ -1,17 +1,24 @@
 package io.mpreg.bench.server;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.net.ConnectException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.WebSocket;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Waits until a server answers. */
@@ -31,12 +38,16 @@ final class Readiness {
      * Waits until the node greets its clients and the samples answer; for a bare server, until it
      * answers HTTP at all.
      *
-     * @throws IOException if the process ends or the limit passes before
+     * @param started the logs of this server and of those that it may be waiting for
+     * @throws IOException if a node refuses to start, the process ends or the limit passes before
      */
-    void await(NodeSpec spec, ProcessHandle process, Duration limit)
+    void await(NodeSpec spec, ProcessHandle process, List<StartLog> started, Duration limit)
             throws IOException, InterruptedException {
         long end = System.nanoTime() + limit.toNanos();
         while (!ready(spec)) {
+            for (StartLog log : started) {
+                log.check();
+            }
             if (!process.isAlive()) {
                 throw new IOException(
                         spec.node() + " ended while it was starting, see " + spec.folder());
@@ -94,6 +105,33 @@ final class Readiness {
                 return false; // not up yet: the caller asks again until its limit
             }
             throw e;
+        }
+    }
+
+    /**
+     * The output of a server since one start. A server goes on running when its node refuses to
+     * start, and only this output says so.
+     */
+    record StartLog(String node, Path file, long offset) {
+
+        private static final Pattern REFUSAL = Pattern.compile("(MPREG does not start: .*)\\R");
+
+        /** Skips the output of earlier starts. */
+        static StartLog fromNow(NodeSpec spec) throws IOException {
+            Path file = spec.log();
+            return new StartLog(spec.node(), file, Files.exists(file) ? Files.size(file) : 0);
+        }
+
+        /** Fails with the node's own words if it has refused to start. */
+        void check() throws IOException {
+            try (InputStream in = Files.newInputStream(file)) {
+                in.skipNBytes(offset);
+                Matcher refusal =
+                        REFUSAL.matcher(new String(in.readAllBytes(), StandardCharsets.UTF_8));
+                if (refusal.find()) {
+                    throw new IOException(node + ": " + refusal.group(1) + "; see " + file);
+                }
+            }
         }
     }
 

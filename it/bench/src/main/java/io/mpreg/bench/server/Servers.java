@@ -1,5 +1,6 @@
 package io.mpreg.bench.server;
 
+import io.mpreg.bench.server.Readiness.StartLog;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -156,17 +157,19 @@ public final class Servers {
     public List<RunningNode> run(List<NodeSpec> specs, Function<NodeSpec, List<String>> jvmOptions)
             throws IOException, InterruptedException {
         List<Process> processes = new ArrayList<>();
+        List<StartLog> logs = new ArrayList<>();
         try {
             for (NodeSpec spec : specs) {
                 List<String> options =
                         QuickStart.complete(tree, spec.product(), jvmOptions.apply(spec));
+                logs.add(StartLog.fromNow(spec));
                 Process process = Launcher.of(spec.product(), tree).launch(spec, options);
                 processes.add(process);
                 remember(process.toHandle());
             }
             Readiness readiness = new Readiness();
             for (int i = 0; i < specs.size(); i++) {
-                readiness.await(specs.get(i), processes.get(i).toHandle(), START_LIMIT);
+                readiness.await(specs.get(i), processes.get(i).toHandle(), logs, START_LIMIT);
             }
         } catch (IOException | InterruptedException | RuntimeException e) {
             for (Process process : processes) {
@@ -200,9 +203,11 @@ public final class Servers {
     public void redeploy(RunningNode node) throws IOException, InterruptedException {
         Launcher launcher = Launcher.of(node.spec().product(), tree);
         int times = redeployments.merge(node.pid(), 1, Integer::sum);
+        StartLog log = StartLog.fromNow(node.spec());
         launcher.redeploy(node.spec());
         long end = System.nanoTime() + START_LIMIT.toNanos();
         while (!launcher.redeployed(node.spec(), times)) {
+            log.check();
             if (System.nanoTime() > end) {
                 throw new IOException(
                         "the server has not taken up the redeployment, see "
@@ -210,7 +215,12 @@ public final class Servers {
             }
             TimeUnit.MILLISECONDS.sleep(POLL_MS);
         }
-        new Readiness().await(node.spec(), ProcessHandle.of(node.pid()).orElseThrow(), START_LIMIT);
+        new Readiness()
+                .await(
+                        node.spec(),
+                        ProcessHandle.of(node.pid()).orElseThrow(),
+                        List.of(log),
+                        START_LIMIT);
     }
 
     /**
