@@ -115,6 +115,12 @@
         <version>${project.version}</version>
         <type>ear</type>
       </dependency>
+      <dependency>
+        <groupId>io.mpreg</groupId>
+        <artifactId>mpreg-packaging</artifactId>
+        <version>${project.version}</version>
+        <scope>provided</scope>
+      </dependency>
 
       <dependency>
         <groupId>jakarta.platform</groupId>

@@ -13,6 +13,7 @@
   <name>MPREG :: Integration</name>
   <modules>
     <module>history</module>
+    <module>packaging</module>
     <module>sample</module>
     <module>orders</module>
     <module>test</module>

@@ -35,11 +35,39 @@
       <artifactId>slf4j-jdk14</artifactId>
       <scope>runtime</scope>
     </dependency>
+    <dependency>
+      <groupId>io.mpreg</groupId>
+      <artifactId>mpreg-packaging</artifactId>
+    </dependency>
   </dependencies>
 
   <build>
     <finalName>mpreg</finalName>
     <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-antrun-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>third-party-notices</id>
+            <phase>prepare-package</phase>
+            <goals><goal>run</goal></goals>
+            <configuration>
+              <target>
+                <path id="bundled">
+                  <path refid="maven.runtime.classpath"/>
+                  <fileset dir="../mpreg-web/target" includes="dependency/**/*.js,mpreg-web/WEB-INF/lib/*"/>
+                </path>
+                <java classname="io.mpreg.packaging.ThirdPartyNotices" classpath="${io.mpreg:mpreg-packaging:jar}" fork="true" failonerror="true">
+                  <arg file="${project.build.directory}/${project.build.finalName}/META-INF/THIRD-PARTY.txt"/>
+                  <arg value="mpreg.ear"/>
+                  <arg pathref="bundled"/>
+                </java>
+              </target>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-ear-plugin</artifactId>

@@ -117,10 +117,6 @@
                   <fileset dir="target/dependency" includes="**/*.module.js"/>
                   <filterchain><replacestring from='from"preact"' to='from"./preact.module.js"'/></filterchain>
                 </copy>
-                <copy todir="target/webapp/META-INF/licenses">
-                  <fileset dir="target/dependency"/>
-                  <regexpmapper from="(\w+)/[\d.]+/LICENSE" to="\1.txt" handledirsep="true"/>
-                </copy>
               </target>
             </configuration>
           </execution>

@@ -13,6 +13,10 @@
   <name>MPREG :: Command line</name>
   <description>The command mpreg, as one runnable jar</description>
 
+  <properties>
+    <bundled.groups>io.mpreg:*,info.picocli:*,org.hdrhistogram:*</bundled.groups>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.mpreg</groupId>
@@ -48,10 +52,35 @@
       <artifactId>assertj-core</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>io.mpreg</groupId>
+      <artifactId>mpreg-packaging</artifactId>
+    </dependency>
   </dependencies>
 
   <build>
     <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-antrun-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>third-party-notices</id>
+            <phase>prepare-package</phase>
+            <goals><goal>run</goal></goals>
+            <configuration>
+              <target>
+                <java classname="io.mpreg.packaging.ThirdPartyNotices" classpath="${io.mpreg:mpreg-packaging:jar}" fork="true" failonerror="true">
+                  <arg file="${project.build.outputDirectory}/META-INF/THIRD-PARTY.txt"/>
+                  <arg value="mpreg-cli.jar"/>
+                  <arg pathref="maven.runtime.classpath"/>
+                  <arg value="${bundled.groups}"/>
+                </java>
+              </target>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-shade-plugin</artifactId>
@@ -62,11 +91,7 @@
               <outputFile>${project.build.directory}/mpreg-cli.jar</outputFile>
               <createDependencyReducedPom>false</createDependencyReducedPom>
               <artifactSet>
-                <includes>
-                  <include>io.mpreg:*</include>
-                  <include>info.picocli:*</include>
-                  <include>org.hdrhistogram:*</include>
-                </includes>
+                <includes>${bundled.groups}</includes>
               </artifactSet>
               <filters>
                 <filter>
@@ -76,6 +101,13 @@
                     <include>io/mpreg/engine/log/**</include>
                     <include>io/mpreg/engine/time/**</include>
                   </includes>
+                </filter>
+                <!-- It would look like the licence of the whole jar. THIRD-PARTY.txt has its text. -->
+                <filter>
+                  <artifact>org.hdrhistogram:*</artifact>
+                  <excludes>
+                    <exclude>META-INF/LICENSE.txt</exclude>
+                  </excludes>
                 </filter>
               </filters>
               <transformers>

@@ -29,6 +29,10 @@
       <artifactId>mpreg-cli</artifactId>
       <version>${project.version}</version>
     </dependency>
+    <dependency>
+      <groupId>io.mpreg</groupId>
+      <artifactId>mpreg-packaging</artifactId>
+    </dependency>
   </dependencies>
 
   <build>
@@ -58,6 +62,25 @@
                   <fileset dir="${root}/liberty-config/src/main"/>
                   <fileset dir="${root}" includes="README.md,docs/**"/>
                 </copy>
+                <copy todir="${folder}/ddl">
+                  <fileset dir="${root}/mpreg-api/src/main/resources/META-INF/mpreg/ddl"/>
+                </copy>
+                <concat destfile="${folder}/THIRD-PARTY.txt" binary="true">
+                  <zipentry zipfile="${folder}/mpreg.ear" name="META-INF/THIRD-PARTY.txt"/>
+                  <zipentry zipfile="${folder}/bin/mpreg-cli.jar" name="META-INF/THIRD-PARTY.txt"/>
+                </concat>
+
+                <!-- The manual's links follow the files that have moved. Links to samples and benchmarks become text. -->
+                <fileset id="manual" dir="${folder}" includes="**/*.md"/>
+                <replaceregexp match="(\]\([./]*)(liberty-config/src/main/?|mpreg-api/src/main/resources/META-INF/mpreg/)" replace="\1" flags="g" encoding="UTF-8">
+                  <fileset refid="manual"/>
+                </replaceregexp>
+                <replaceregexp match="\[([^\]]+)\]\([./]*(it/[^)#]+)[^)]*\)" replace="\1 (`\2` in the sources)" flags="g" encoding="UTF-8">
+                  <fileset refid="manual"/>
+                </replaceregexp>
+                <java classname="io.mpreg.packaging.ReleaseLinks" classpath="${io.mpreg:mpreg-packaging:jar}" fork="true" failonerror="true">
+                  <arg file="${folder}"/>
+                </java>
 
                 <!-- One line per file, in the format of sha256sum. -->
                 <delete dir="${folder}.sums"/>
