@@ -19,6 +19,7 @@ import io.mpreg.cli.command.ReplicaCommands;
 import io.mpreg.cli.command.TopCommand;
 import io.mpreg.cli.command.TopicCommands;
 import io.mpreg.cli.connection.Connector;
+import io.mpreg.cli.terminal.CommandFailure;
 import io.mpreg.cli.terminal.Terminal;
 import io.mpreg.wire.DurationText;
 import java.io.FileDescriptor;
@@ -35,8 +36,11 @@ import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.ScopeType;
 import picocli.CommandLine.TypeConversionException;
+import picocli.CommandLine.UnmatchedArgumentException;
 
 /**
  * Parses the arguments, runs one command, and turns its failure into a message and an exit code.
@@ -79,8 +83,9 @@ public final class Main {
                 run(
                         new Terminal(
                                 System.in,
-                                utf8(FileDescriptor.out),
-                                utf8(FileDescriptor.err),
+                                new FileOutputStream(FileDescriptor.out),
+                                new PrintStream(
+                                        new FileOutputStream(FileDescriptor.err), true, UTF_8),
                                 System.getenv(),
                                 Terminal.isAttached()),
                         arguments));
@@ -89,17 +94,48 @@ public final class Main {
     /** Runs a command; returns its exit code. */
     public static int run(Terminal terminal, String... arguments) {
         try (Connector connector = new Connector(terminal)) {
-            return commands(terminal, connector)
-                    .setExpandAtFiles(false)
-                    .setCaseInsensitiveEnumValuesAllowed(true)
-                    .registerConverter(Duration.class, Main::duration)
-                    .registerConverter(Guarantee.class, Main::guarantee)
-                    .setOut(new PrintWriter(terminal.out(), true, UTF_8))
-                    .setErr(new PrintWriter(terminal.err(), true, UTF_8))
-                    .setExecutionExceptionHandler(
-                            (failure, line, parsed) -> terminal.report(connector.failure(failure)))
-                    .execute(arguments);
+            int exitCode =
+                    commands(terminal, connector)
+                            .setExpandAtFiles(false)
+                            .setCaseInsensitiveEnumValuesAllowed(true)
+                            .registerConverter(Duration.class, Main::duration)
+                            .registerConverter(Guarantee.class, Main::guarantee)
+                            .setOut(new PrintWriter(terminal.out(), true, UTF_8))
+                            .setErr(new PrintWriter(terminal.err(), true, UTF_8))
+                            .setExecutionExceptionHandler(
+                                    (failure, line, parsed) ->
+                                            terminal.report(connector.failure(failure)))
+                            .setParameterExceptionHandler(
+                                    (failure, given) -> wrongUse(terminal, failure, given))
+                            .setExecutionStrategy(parsed -> execute(terminal, parsed))
+                            .execute(arguments);
+            return terminal.finish(exitCode);
         }
+    }
+
+    private static int execute(Terminal terminal, ParseResult parsed) {
+        for (String argument : parsed.originalArgs()) {
+            if (!Terminal.isIntact(argument)) {
+                terminal.report(CommandFailure.undecodable("an argument"));
+                List<CommandLine> commands = parsed.asCommandLineList();
+                return commands.get(commands.size() - 1).getCommandSpec().exitCodeOnInvalidInput();
+            }
+        }
+        return new CommandLine.RunLast().execute(parsed);
+    }
+
+    private static int wrongUse(Terminal terminal, ParameterException failure, String[] arguments) {
+        // The parser may have stopped before the option.
+        if (Stream.of(arguments).takeWhile(word -> !word.equals("--")).anyMatch("--json"::equals)) {
+            terminal.useJson();
+        }
+        terminal.report(CommandFailure.wrongUse(String.valueOf(failure.getMessage())));
+        CommandLine command = failure.getCommandLine();
+        if (!terminal.isJson()
+                && !UnmatchedArgumentException.printSuggestions(failure, command.getErr())) {
+            command.usage(command.getErr());
+        }
+        return command.getCommandSpec().exitCodeOnInvalidInput();
     }
 
     private static CommandLine commands(Terminal terminal, Connector connector) {
@@ -148,9 +184,5 @@ public final class Main {
                                                 + text
                                                 + "' is not one of "
                                                 + List.of(Guarantee.values())));
-    }
-
-    private static PrintStream utf8(FileDescriptor stream) {
-        return new PrintStream(new FileOutputStream(stream), true, UTF_8);
     }
 }

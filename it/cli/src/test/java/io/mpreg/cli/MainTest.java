@@ -8,6 +8,7 @@ import io.mpreg.cli.terminal.Terminal;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.io.PrintStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -39,6 +40,7 @@ class MainTest {
     private final Map<String, String> environment = new HashMap<>();
     private HttpServer node;
     private String input = "";
+    private String writeError = "";
 
     private record Result(int exit, String out, String err) {}
 
@@ -155,6 +157,13 @@ class MainTest {
                 "queue ls --on staging",
                 "queue ls --on tcp://127.0.0.1:7400",
                 "queue ls --user ann",
+                "queue consume a --raw --json",
+                "queue send a 1 -H customer=M\uFFFDller",
+                "cache invalidate r --key M\uFFFDller",
+                "cache put r k",
+                "session end",
+                "session end --of=",
+                "session end s --of ann",
                 "bench --bytes 1"
             })
     void wrongUseSendsNothing(String line) {
@@ -289,6 +298,63 @@ class MainTest {
                         "{\"ttlMs\":300000,\"maxRetries\":3,\"deadLetter\":false,\"type\":\"FIFO\"}");
     }
 
+    @ParameterizedTest
+    @CsvSource({"No space left on device,1", "Broken pipe,0"})
+    void lostOutputIsAnErrorUnlessTheReaderHasLeft(String error, int exit) {
+        replies.add("{'items':[]}");
+        writeError = error;
+        Result result = run("--json", "queue", "browse", "q");
+        assertThat(result.exit).isEqualTo(exit);
+        assertThat(result.err.contains(error)).isEqualTo(exit != 0);
+    }
+
+    @Test
+    void aPayloadThatTheNodeHasCutIsMarked() {
+        replies.add(
+                "{'items':[{'sentAt':'2026-01-01T00:00:00Z','payload':{'text':'abc','bytes':92160,'truncated':true}}]}");
+        assertThat(run("queue", "browse", "q").out).endsWith("abc… (cut; 90 KiB in all)");
+    }
+
+    @Test
+    void aUsageErrorIsEscapedAndJsonForScripts() {
+        Result plain = run("queue", "send", "q", "1", "--delay", "\033[2J");
+        assertThat(plain.err).contains("\\u001b[2J", "Usage:").doesNotContain("\033[2J");
+        Result json = run("queue", "send", "q", "1", "--delay", "\033[2J", "--json");
+        assertThat(json.exit).isEqualTo(2);
+        assertThat(json.err).startsWith("{\"code\":\"MPREG-1400\"").hasLineCount(1);
+        assertThat(run("check", "--none").exit).isEqualTo(3);
+    }
+
+    @Test
+    void aPasswordThatTheLocaleCannotReadIsNotSent() {
+        environment.put("MPREG_PASSWORD", "gr\uFFFDn");
+        assertThat(run("queue", "ls", "--user", "ann").err).contains("$MPREG_PASSWORD", "LC_ALL");
+        assertThat(requests).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "queue pause ., POST /queues/-/pause?queue=.",
+        "queue pause x/../.., POST /queues/-/pause?queue=x%2F..%2F..",
+        "queue pause a.b, POST /queues/a.b/pause",
+        "cache get .. a\tb, GET /regions/-/entries/-?region=..&key=a%09b&payload=true",
+        "session end s --reason x, DELETE /sessions/s?reason=x",
+        "session end --of a&b --reason x, DELETE /sessions?user=a%26b&reason=x"
+    })
+    void aNameLeadsToItsOwnResource(String line, String request) {
+        replies.add("{'done':true}");
+        assertThat(run(line.split(" ")).exit).isZero();
+        assertThat(requests.get(0).replace("/mpreg/api/v1", "")).startsWith(request + " ");
+    }
+
+    @Test
+    void aRevocationThatMissedANodeFails() {
+        replies.add("{'ended':1,'unanswered':['web2']}");
+        Result result = run("session", "end", "--of", "bob");
+        assertThat(result.exit).isEqualTo(1);
+        assertThat(result.err).contains("bob may still have sessions on web2");
+    }
+
     @Test
     void completionKnowsVerbsAndOptions() {
         assertThat(run("completion").out).contains("complete -F", "redrive", "--cause");
@@ -298,6 +364,20 @@ class MainTest {
         return "127.0.0.1:" + node.getAddress().getPort();
     }
 
+    private OutputStream failingOutput() {
+        return new OutputStream() {
+            @Override
+            public void write(int b) throws IOException {
+                throw new IOException(writeError);
+            }
+
+            @Override
+            public void write(byte[] bytes, int from, int count) throws IOException {
+                write(0);
+            }
+        };
+    }
+
     private Result run(String... arguments) {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         ByteArrayOutputStream err = new ByteArrayOutputStream();
@@ -305,7 +385,7 @@ class MainTest {
                 Main.run(
                         new Terminal(
                                 new ByteArrayInputStream(input.getBytes(UTF_8)),
-                                new PrintStream(out, true, UTF_8),
+                                writeError.isEmpty() ? out : failingOutput(),
                                 new PrintStream(err, true, UTF_8),
                                 environment,
                                 false),

@@ -40,9 +40,9 @@ public final class CallCommand extends BaseCommand implements Runnable {
     @Override
     public void run() {
         Command command =
-                Command.of("call", function, arguments.stream().map(CallCommand::value).toArray());
+                Command.of("call", function, arguments.stream().map(Payloads::parse).toArray());
         for (Map.Entry<String, String> argument : named.entrySet()) {
-            command = command.kwarg(argument.getKey(), value(argument.getValue()));
+            command = command.kwarg(argument.getKey(), Payloads.parse(argument.getValue()));
         }
         RpcResult result =
                 client().rpc()
@@ -62,9 +62,5 @@ public final class CallCommand extends BaseCommand implements Runnable {
                         "result",
                         Payloads.json(value)),
                 Payloads.text(value));
-    }
-
-    private static Payload value(String argument) {
-        return Payloads.parse(Payloads.intact(argument));
     }
 }

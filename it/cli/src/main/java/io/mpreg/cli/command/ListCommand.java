@@ -62,12 +62,13 @@ public final class ListCommand extends BaseCommand implements Runnable {
                                 .texts("subscription", "patterns", "group", "application", "node")
                                 .numbers("pending")),
                 noun(
-                        connector,
-                        "session",
-                        "Connections of clients.",
-                        new Table()
-                                .texts("session", "client", "name", "user", "node")
-                                .time("since", "openedAt")),
+                                connector,
+                                "session",
+                                "Connections of clients.",
+                                new Table()
+                                        .texts("session", "client", "name", "user", "node")
+                                        .time("since", "openedAt"))
+                        .addSubcommand(new EndSessionCommand(connector)),
                 noun(
                         connector,
                         "transaction",

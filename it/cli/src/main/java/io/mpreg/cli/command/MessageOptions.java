@@ -1,28 +1,24 @@
 package io.mpreg.cli.command;
 
-import io.mpreg.api.ErrorCode;
 import io.mpreg.api.Guarantee;
+import io.mpreg.api.Headers;
 import io.mpreg.api.Payload;
 import io.mpreg.cli.terminal.CommandFailure;
-import io.mpreg.cli.terminal.Formats;
 import io.mpreg.cli.terminal.Terminal;
-import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** The destination and content of a message that is published or sent. */
+/** The destination and content of the messages that are published or sent. */
 final class MessageOptions {
-    private static final int MAX_BYTES = 64 << 20;
 
     @Parameters(index = "0", paramLabel = "NAME", description = "The topic or queue.")
     String destination = "";
@@ -31,17 +27,18 @@ final class MessageOptions {
             index = "1",
             arity = "0..1",
             paramLabel = "PAYLOAD",
-            description = "JSON, other text for a string, or - for the standard input.")
+            description = PayloadSource.ARGUMENT)
     @Nullable String argument;
 
-    @Option(names = "--file", description = "A file with the payload.")
-    @Nullable Path file;
+    @Mixin PayloadSource source = new PayloadSource();
+
+    @Option(names = "--lines", description = "Sends each line as a message, as in JSON Lines.")
+    boolean lines;
 
     @Option(
-            names = "--content-type",
-            paramLabel = "TYPE",
-            description = "Sends the bytes unchanged, as this media type.")
-    String contentType = Payload.JSON;
+            names = "--from-json",
+            description = "Sends the messages that sub, consume or browse printed with --json.")
+    boolean printed;
 
     @Option(
             names = {"-H", "--header"},
@@ -55,31 +52,42 @@ final class MessageOptions {
     @Option(names = "--ttl", description = "The time to live.")
     Optional<Duration> ttl = Optional.empty();
 
-    Payload payload(Terminal terminal) {
-        if ((argument == null) == (file == null)) {
-            throw CommandFailure.wrongUse(
-                    "give either a payload, - for the standard input, or --file");
+    /** Reads all messages, and then sends one after the other until one fails. */
+    void forEach(Terminal terminal, BiConsumer<Payload, Headers> send) {
+        List<Content> all = contents(terminal);
+        int sent = 0;
+        try {
+            for (Content content : all) {
+                Map<String, String> merged = new HashMap<>(content.headers());
+                merged.putAll(headers);
+                send.accept(content.payload(), new Headers(merged));
+                sent++;
+            }
+        } finally {
+            if (sent < all.size() && all.size() > 1) {
+                terminal.note(
+                        "The node has confirmed the first "
+                                + sent
+                                + " of "
+                                + all.size()
+                                + " messages.");
+            }
         }
-        byte[] bytes =
-                argument == null || argument.equals("-")
-                        ? read(terminal)
-                        : Payloads.intact(argument).getBytes(StandardCharsets.UTF_8);
-        return contentType.equals(Payload.JSON)
-                ? Payloads.parse(Payloads.decode(bytes))
-                : new Payload(contentType, bytes);
     }
 
-    private byte[] read(Terminal terminal) {
-        try (InputStream in = file == null ? terminal.in() : Files.newInputStream(file)) {
-            byte[] bytes = in.readNBytes(MAX_BYTES + 1);
-            if (bytes.length > MAX_BYTES) {
-                throw CommandFailure.of(
-                        ErrorCode.PAYLOAD_TOO_LARGE.id(),
-                        "the payload is larger than " + Formats.size(MAX_BYTES));
-            }
-            return bytes;
-        } catch (IOException e) {
-            throw CommandFailure.ofFile(Objects.toString(file, "-"), e);
+    private List<Content> contents(Terminal terminal) {
+        if (printed && (lines || source.contentType != null)) {
+            throw CommandFailure.wrongUse("--from-json takes neither --lines nor --content-type");
         }
+        if (printed) {
+            return source.lines(terminal, argument, Content::ofPrinted).stream()
+                    .flatMap(List::stream)
+                    .toList();
+        }
+        List<Payload> payloads =
+                lines
+                        ? source.lines(terminal, argument, source::line)
+                        : List.of(source.whole(terminal, argument));
+        return payloads.stream().map(payload -> new Content(payload, Map.of())).toList();
     }
 }

@@ -2,6 +2,7 @@ package io.mpreg.cli.command;
 
 import io.mpreg.api.Message;
 import io.mpreg.api.Payload;
+import io.mpreg.cli.terminal.CommandFailure;
 import io.mpreg.cli.terminal.Formats;
 import io.mpreg.cli.terminal.Row;
 import io.mpreg.cli.terminal.Terminal;
@@ -11,6 +12,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import picocli.CommandLine.Option;
 
 /**
@@ -28,6 +30,11 @@ final class MessageStream {
     @Option(names = "--for", paramLabel = "DURATION", description = "Ends after this time.")
     Duration time = Duration.ofNanos(Long.MAX_VALUE);
 
+    @Option(
+            names = "--raw",
+            description = "Writes only the bytes of the payloads, with nothing between them.")
+    boolean raw;
+
     private final BlockingQueue<Arrival> arrivals = new ArrayBlockingQueue<>(64);
     private volatile boolean over;
 
@@ -44,15 +51,25 @@ final class MessageStream {
         }
     }
 
-    void print(Terminal terminal, CompletionStage<Void> ended) throws InterruptedException {
+    /** Refuses wrong options, before a message is taken. */
+    void check(Terminal terminal) {
+        BaseCommand.positive("--count", count);
+        if (raw && (terminal.isJson() || terminal.isInteractive())) {
+            throw CommandFailure.wrongUse("--raw writes to a file or a pipe, and not with --json");
+        }
+    }
+
+    /** Prints the messages; {@code text} gives a payload's form in a plain line. */
+    void print(Terminal terminal, CompletionStage<Void> ended, Function<Payload, String> text)
+            throws InterruptedException {
         CompletableFuture<Void> end = ended.toCompletableFuture();
         long start = System.nanoTime();
         try {
-            long left = BaseCommand.positive("--count", count);
+            long left = count;
             while (left > 0 && System.nanoTime() - start < time.toNanos()) {
                 Arrival next = arrivals.poll(POLL_MS, TimeUnit.MILLISECONDS);
                 if (next != null) {
-                    write(terminal, next.message);
+                    write(terminal, next.message, text);
                     if (terminal.isClosed()) {
                         return;
                     }
@@ -68,7 +85,12 @@ final class MessageStream {
         }
     }
 
-    private static void write(Terminal terminal, Message<Payload> message) {
+    private void write(
+            Terminal terminal, Message<Payload> message, Function<Payload, String> text) {
+        if (raw) {
+            terminal.out().writeBytes(message.payload().bytes());
+            return;
+        }
         terminal.result(
                 Row.of(
                         "messageId",
@@ -85,6 +107,6 @@ final class MessageStream {
                         + " "
                         + message.topic()
                         + " "
-                        + Payloads.text(message.payload()));
+                        + text.apply(message.payload()));
     }
 }

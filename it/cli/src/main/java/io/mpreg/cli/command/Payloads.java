@@ -8,13 +8,16 @@ import io.mpreg.wire.json.Json;
 import io.mpreg.wire.json.JsonException;
 import io.mpreg.wire.json.RawJson;
 import io.mpreg.wire.json.Utf8;
-import io.mpreg.wire.text.MalformedTextException;
-import io.mpreg.wire.text.SavedText;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
+import java.util.regex.Pattern;
 
 /** Payloads from what people type or save, and back. */
 final class Payloads {
+    /** An object or array, perhaps behind invisible characters, comments or a Markdown fence. */
+    private static final Pattern MEANT_AS_JSON =
+            Pattern.compile("(?:[\\s\\p{Z}\\p{Cf}]|```\\w*|//.*|/\\*(?s:.*?)\\*/)*+[{\\[]");
+
     private Payloads() {}
 
     /**
@@ -22,37 +25,41 @@ final class Payloads {
      * it is rarely meant as text.
      */
     static Payload parse(String text) {
+        return isJson(text) || MEANT_AS_JSON.matcher(text).lookingAt()
+                ? parseJson("the value", text)
+                : Payload.json(Json.write(text));
+    }
+
+    /** Reads text that must be JSON; the place names it in the error. */
+    static Payload parseJson(String place, String text) {
         byte[] utf8 = text.strip().getBytes(StandardCharsets.UTF_8);
         try {
             Json.check(utf8);
             return Payload.json(utf8);
         } catch (JsonException e) {
-            if (text.strip().matches("(?s)[{\\[].*")) {
-                throw CommandFailure.wrongUse(
-                        "the value is not JSON: "
-                                + e.getMessage()
-                                + "; correct it, or put it in double quotes");
-            }
-            return Payload.json(Json.write(text));
-        }
-    }
-
-    /** Returns an argument, unless the JVM lost characters of it. */
-    static String intact(String argument) {
-        if (argument.indexOf('\uFFFD') >= 0) {
             throw CommandFailure.wrongUse(
-                    "an argument has characters that the locale cannot read; set LC_ALL=C.UTF-8");
+                    place + ": " + e.getMessage() + "; " + remedy(text.strip()));
         }
-        return argument;
     }
 
-    /** Decodes a saved text and removes the last line break. */
-    static String decode(byte[] bytes) {
+    private static String remedy(String text) {
+        if (text.lines().findFirst().filter(Payloads::isJson).isPresent()) {
+            return "a file is one payload, unless pub or queue send get --lines for JSON Lines, or --from-json for what --json printed";
+        }
+        if (MEANT_AS_JSON.matcher(text).lookingAt() && "{[".indexOf(text.charAt(0)) < 0) {
+            return String.format(
+                    "remove the comment, fence or invisible character before the JSON, which begins with U+%04X",
+                    text.codePointAt(0));
+        }
+        return "correct it, or put it in double quotes";
+    }
+
+    private static boolean isJson(String text) {
         try {
-            return SavedText.decode(bytes).replaceAll("\\r?\\n\\z", "");
-        } catch (MalformedTextException e) {
-            throw CommandFailure.wrongUse(
-                    "the payload: " + e.getMessage() + ", or send its bytes with --content-type");
+            Json.check(text.strip().getBytes(StandardCharsets.UTF_8));
+            return true;
+        } catch (JsonException e) {
+            return false;
         }
     }
 
@@ -68,18 +75,40 @@ final class Payloads {
                         .fields();
     }
 
-    /** Returns a payload for people. */
+    /**
+     * Returns a payload as one line that loses nothing: text with control characters as a JSON
+     * string, and other bytes in Base64.
+     */
     static String text(Payload payload) {
-        return Utf8.isValid(payload.bytes(), 0, payload.size())
-                ? payload.text()
-                : summary(payload.contentType(), payload.size());
+        if (!isText(payload)) {
+            return new String(Json.write(json(payload)), StandardCharsets.UTF_8);
+        }
+        String text = payload.text();
+        return payload.isJson() || Formats.printable(text).equals(text)
+                ? text
+                : new String(Json.write(text), StandardCharsets.UTF_8);
     }
 
-    /** Returns the payload of a REST item for people. */
+    /** Returns a payload for somebody who only watches: of bytes that are no text, their size. */
+    static String glimpse(Payload payload) {
+        return isText(payload) ? text(payload) : summary(payload.contentType(), payload.size());
+    }
+
+    private static boolean isText(Payload payload) {
+        return Utf8.isValid(payload.bytes(), 0, payload.size());
+    }
+
+    /** Returns the payload of a REST item for people, and marks where the node has cut it. */
     static String textOf(Row item) {
         Row payload = item.row("payload");
-        return payload.fields().containsKey("base64")
-                ? summary(payload.text("contentType"), payload.number("bytes"))
+        if (payload.fields().containsKey("base64")) {
+            return summary(payload.text("contentType"), payload.number("bytes"));
+        }
+        return payload.text("truncated").equals("true")
+                ? payload.text("text")
+                        + "… (cut; "
+                        + Formats.size(payload.number("bytes"))
+                        + " in all)"
                 : payload.text("text");
     }
 

@@ -45,11 +45,12 @@ public final class QueueMessageCommands extends BaseCommand {
 
         @Override
         public void run() {
+            options.forEach(terminal, this::send);
+        }
+
+        private void send(Payload payload, Headers headers) {
             String queue = options.destination;
-            QueueMessage message =
-                    QueueMessage.of(options.payload(terminal))
-                            .headers(new Headers(options.headers))
-                            .delay(delay);
+            QueueMessage message = QueueMessage.of(payload).headers(headers).delay(delay);
             message = options.guarantee.map(message::guarantee).orElse(message);
             message = options.ttl.map(message::timeToLive).orElse(message);
             SendReceipt receipt =
@@ -116,6 +117,7 @@ public final class QueueMessageCommands extends BaseCommand {
 
         @Override
         public Integer call() throws InterruptedException {
+            stream.check(terminal);
             try (Consumer consumer =
                     client().queues()
                             .<Payload>consume(
@@ -128,7 +130,7 @@ public final class QueueMessageCommands extends BaseCommand {
                                                             delivery.ack()
                                                                     .toCompletableFuture()
                                                                     .join()))) {
-                stream.print(terminal, consumer.ended());
+                stream.print(terminal, consumer.ended(), Payloads::text);
             }
             return 0;
         }

@@ -42,10 +42,12 @@ public final class TopicCommands extends BaseCommand {
 
         @Override
         public void run() {
+            message.forEach(terminal, this::publish);
+        }
+
+        private void publish(Payload payload, Headers headers) {
             Publication publication =
-                    Publication.on(message.destination)
-                            .payload(message.payload(terminal))
-                            .headers(new Headers(message.headers));
+                    Publication.on(message.destination).payload(payload).headers(headers);
             publication = message.guarantee.map(publication::guarantee).orElse(publication);
             PublishReceipt receipt =
                     client().topics()
@@ -83,6 +85,7 @@ public final class TopicCommands extends BaseCommand {
 
         @Override
         public Integer call() throws InterruptedException {
+            stream.check(terminal);
             // A reader that falls behind gets an error in place of a silent gap.
             SubscriptionSpec spec =
                     SubscriptionSpec.of(patterns)
@@ -106,7 +109,10 @@ public final class TopicCommands extends BaseCommand {
                                             "The connection is lost; reconnecting. Messages may be missing.");
                                 }
                             });
-            stream.print(terminal, subscription.ended());
+            stream.print(
+                    terminal,
+                    subscription.ended(),
+                    terminal.isInteractive() ? Payloads::glimpse : Payloads::text);
             return 0;
         }
     }

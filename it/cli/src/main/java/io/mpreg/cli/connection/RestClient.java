@@ -21,12 +21,14 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.StringJoiner;
 import java.util.TreeSet;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
+import java.util.regex.Pattern;
 
 /** Requests to a node's REST interface. They fail with a {@link CommandFailure}. */
 public final class RestClient {
     private static final int PAGE = 1000;
+
+    /** The names that no proxy or server reads as another path. */
+    private static final Pattern PLAIN = Pattern.compile("(?!\\.+$)[\\p{L}\\p{M}\\p{N}_.@:+=-]+");
 
     private final RemoteOptions options;
     private final String root;
@@ -43,12 +45,40 @@ public final class RestClient {
         http = builder.build();
     }
 
-    /** Joins percent-encoded segments to a path. */
+    /**
+     * Joins collections and names, in turn, to a path. A name that could lead to another resource
+     * goes into the query.
+     */
     public static String path(String... segments) {
         if (List.of(segments).contains("")) {
             throw CommandFailure.wrongUse("a name must not be empty");
         }
-        return Stream.of(segments).map(RestClient::encoded).collect(Collectors.joining("/"));
+        StringJoiner path = new StringJoiner("/");
+        StringJoiner query = new StringJoiner("&", "?", "").setEmptyValue("");
+        for (int i = 0; i < segments.length; i++) {
+            if (PLAIN.matcher(segments[i]).matches()) {
+                path.add(encoded(segments[i]));
+            } else {
+                path.add("-");
+                query.add(parameterOf(segments[i - 1]) + "=" + encoded(segments[i]));
+            }
+        }
+        return path.toString() + query;
+    }
+
+    private static String parameterOf(String collection) {
+        return collection.equals("entries")
+                ? "key"
+                : collection.substring(0, collection.length() - 1);
+    }
+
+    /** Appends parameters to a path, which may have some already. */
+    public static String withQuery(String path, Row query) {
+        StringJoiner parameters =
+                new StringJoiner("&", path.contains("?") ? "&" : "?", "").setEmptyValue("");
+        query.fields()
+                .forEach((name, value) -> parameters.add(name + "=" + encoded(value.toString())));
+        return path + parameters;
     }
 
     public Row get(String path) {
@@ -56,10 +86,7 @@ public final class RestClient {
     }
 
     public Row get(String path, Row query) {
-        StringJoiner parameters = new StringJoiner("&", "?", "").setEmptyValue("");
-        query.fields()
-                .forEach((name, value) -> parameters.add(name + "=" + encoded(value.toString())));
-        return send("GET", path + parameters, Row.of());
+        return send("GET", withQuery(path, query), Row.of());
     }
 
     /** Reads pages up to a number of items, and returns them as one page. */

@@ -25,6 +25,11 @@ public final class CommandFailure extends RuntimeException {
         return new CommandFailure(WRONG_USE, ErrorCode.BAD_REQUEST.id(), message);
     }
 
+    /** Creates the failure for an argument or variable of which the JVM has lost characters. */
+    public static CommandFailure undecodable(String what) {
+        return wrongUse(what + " has characters that the locale cannot read; set LC_ALL=C.UTF-8");
+    }
+
     /**
      * Creates the failure for an error code, and adds the next step where the node cannot know it.
      */

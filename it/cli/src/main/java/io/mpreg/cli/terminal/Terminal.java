@@ -1,10 +1,12 @@
 package io.mpreg.cli.terminal;
 
+import io.mpreg.api.ErrorCode;
 import java.io.BufferedReader;
 import java.io.Console;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
+import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -28,6 +30,7 @@ public final class Terminal {
     boolean json;
 
     private final InputStream in;
+    private final CheckedOutput checked;
     private final PrintStream out;
     private final PrintStream err;
     private final Map<String, String> environment;
@@ -36,12 +39,13 @@ public final class Terminal {
     /** Creates a terminal; it is {@code interactive} if a person reads its output. */
     public Terminal(
             InputStream in,
-            PrintStream out,
+            OutputStream out,
             PrintStream err,
             Map<String, String> environment,
             boolean interactive) {
         this.in = in;
-        this.out = out;
+        this.checked = new CheckedOutput(out);
+        this.out = new PrintStream(checked, true, StandardCharsets.UTF_8);
         this.err = err;
         this.environment = environment;
         this.interactive = interactive;
@@ -72,6 +76,11 @@ public final class Terminal {
         return err;
     }
 
+    /** Prints JSON from now on, although the option was not parsed. */
+    public void useJson() {
+        json = true;
+    }
+
     public boolean isJson() {
         return json;
     }
@@ -80,13 +89,21 @@ public final class Terminal {
         return interactive;
     }
 
-    /** Returns whether the reader of the output has gone, as {@code head} does. */
+    /** Returns whether the output takes no more, because its reader has gone or a write failed. */
     public boolean isClosed() {
         return out.checkError();
     }
 
+    /** Returns whether the JVM could decode all characters of an argument or variable. */
+    public static boolean isIntact(String text) {
+        return text.indexOf('\uFFFD') < 0;
+    }
+
     /** Returns a variable of the environment, unless it is blank. */
     public Optional<String> variable(String name) {
+        if (name.startsWith("MPREG_") && !isIntact(environment.getOrDefault(name, ""))) {
+            throw CommandFailure.undecodable("$" + name);
+        }
         return Optional.ofNullable(environment.get(name)).filter(value -> !value.isBlank());
     }
 
@@ -193,5 +210,20 @@ public final class Terminal {
                         ? Row.of("code", failure.code(), "message", failure.getMessage()).json()
                         : String.valueOf(failure.getMessage()));
         return failure.exitCode();
+    }
+
+    /** Returns the exit code of a command that has ended; it is not 0 if output was lost. */
+    public int finish(int exitCode) {
+        out.flush();
+        int lost =
+                checked.loss()
+                        .map(
+                                cause ->
+                                        report(
+                                                CommandFailure.of(
+                                                        ErrorCode.STORAGE.id(),
+                                                        "the output cannot be written: " + cause)))
+                        .orElse(0);
+        return exitCode == 0 ? lost : exitCode;
     }
 }

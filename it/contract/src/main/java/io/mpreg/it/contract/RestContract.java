@@ -83,6 +83,7 @@ public interface RestContract {
                 .isEqualTo(200);
         assertThat(send("DELETE", queue, "", "If-Match", etag).statusCode()).isEqualTo(412);
         assertThat(send("HEAD", queue, "").statusCode()).isEqualTo(200);
+        assertThat(send("GET", queue, "", "If-None-Match", "*").statusCode()).isEqualTo(304);
         assertThat(send("DELETE", queue, "").statusCode()).isEqualTo(200);
     }
 

@@ -10,6 +10,7 @@ import io.mpreg.api.queue.Refusal;
 import io.mpreg.api.rpc.FunctionSpec;
 import io.mpreg.cli.Main;
 import io.mpreg.cli.terminal.Terminal;
+import io.mpreg.client.Credentials;
 import io.mpreg.client.MpregClients;
 import io.mpreg.client.RemoteMpregClient;
 import io.mpreg.client.RemoteOptions;
@@ -34,6 +35,7 @@ import org.jboss.arquillian.junit5.ArquillianExtension;
 import org.jboss.shrinkwrap.api.spec.EnterpriseArchive;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
 
 /** The console and the command line against a secured node. */
 @ExtendWith(ArquillianExtension.class)
@@ -139,6 +141,41 @@ public class ToolsIT {
     }
 
     @Test
+    void bytesAndJsonLeaveAQueueAsTheyCame(@TempDir Path folder) throws IOException {
+        byte[] picture = {(byte) 0x89, 'P', 0, '\n'};
+        Path file = Files.write(folder.resolve("p.png"), picture);
+        mpreg(0, "queue send x/../cli --content-type image/png --file " + file);
+        mpreg(0, "queue send x/../cli [1e2,\"\\u00fc\"]");
+        Files.writeString(file, mpreg(0, "queue browse x/../cli --json"));
+        mpreg(0, "queue send x/../cli --from-json --file " + file);
+        assertThat(mpreg(0, "queue consume x/../cli -n 2 --for 1m"))
+                .contains("{\"$bytes\":\"iVAACg==\",", "[1e2,\"\\u00fc\"]");
+        assertThat(output(0, "queue consume x/../cli -n 1 --for 1m --raw")).isEqualTo(picture);
+        mpreg(0, "queue rm x/../cli -y");
+    }
+
+    @Test
+    void anEntryIsStoredUnderAnyKey() {
+        mpreg(0, "cache put cli a\tb/../.. 1234567890123456789 --ttl 5m --tag smoke");
+        assertThat(mpreg(0, "cache get cli a\tb/../..")).contains("1234567890123456789", "smoke");
+    }
+
+    @Test
+    void theSessionsOfAUserAreEnded() {
+        RemoteOptions options =
+                RemoteOptions.to(Node.webSocket())
+                        .credentials(
+                                Credentials.bearer(
+                                        () ->
+                                                Users.bearer("leaver", 600, "mpreg-client")
+                                                        .split(" ")[1]));
+        try (RemoteMpregClient client = MpregClients.connect(options)) {
+            client.node();
+            assertThat(mpreg(0, "session end --of leaver")).contains("Ended 1 session.");
+        }
+    }
+
+    @Test
     void benchmarksLeaveNothing() {
         for (String workload : List.of("pubsub", "queue", "rpc")) {
             assertThat(mpreg(0, "bench --json --for 50ms --in-flight 4 " + workload))
@@ -159,6 +196,10 @@ public class ToolsIT {
     }
 
     private static String mpreg(int expectedExit, String line) {
+        return new String(output(expectedExit, line), UTF_8);
+    }
+
+    private static byte[] output(int expectedExit, String line) {
         ByteArrayOutputStream output = new ByteArrayOutputStream();
         PrintStream stream = new PrintStream(output, true, UTF_8);
         int exit =
@@ -167,7 +208,7 @@ public class ToolsIT {
                                 InputStream.nullInputStream(), stream, stream, ENVIRONMENT, false),
                         (line + " --user=ann").split(" "));
         assertThat(exit).as("%s: %s", line, output.toString(UTF_8)).isEqualTo(expectedExit);
-        return output.toString(UTF_8);
+        return output.toByteArray();
     }
 
     private static String execute(String... command) throws IOException, InterruptedException {
