@@ -134,6 +134,7 @@ export const controlTopics = Object.freeze({
  * @property {number} [openRequests] the limit of requests in flight; 10 000 unless set
  * @property {() => Promise<string>} [ticket] gets a ticket for each connection, where the node is secured: {@link ticket}
  * @property {typeof WebSocket} [WebSocket] the WebSocket to use, where there is no global one
+ * @property {(text: string) => any} [parse] reads a frame; `JSON.parse` unless set, which rounds numbers of more than 15 digits
  */
 
 /**
@@ -271,6 +272,11 @@ function after(ms, action) {
   return () => clearTimeout(timer);
 }
 
+/* Keeps the node from reading an argument, or a part of it, as a reference. */
+function quoted(argument) {
+  return /"\$(ref|event|lit)":/.test(JSON.stringify(argument)) ? { $lit: argument } : argument;
+}
+
 function traceOf(headers) {
   return headers?.traceparent ? { traceparent: headers.traceparent, tracestate: headers.tracestate } : undefined;
 }
@@ -330,6 +336,7 @@ export class Mpreg {
       longestRetryMs: 10_000,
       openRequests: 10_000,
       WebSocket: globalThis.WebSocket,
+      parse: JSON.parse,
       ...options,
     };
     if (!this.#options.WebSocket) {
@@ -494,14 +501,14 @@ export class Mpreg {
   }
 
   /**
-   * Calls one function; rejects if it does not succeed.
+   * Calls one function; rejects if it does not succeed. The arguments are data, even if they look like references.
    *
    * @param {string} name
    * @param {...any} args
    * @returns {Promise<any>} its value
    */
   async invoke(name, ...args) {
-    const reply = await this.call([{ name: "call", function: name, args }]);
+    const reply = await this.call([{ name: "call", function: name, args: args.map(quoted) }]);
     const outcome = reply.outcomes.call;
     if (outcome.status !== "SUCCEEDED") {
       throw new MpregError(outcome.error?.code ?? "MPREG-1003", outcome.error?.message ?? outcome.status);
@@ -1359,7 +1366,7 @@ export class Mpreg {
       return;
     }
     this.#heard = true;
-    for (const frame of [].concat(JSON.parse(data))) {
+    for (const frame of [].concat(this.#options.parse(data))) {
       if (frame.id !== undefined) {
         this.#replied(frame);
       } else {

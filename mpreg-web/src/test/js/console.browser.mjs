@@ -188,6 +188,66 @@ test("an entry is invalidated, a call cancelled, a consumer disconnected", async
   await see("2 ready");
 });
 
+test("payloads and figures keep their digits, and a text its blanks", async () => {
+  await visit("topics/news.exact?live=true");
+  await see("connected · 0 messages");
+  await press("Publish…");
+  const typed = '{"id":1234567890123456789, "price":10.50, "payload":["\\"},"]}';
+  await dialog.getByLabel("Payload").fill(typed);
+  await press("Publish");
+  await see("to 1 receiver");
+  await press("Close");
+  await press("Payload");
+  await press("Text");
+  assert.equal(await dialog.locator("pre").textContent(), typed);
+  await press("Close");
+  await page.route("**/entries/long", (route) => route.fulfill({ body: '{"key":"long","version":9007199254740993}' }));
+  await visit("cache/orders?key=long");
+  await see("9007199254740993");
+  await visit("queues/mail");
+  await press("Send…");
+  await dialog.getByLabel("Payload").fill("  text\n");
+  await dialog.getByLabel("Format").selectOption("Text");
+  await press("Send");
+  await see("Sent as");
+  await press("Close");
+  await press("Payload");
+  assert.equal(await dialog.locator("pre").textContent(), '"  text\\n"');
+  await press("Close");
+});
+
+test("no name leads to another resource, and no cause is too long", async () => {
+  const echoed = await page.evaluate(async () => {
+    const { connect, ticket } = await import("/mpreg/mpreg.js");
+    const client = await connect(undefined, { ticket });
+    for (const queue of ["messages", ".", ".", "x/../.."]) await client.send(queue, 1);
+    for (const key of ["..", " a\tb\n"]) await client.cache("odd").put(key, 1);
+    await new Promise((resolve) =>
+      client.consume("x/../..", (delivery) => resolve(delivery.nack({ action: "DEAD_LETTER", reason: "ж".repeat(8000) }))),
+    );
+    return client.invoke("mpreg.echo", { items: { $ref: "#/defs/line" } }).finally(() => client.close());
+  });
+  assert.deepEqual(echoed, { items: { $ref: "#/defs/line" } });
+  await visit("queues/.");
+  await see("2 ready");
+  await press("Purge…");
+  await dialog.getByRole("textbox").fill(".");
+  await press("Purge");
+  await see("0 ready");
+  await visit("queues/messages");
+  await see("1 ready");
+  await visit("queues/x%2F..%2F..");
+  await press("Show");
+  await page.getByRole("button", { name: "Payload" }).waitFor();
+  await visit("cache/odd?key=..");
+  await see("cached on web1");
+  await visit("cache/odd?key=%20a%09b%0A");
+  await see("a b", page.locator("dl"));
+  await press("Invalidate…");
+  await press("Invalidate");
+  await see("Last invalidation");
+});
+
 test("without an answer the last figures stay, in grey", async () => {
   await page.clock.install();
   await visit("overview");

@@ -61,6 +61,20 @@ function node(answers = {}) {
   return it;
 }
 
+test("the arguments of a single call are data", async () => {
+  const it = node({ "rpc.call": () => ({ outcomes: { call: { status: "SUCCEEDED" } }, results: {} }) });
+  const schema = { items: { $ref: "#/defs/line" } };
+  const bytes = { $bytes: "/w==", contentType: "image/png" };
+  await (await it.connect()).invoke("f", schema, [{ $event: "#" }], bytes, undefined);
+  assert.deepEqual(it.of("rpc.call")[0].commands[0].args, [{ $lit: schema }, { $lit: [{ $event: "#" }] }, bytes, null]);
+});
+
+test("frames are read by the given parser", async () => {
+  const it = node({ publish: () => ({ matched: 2 }) });
+  const mpreg = await it.connect({ parse: (text) => ({ ...JSON.parse(text), text }) });
+  assert.match((await mpreg.publish("a")).text, /"matched":2/);
+});
+
 test("greets and publishes", async () => {
   const it = node({ publish: () => ({ messageId: "m", matched: 2 }) });
   const mpreg = await it.connect({ client: "test" });

@@ -1,8 +1,12 @@
 // Requests to the REST interface, and polling.
+import { parseReply } from "./json.js";
 import { useEffect, useState } from "./preact.js";
 
 const POLL_MS = 2000;
 const STALE_MS = 10_000;
+const PLAIN_NAME = /^(?!\.+$)[\p{L}\p{M}\p{N}_.@:+=-]+$/u;
+/* The parameter for a name is the singular of its collection, except for these. */
+const PARAMETERS = { entries: "key", calls: "id" };
 const base = location.origin + new URL("../api/v1/", import.meta.url).pathname;
 
 /** A template tag that percent-encodes the names in a path. */
@@ -14,16 +18,32 @@ export function withQuery(address, parameters = {}) {
   return query ? `${address}?${query}` : address;
 }
 
+/* Moves a name into the query if the browser, a proxy or the server could read it as another path. */
+function withSafeNames(address) {
+  const [route, query] = address.split("?");
+  const parameters = new URLSearchParams(query);
+  const segments = route.split("/").map((segment, index, all) => {
+    const name = decodeURIComponent(segment);
+    if (PLAIN_NAME.test(name)) return segment;
+    parameters.set(PARAMETERS[all[index - 1]] ?? all[index - 1].slice(0, -1), name);
+    return "-";
+  });
+  return segments.join("/") + (parameters.size > 0 ? `?${parameters}` : "");
+}
+
 /** Resolves to the reply, with its `etag`. A body that is a string is sent as it is. */
 export async function request(method, address, body, headers) {
-  const response = await fetch(base + address, {
+  const response = await fetch(base + withSafeNames(address), {
     method,
     headers: { ...(body && { "Content-Type": "application/json" }), ...headers },
     body: typeof body === "object" ? JSON.stringify(body) : body,
     cache: "no-store",
     signal: AbortSignal.timeout(60_000),
   }).catch(() => Promise.reject(new Error("The node does not answer.")));
-  const reply = await response.json().catch(() => null);
+  const reply = await response
+    .text()
+    .then(parseReply)
+    .catch(() => null);
   if (!response.ok || !reply) {
     throw new Error(reply?.code ? `${reply.detail ?? reply.message} (${reply.code})` : `The server answered with HTTP ${response.status}.`);
   }

@@ -22,10 +22,14 @@ export const idLink = (id, page = "events") =>
 export const facts = (values) =>
   html`<dl>${Object.entries(values).map(([name, value]) => (value ?? "") !== "" && html`<dt>${name}</dt><dd>${String(value)}</dd>`)}</dl>`;
 
-/** A submit handler that passes the trimmed fields of its form. */
+/** A submit handler that passes the fields of its form, trimmed unless they are a payload. */
 export const onSubmit = (action) => (event) => {
   event.preventDefault();
-  action(Object.fromEntries([...new FormData(event.target, event.submitter)].map(([name, value]) => [name, value.trim()])));
+  action(
+    Object.fromEntries(
+      [...new FormData(event.target, event.submitter)].map(([name, value]) => [name, name === "payload" ? value : value.trim()]),
+    ),
+  );
 };
 
 export const Notice = ({ level = "bad", children }) => html`<p class="panel notice ${level}" role="status"><span>${children}</span></p>`;

@@ -44,7 +44,7 @@ export const payloadFields = () =>
 
 /** The body of a request that sends the payload of a form. JSON is passed on as it was typed. */
 export function messageBody({ payload, format, guarantee }) {
-  const json = format === "JSON" ? payload || "null" : JSON.stringify(payload);
+  const json = format === "JSON" ? payload.trim() || "null" : JSON.stringify(payload);
   try {
     JSON.parse(json);
   } catch (failure) {

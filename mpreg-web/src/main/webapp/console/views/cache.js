@@ -46,11 +46,13 @@ function Entry({ address }) {
 export function Region({ name, query: { key } }) {
   const address = path`regions/${name}`;
   const may = useResource(path`me?name=${name}`, 30_000).data?.may ?? [];
+  // A field drops line breaks and outer blanks, which would make the shown key another one.
+  const exact = (value) => (value === key?.replace(/[\r\n]/g, "").trim() ? key : value);
   const invalidate = action("Invalidate", {
     question: `Drops the matching entries of ${name} and those that depend on them.`,
     fields: [choice("By", "by", ["key", "tag", "pattern"]), field("Value", "value", { required: true, defaultValue: key })],
     run: async ({ by, value }) =>
-      `Invalidated ${count((await request("POST", `${address}/invalidate`, { [by]: value })).invalidated, "key")}.`,
+      `Invalidated ${count((await request("POST", `${address}/invalidate`, { [by]: by === "key" ? exact(value) : value })).invalidated, "key")}.`,
   });
   return html`<h1>${name}</h1>
     <form class="bar" onSubmit=${onSubmit(setQuery)}>

@@ -1,6 +1,6 @@
 // The dead letters of a queue by cause, with redrive, move and discard.
 import { path, request } from "../api.js";
-import { count, number, time, words } from "../format.js";
+import { count, number, shortened, time, words } from "../format.js";
 import { html } from "../preact.js";
 import { setQuery } from "../route.js";
 import { action, confirmed, field } from "../ui/dialog.js";
@@ -37,7 +37,7 @@ function remedies(queue, filter, messages) {
   ];
 }
 
-export function DeadLetters({ queue, dead, may, cause }) {
+export function DeadLetters({ queue, dead, may, cause, causeId }) {
   const address = path`queues/${queue}/dead-letters`;
   const offer = (filter, messages) => may.includes("administer") && remedies(queue, filter, messages);
   const columns = [
@@ -45,13 +45,16 @@ export function DeadLetters({ queue, dead, may, cause }) {
     numeric("Messages", "messages"),
     text("First", "firstAt", time),
     text("Last", "lastAt", time),
-    actions((row) => [button("Show", () => setQuery({ cause: row.cause })), offer({ cause: row.cause }, row.messages)]),
+    actions((row) => [
+      button("Show", () => setQuery({ cause: shortened(row.cause, 200), causeId: row.causeId })),
+      offer({ cause: row.cause }, row.messages),
+    ]),
   ];
   return html`<${List} title="Dead letters by cause" from="${address}/causes" limit=${10} everyMs=${BROWSE_MS} columns=${columns} />
     ${may.includes("administer") && html`<p class="bar"><span class="note">All causes</span>${offer(undefined, dead)}</p>`}
     ${
-      cause &&
-      html`<${Messages} title="Dead letters: ${cause}" from=${address} query=${{ cause }} when=${text("Died", "diedAt", time)}
+      (cause || causeId) &&
+      html`<${Messages} title="Dead letters: ${cause}" from=${address} query=${causeId ? { causeId } : { cause }} when=${text("Died", "diedAt", time)}
       moreActions=${({ messageId }) => offer({ messageIds: [messageId] }, 1)} />`
     }`;
 }

@@ -1,5 +1,6 @@
 // The newest messages of a pattern, over WebSocket. Credit limits the rate, so a busy topic cannot flood the page.
 import { bytes, count, time } from "../format.js";
+import { parseFrames } from "../json.js";
 import { html, useEffect, useState } from "../preact.js";
 import { show } from "../ui/dialog.js";
 import { button, facts, idLink, link, Notice } from "../ui/parts.js";
@@ -17,10 +18,11 @@ const COLUMNS = [
   actions((row) => button("Payload", () => show(row.topic, html`${facts(row.headers ?? {})}<${Payload} payload=${row.payload} />`))),
 ];
 
-/* Converts a payload to the form that the REST interface has. */
-function excerpt(value) {
+/* Converts the JSON text of a payload to the form that the REST interface has. */
+function excerpt(json) {
+  const value = json.startsWith('{"$bytes":') ? JSON.parse(json) : null;
   const isBinary = typeof value?.$bytes === "string" && /^[A-Za-z0-9+/]*={0,2}$/.test(value.$bytes) && value.$bytes.length % 4 === 0;
-  const content = isBinary ? atob(value.$bytes) : new TextEncoder().encode(JSON.stringify(value ?? null));
+  const content = isBinary ? atob(value.$bytes) : new TextEncoder().encode(json);
   const start = content.slice(0, PAYLOAD_LIMIT);
   const form = isBinary
     ? { contentType: String(value.contentType), base64: btoa(start) }
@@ -30,7 +32,7 @@ function excerpt(value) {
 
 async function watch(pattern, secured, signal, update) {
   const { connect, ticket } = await import("../../mpreg.js");
-  const client = await connect(undefined, { client: "console", ...(secured && { ticket }) });
+  const client = await connect(undefined, { client: "console", parse: parseFrames, ...(secured && { ticket }) });
   try {
     let ended;
     const arrived = [];

@@ -96,7 +96,7 @@ export function Queue({ name, query }) {
       <${Card} value=${number(data.sentPerSecond)} unit="/s sent" series=${data.curves.series.sent ?? []} />
       <${Card} value=${number(data.acknowledgedPerSecond)} unit="/s acknowledged" series=${data.curves.series.acknowledged ?? []} />
     </div>
-    <div>${data.dead > 0 && data.may.includes("browse") && html`<${DeadLetters} ...${data} cause=${query.cause} />`}</div>
+    <div>${data.dead > 0 && data.may.includes("browse") && html`<${DeadLetters} ...${data} cause=${query.cause} causeId=${query.causeId} />`}</div>
     <${List} title="Consumers" from="${address}/consumers" columns=${consumerColumns(data, address)} />
     ${data.may.includes("browse") && html`<${Messages} title="Waiting messages" from="${address}/messages" filter="Part of id, topic, header or payload" when=${text("Sent", "sentAt", time)} />`}
     <h2>Settings</h2>${facts(data.settings)}`;
