@@ -147,10 +147,11 @@ public class ToolsIT {
         mpreg(0, "queue send x/../cli --content-type image/png --file " + file);
         mpreg(0, "queue send x/../cli [1e2,\"\\u00fc\"]");
         Files.writeString(file, mpreg(0, "queue browse x/../cli --json"));
-        mpreg(0, "queue send x/../cli --from-json --file " + file);
-        assertThat(mpreg(0, "queue consume x/../cli -n 2 --for 1m"))
-                .contains("{\"$bytes\":\"iVAACg==\",", "[1e2,\"\\u00fc\"]");
         assertThat(output(0, "queue consume x/../cli -n 1 --for 1m --raw")).isEqualTo(picture);
+        mpreg(0, "queue send cli-copy --from-json --file " + file);
+        assertThat(mpreg(0, "queue consume cli-copy -n 2 --for 1m"))
+                .contains("{\"$bytes\":\"iVAACg==\",", "[1e2,\"\\u00fc\"]");
+        mpreg(0, "queue rm cli-copy -y");
         mpreg(0, "queue rm x/../cli -y");
     }
 
