@@ -244,6 +244,7 @@ public final class LocalNode implements MpregNode, AutoCloseable {
      */
     @Override
     public void close() {
+        systems.queues().beginStop();
         stopping = true;
         // Other clusters keep their messages, instead of sending them to departing subscribers.
         systems.federation().ifPresent(FederationPort::close);

@@ -414,6 +414,14 @@ public final class QueueEngine implements AutoCloseable {
         }
     }
 
+    /**
+     * Counts no further exception of a listener as an attempt, because the node begins to refuse
+     * requests.
+     */
+    public void beginStop() {
+        shared.stopping.set(true);
+    }
+
     /** Returns the gate of the messages that need all bindings, if there is a cluster. */
     public Optional<DefinitionGate> gate() {
         return Optional.ofNullable(cluster).map(members -> members.gate);

@@ -602,4 +602,27 @@ class RegistryRulesTest {
                 .map(alert -> alert.type())
                 .containsExactly("member_missing");
     }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"a", "b"})
+    void aListenerThatFailsWhileItsNodeStopsCostsNoAttempt(String owner) {
+        lab.at(owner).create(QueueSpec.builder("q").maxRetries(0).build());
+        List<Integer> refused = new ArrayList<>();
+        lab.at("a")
+                .<Integer>consume(
+                        "q",
+                        Integer.class,
+                        delivery -> {
+                            refused.add(delivery.body());
+                            throw new IllegalStateException("the node is stopping");
+                        });
+        lab.nodes.node("a").queues().beginStop();
+        lab.send("c", "q", QueueMessage.of(1));
+        lab.pass(100);
+        lab.stop("a");
+        lab.pass(3_000);
+
+        assertThat(refused).contains(1);
+        assertThat(lab.drain("c", "q", "")).containsExactly(1);
+    }
 }

@@ -47,7 +47,7 @@ public final class LocalConsumer extends ConsumerState implements Consumer, Coop
     private static final int BATCH = 32;
     private static final int DELIVERIES_PER_TURN = 1024;
     private static final int SAMPLED = 15;
-    private static final long READ_AGAIN_MS = 5_000;
+    private static final long POSTPONE_MS = 5_000;
 
     public final LiveQueue live;
     final Map<String, String> details;
@@ -319,7 +319,7 @@ public final class LocalConsumer extends ConsumerState implements Consumer, Coop
             if (e.code() == ErrorCode.STORAGE_CORRUPT) {
                 live.settlements().unreadable(delivery, reason(e));
             } else {
-                live.run(s -> s.postpone(delivery, READ_AGAIN_MS));
+                live.run(s -> s.postpone(delivery, POSTPONE_MS));
             }
             return;
         }
@@ -369,7 +369,11 @@ public final class LocalConsumer extends ConsumerState implements Consumer, Coop
                     Logger.Level.DEBUG,
                     "consumer '" + LogText.of(id) + "' rejected a message",
                     LogText.of(e));
-            live.settlements().reject(delivery, Refusal.requeue(reason(e)));
+            if (live.shared().stopping.get()) {
+                live.run(s -> s.postpone(delivery, POSTPONE_MS));
+            } else {
+                live.settlements().reject(delivery, Refusal.requeue(reason(e)));
+            }
         } finally {
             Correlation.leave(before);
         }

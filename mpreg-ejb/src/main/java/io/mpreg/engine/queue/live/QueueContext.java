@@ -14,6 +14,7 @@ import io.mpreg.engine.time.UlidSource;
 import io.mpreg.engine.topic.TopicName;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
@@ -51,6 +52,11 @@ public final class QueueContext {
     /** The bytes that were read ahead and are not delivered yet. */
     public final BoundedCounter readAhead;
 
+    /**
+     * True once the node stops. A listener that throws from then on may have been refused by it.
+     */
+    public final AtomicBoolean stopping;
+
     private final List<Consumer<String>> watchers;
 
     /** The queues that register their own bindings. */
@@ -78,6 +84,7 @@ public final class QueueContext {
         this.events = new QueueEvents(this, monitor);
         this.memory = memory;
         this.batches = new ConfirmedBatches();
+        this.stopping = new AtomicBoolean();
         this.watchers = new CopyOnWriteArrayList<>();
         this.takeOverWatchers = new CopyOnWriteArrayList<>();
         this.account = memory.account("queues");
@@ -100,6 +107,7 @@ public final class QueueContext {
         this.random = own.random;
         this.events = own.events;
         this.batches = own.batches;
+        this.stopping = own.stopping;
         this.memory = own.memory;
         this.account = own.account;
         this.contentMemory = own.contentMemory;

@@ -138,7 +138,10 @@ public final class ForwardedDelivery implements Delivery<Object> {
                     Logger.Level.DEBUG,
                     "consumer '" + LogText.of(request.id()) + "' rejected a message",
                     LogText.of(e));
-            nack(LocalConsumer.reason(e));
+            // The owner takes back the unsettled deliveries of a node that has stopped.
+            if (!attachment.isStopping()) {
+                nack(LocalConsumer.reason(e));
+            }
         } finally {
             Correlation.leave(before);
         }

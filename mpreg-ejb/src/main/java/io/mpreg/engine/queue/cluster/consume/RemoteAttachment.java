@@ -153,6 +153,10 @@ final class RemoteAttachment implements OwnerAttachment, CooperativeTask {
         return abandoned;
     }
 
+    boolean isStopping() {
+        return context.shared().stopping.get();
+    }
+
     long now() {
         return context.now();
     }
