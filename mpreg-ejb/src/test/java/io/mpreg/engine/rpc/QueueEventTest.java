@@ -2,6 +2,7 @@ package io.mpreg.engine.rpc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.mpreg.api.Payload;
 import io.mpreg.api.queue.QueueClient;
 import io.mpreg.api.queue.QueueMessage;
 import io.mpreg.api.rpc.Command;
@@ -50,13 +51,13 @@ class QueueEventTest {
                         EventDependency.on(
                                 "order", EventDependency.Type.QUEUE_MESSAGE, "orders.enqueued"));
         queues.sendAsync("other", QueueMessage.of(1));
-        queues.sendAsync("orders", QueueMessage.of(Map.of("id", 17)));
+        queues.sendAsync("orders", QueueMessage.of(Payload.json("{ \"id\": 17e0 }")));
         fixture.scheduler.drain();
-        assertThat(enqueued.join().result("a")).hasToString("{\"id\":17}");
+        assertThat(enqueued.join().result("a")).hasToString("{ \"id\": 17e0 }");
         assertThat(whole).isNotDone();
         queues.consume("orders", Map.class, delivery -> delivery.ack());
         fixture.scheduler.drain();
-        assertThat(whole.join().result("a")).hasToString("{\"id\":17}");
-        assertThat(field.join().result("a")).hasToString("17");
+        assertThat(whole.join().result("a")).hasToString("{ \"id\": 17e0 }");
+        assertThat(field.join().result("a")).hasToString("17e0");
     }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.mpreg.api.Guarantee;
 import io.mpreg.api.MpregUnavailableException;
+import io.mpreg.api.Payload;
 import io.mpreg.api.rpc.Command;
 import io.mpreg.api.rpc.FunctionSpec;
 import io.mpreg.api.rpc.RpcClient;
@@ -130,6 +131,20 @@ class ReplicatedCallsTest {
         provide("a");
         nodes.advance(Duration.ofSeconds(10));
         assertThat(runs).containsExactlyInAnyOrderElementsOf(all);
+    }
+
+    @Test
+    void anArgumentAndItsResultKeepTheirTextOnEveryNode() {
+        nodes.start("a", "b", "c");
+        Payload sent = Payload.json("{ \"$price\": 1e2, \"url\": \"a\\/b\" }");
+        String id =
+                nodes.await(
+                        on("a").submitAsync(RpcRequest.of(Command.of("x", "mpreg.echo", sent))));
+        nodes.advance(Duration.ofSeconds(2));
+        for (String node : List.of("a", "b", "c")) {
+            assertThat(on(node).result(id).orElseThrow().result("x").payload().text())
+                    .isEqualTo(sent.text());
+        }
     }
 
     @Test
