@@ -3,6 +3,8 @@ package io.mpreg.api.cdi.node;
 import io.mpreg.client.ClientThreads;
 import jakarta.enterprise.concurrent.ContextService;
 import jakarta.enterprise.concurrent.ManagedExecutorService;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.UndeclaredThrowableException;
 import java.time.Duration;
 import java.util.concurrent.Executor;
 import javax.naming.InitialContext;
@@ -33,7 +35,30 @@ record ManagedThreads(Executor executor, Executor context, ClientThreads clock)
         ManagedExecutorService executor =
                 InitialContext.doLookup("java:comp/DefaultManagedExecutorService");
         ContextService contexts = InitialContext.doLookup("java:comp/DefaultContextService");
-        return new ManagedThreads(executor, contexts.currentContextExecutor(), ClientThreads.own());
+        return new ManagedThreads(
+                executor, unwrapping(contexts.currentContextExecutor()), ClientThreads.own());
+    }
+
+    /**
+     * Returns an executor that throws a task's own failure. WildFly's runs the task through a
+     * proxy, which wraps the failure in two exceptions without a message.
+     */
+    static Executor unwrapping(Executor contextual) {
+        return task -> {
+            try {
+                contextual.execute(task);
+            } catch (UndeclaredThrowableException e) {
+                if (e.getCause() instanceof InvocationTargetException wrapper) {
+                    if (wrapper.getCause() instanceof RuntimeException own) {
+                        throw own;
+                    }
+                    if (wrapper.getCause() instanceof Error own) {
+                        throw own;
+                    }
+                }
+                throw e;
+            }
+        };
     }
 
     @Override
