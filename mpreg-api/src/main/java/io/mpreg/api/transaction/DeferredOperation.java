@@ -18,8 +18,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * An operation that takes effect with a commit. {@link DeferredOperations} creates it, with its ids
- * assigned and its values encoded. Delays and lifetimes count from the moment at which it takes
- * effect.
+ * assigned and its values encoded. Its delay and its time to live count from the commit, or from
+ * its creation if an outbox keeps it.
  *
  * <p><b>Threads.</b> Immutable.
  *

@@ -69,9 +69,10 @@ public interface TransactionClient {
      * Delivers operations that have committed elsewhere, such as the rows of an outbox. The node
      * keeps their ids on stable storage and skips those that it has delivered before.
      *
-     * @return the refusals by operation id; all other operations have taken effect. If a limit
-     *     refuses an operation, later ones of this call for the same target are refused too, which
-     *     keeps their order
+     * @return the refusals by operation id; all other operations have taken effect. If an operation
+     *     is refused for the time being, later ones of this call for the same target are refused
+     *     too, which keeps their order. A message with an ordering key, or for a replicated queue,
+     *     is refused until its queue has it
      * @throws io.mpreg.api.MpregException if the node or its storage fails; repeat the call
      */
     Map<Ulid, MpregException> deliver(List<? extends DeferredOperation> operations);

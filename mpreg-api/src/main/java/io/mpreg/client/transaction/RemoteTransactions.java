@@ -1,7 +1,6 @@
 package io.mpreg.client.transaction;
 
 import io.mpreg.api.MpregException;
-import io.mpreg.api.MpregLimitException;
 import io.mpreg.api.MpregRequestException;
 import io.mpreg.api.Ulid;
 import io.mpreg.api.transaction.DeferredOperation;
@@ -14,6 +13,7 @@ import io.mpreg.wire.Fields;
 import io.mpreg.wire.json.Json;
 import io.mpreg.wire.json.RawJson;
 import io.mpreg.wire.transaction.DeferredForm;
+import io.mpreg.wire.transaction.TransientRefusals;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -68,10 +68,10 @@ public final class RemoteTransactions implements TransactionClient {
     @Override
     public Map<Ulid, MpregException> deliver(List<? extends DeferredOperation> operations) {
         Map<Ulid, MpregException> refused = new LinkedHashMap<>();
-        Map<String, MpregException> limited = new HashMap<>();
+        Map<String, MpregException> stalled = new HashMap<>();
         Predicate<DeferredOperation> waits =
                 one -> {
-                    MpregException earlier = limited.get(target(one));
+                    MpregException earlier = stalled.get(target(one));
                     if (earlier != null) {
                         refused.put(one.id(), earlier);
                     }
@@ -83,8 +83,9 @@ public final class RemoteTransactions implements TransactionClient {
                 (part, forms) -> {
                     deliver(part, forms, refused);
                     for (DeferredOperation one : part) {
-                        if (refused.get(one.id()) instanceof MpregLimitException limit) {
-                            limited.put(target(one), limit);
+                        MpregException refusal = refused.get(one.id());
+                        if (refusal != null && TransientRefusals.includes(refusal)) {
+                            stalled.put(target(one), refusal);
                         }
                     }
                 });

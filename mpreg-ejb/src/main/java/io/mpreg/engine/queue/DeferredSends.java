@@ -20,6 +20,7 @@ import io.mpreg.engine.queue.spi.QueueEngineSettings;
 import io.mpreg.engine.queue.spi.SendOrigin;
 import io.mpreg.engine.queue.spi.StoredNote;
 import io.mpreg.engine.topic.TopicName;
+import io.mpreg.wire.transaction.TimeLeft;
 import java.lang.System.Logger;
 import java.util.HashMap;
 import java.util.List;
@@ -222,13 +223,18 @@ public final class DeferredSends {
         }
     }
 
-    /**
-     * Returns those of some sent messages that their queue's replicas have not confirmed, each with
-     * its queue.
-     */
-    public Map<Ulid, String> awaitingReplicas(Supplier<Set<Ulid>> ids) {
+    /** Throws if a message would be parked because this node knows no owner of its queue. */
+    public void checkOwner(Reservation send) {
+        ClusterQueues cluster = engine.clusterOf(send.name);
+        if (cluster != null && !send.name.equals(NO_QUEUE)) {
+            cluster.sends.parking().checkOwner(send.name);
+        }
+    }
+
+    /** Returns the sent messages that are still parked; see {@link Parking#unconfirmed}. */
+    public Map<Ulid, String> unconfirmed(Supplier<Set<Ulid>> all, Supplier<Set<Ulid>> ordered) {
         ClusterQueues cluster = engine.cluster();
-        return cluster == null ? Map.of() : cluster.sends.parking().awaitingReplicas(ids);
+        return cluster == null ? Map.of() : cluster.sends.parking().unconfirmed(all, ordered);
     }
 
     /** Reserves room after a restart, even beyond the limits. */
@@ -241,14 +247,18 @@ public final class DeferredSends {
      * Sends messages and stores a note, atomically. A message whose queue has been deleted becomes
      * a dead letter of {@link QueueEngineSettings#UNROUTABLE}.
      *
+     * @param age the milliseconds that the messages have waited; none has expired in them
      * @return the note's reference
      * @throws io.mpreg.api.MpregException if nothing was sent; the reservations remain
      */
-    public long send(List<Reservation> reservations, byte[] note) {
+    public long send(List<Reservation> reservations, byte[] note, long age) {
         Map<String, LiveQueue> pinned = new HashMap<>();
         long ref;
         try {
-            ref = atomic.send(reservations.stream().map(one -> member(one, pinned)).toList(), note);
+            ref =
+                    atomic.send(
+                            reservations.stream().map(one -> member(one, age, pinned)).toList(),
+                            note);
         } finally {
             pinned.values().forEach(LiveQueue::unpin);
         }
@@ -260,8 +270,9 @@ public final class DeferredSends {
         return ref;
     }
 
-    private AtomicSends.Member member(Reservation reservation, Map<String, LiveQueue> pinned) {
-        QueueMessage message = reservation.message;
+    private AtomicSends.Member member(
+            Reservation reservation, long age, Map<String, LiveQueue> pinned) {
+        QueueMessage message = TimeLeft.of(reservation.message, age);
         String name = reservation.name;
         QueueSend send =
                 new QueueSend(

@@ -1,7 +1,6 @@
 package io.mpreg.engine.transaction;
 
 import io.mpreg.api.Correlation;
-import io.mpreg.api.ErrorCode;
 import io.mpreg.api.Headers;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.queue.QueueMessage;
@@ -13,10 +12,10 @@ import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.gate.PrincipalHeader;
 import io.mpreg.engine.queue.DeferredSends;
 import io.mpreg.wire.transaction.DeferredForm;
+import io.mpreg.wire.transaction.TransientRefusals;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 
@@ -27,14 +26,6 @@ import java.util.function.Function;
  * <p><b>Threads.</b> Thread-safe. Every method may block.
  */
 final class OperationRunner {
-    private static final Set<ErrorCode> TRANSIENT =
-            Set.of(
-                    ErrorCode.LIMIT_REACHED,
-                    ErrorCode.UNAVAILABLE,
-                    ErrorCode.TIMED_OUT,
-                    ErrorCode.CANCELLED,
-                    ErrorCode.STORAGE,
-                    ErrorCode.STORAGE_FULL);
     private final DeferredSends queues;
     private final OperationTargets targets;
     private final Function<Caller, ClientContext> contexts;
@@ -46,11 +37,6 @@ final class OperationRunner {
         this.queues = queues;
         this.targets = targets;
         this.contexts = contexts;
-    }
-
-    /** Returns whether a later attempt may succeed. */
-    static boolean isTransient(MpregException failure) {
-        return TRANSIENT.contains(failure.code());
     }
 
     /** Returns whether an operation has a second phase. */
@@ -149,12 +135,14 @@ final class OperationRunner {
     /**
      * Runs the first phase, and returns the reference of the note that is stored with the messages.
      *
+     * @param age the milliseconds that the messages have waited; none has expired in them
      * @param refused receives the invalidations that can never succeed
      */
     long store(
             Caller sender,
             List<AdmittedOperation> operations,
             byte[] note,
+            long age,
             BiConsumer<DeferredOperation, MpregException> refused) {
         List<DeferredSends.Reservation> sends = new ArrayList<>();
         for (AdmittedOperation one : operations) {
@@ -163,14 +151,14 @@ final class OperationRunner {
                 try {
                     targets.invalidate(contexts.apply(sender), invalidation);
                 } catch (MpregException e) {
-                    if (isTransient(e)) {
+                    if (TransientRefusals.includes(e)) {
                         throw e;
                     }
                     refused.accept(invalidation, e);
                 }
             }
         }
-        return queues.send(sends, note);
+        return queues.send(sends, note, age);
     }
 
     /** Runs the second phase of an operation, if it has one. */

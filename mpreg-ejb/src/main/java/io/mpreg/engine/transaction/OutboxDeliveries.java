@@ -7,6 +7,7 @@ import io.mpreg.api.queue.Durability;
 import io.mpreg.api.transaction.DeferredOperation;
 import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.queue.DeferredSends;
+import io.mpreg.wire.transaction.TransientRefusals;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -21,6 +22,7 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Delivers operations that have committed elsewhere, once each. The ids of the first phase are
@@ -66,7 +68,7 @@ final class OutboxDeliveries {
                         admitted.stream()
                                 .filter(one -> !refusals.byId.containsKey(one.operation().id()))
                                 .count());
-                holdUnreplicated(batch.values(), refusals);
+                holdParked(batch.values(), refusals);
             } finally {
                 admitted.forEach(AdmittedOperation::release);
                 unclaim(batch.keySet());
@@ -104,7 +106,12 @@ final class OutboxDeliveries {
     private AdmittedOperation admitNew(Caller sender, DeferredOperation operation) {
         AdmittedOperation admitted = runner.admit(sender, operation);
         try {
-            admitted.sends().forEach(send -> store.checkMajority(send, false));
+            for (DeferredSends.Reservation send : admitted.sends()) {
+                store.checkMajority(send, false);
+                if (isOrdered(operation)) {
+                    store.checkOwner(send);
+                }
+            }
         } catch (MpregException e) {
             admitted.release();
             throw e;
@@ -112,14 +119,16 @@ final class OutboxDeliveries {
         return admitted;
     }
 
-    /* A row stays in its outbox until a majority has its message. Its return is a duplicate. */
-    private void holdUnreplicated(Collection<DeferredOperation> operations, Refusals refusals) {
+    /*
+     * A row stays in its outbox until a majority has its message. With an ordering key it stays
+     * until the owner has it, because other servers send the key's next row when it is gone. Its
+     * return is a duplicate.
+     */
+    private void holdParked(Collection<DeferredOperation> operations, Refusals refusals) {
         Map<Ulid, String> queues =
-                store.awaitingReplicas(
-                        () ->
-                                operations.stream()
-                                        .flatMap(one -> messageId(one).stream())
-                                        .collect(Collectors.toSet()));
+                store.unconfirmed(
+                        () -> messageIds(operations.stream()),
+                        () -> messageIds(operations.stream().filter(OutboxDeliveries::isOrdered)));
         for (DeferredOperation one : operations) {
             String queue = messageId(one).map(queues::get).orElse(null);
             if (queue != null && !refusals.byId.containsKey(one.id())) {
@@ -129,10 +138,21 @@ final class OutboxDeliveries {
                                 ErrorCode.UNAVAILABLE,
                                 "only this node has the message so far, because queue '"
                                         + queue
-                                        + "' is full or has no majority; deliver it again later",
+                                        + "' is full or out of reach; deliver it again later",
                                 Map.of("queue", queue, "uncertain", true)));
             }
         }
+    }
+
+    private static Set<Ulid> messageIds(Stream<DeferredOperation> operations) {
+        return operations.flatMap(one -> messageId(one).stream()).collect(Collectors.toSet());
+    }
+
+    private static boolean isOrdered(DeferredOperation operation) {
+        return operation instanceof DeferredOperation.Send send
+                ? send.message().orderingKey().isPresent()
+                : operation instanceof DeferredOperation.SendVia routed
+                        && routed.message().orderingKey().isPresent();
     }
 
     private static Optional<Ulid> messageId(DeferredOperation operation) {
@@ -163,6 +183,7 @@ final class OutboxDeliveries {
                             sender,
                             admitted,
                             TransactionNotes.delivered(source(sender), done),
+                            0,
                             refusals::add);
         } catch (MpregException e) {
             if (e.code() == ErrorCode.PAYLOAD_TOO_LARGE) {
@@ -281,7 +302,7 @@ final class OutboxDeliveries {
 
         void add(DeferredOperation operation, MpregException refusal) {
             byId.put(operation.id(), refusal);
-            if (OperationRunner.isTransient(refusal)) {
+            if (TransientRefusals.includes(refusal)) {
                 byTarget.put(target(operation), refusal);
             }
         }

@@ -9,6 +9,8 @@ import io.mpreg.api.transaction.UndecidedTransaction;
 import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.log.LogText;
 import io.mpreg.engine.queue.DeferredSends;
+import io.mpreg.wire.transaction.TimeLeft;
+import io.mpreg.wire.transaction.TransientRefusals;
 import java.lang.System.Logger;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -56,7 +58,8 @@ final class PreparedTransaction {
     /**
      * The services that all transactions of a node share.
      *
-     * @param dropped counts the committed operations that their system has refused for good
+     * @param dropped counts the committed operations that have expired, or that their system has
+     *     refused for good
      */
     record Services(
             OperationRunner runner,
@@ -78,6 +81,10 @@ final class PreparedTransaction {
 
     private long bytes;
     private int dispatched;
+
+    /** The time from which its messages age, once it has committed. */
+    private long committedAt;
+
     private volatile State state = State.PREPARED;
     private volatile @Nullable UndecidedTransaction held;
 
@@ -90,6 +97,7 @@ final class PreparedTransaction {
         this.id = id;
         this.sender = sender;
         this.since = since;
+        this.committedAt = since;
         this.services = services;
     }
 
@@ -184,22 +192,30 @@ final class PreparedTransaction {
     }
 
     /**
-     * Commits, or continues a commit.
+     * Commits, or continues a commit. The client of an undecided or recovered transaction has
+     * committed long ago, so its messages age from their preparation.
      *
+     * @param now the time in milliseconds since 1970
      * @return the failure that delays the rest, if any
      * @throws MpregException if the decision cannot be stored
      */
-    synchronized Optional<MpregException> commit() {
+    synchronized Optional<MpregException> commit(long now) {
         if (state == State.ROLLED_BACK) {
             throw conflict(id, state);
         }
+        if (state == State.PREPARED && held == null) {
+            committedAt = now;
+        }
+        long age = now - committedAt;
         if (state == State.PREPARED || state == State.DECIDED) {
+            operations.removeIf(one -> dropIfExpired(one, age));
             try {
                 notes.add(
                         services.runner.store(
                                 sender,
                                 operations,
                                 TransactionNotes.committed(id, true),
+                                age,
                                 this::drop));
             } catch (MpregException e) {
                 if (state == State.PREPARED) {
@@ -212,10 +228,14 @@ final class PreparedTransaction {
         }
         for (; dispatched < operations.size(); dispatched++) {
             DeferredOperation operation = operations.get(dispatched).operation();
+            if (!OperationRunner.isDispatched(operation)
+                    || dropIfExpired(operations.get(dispatched), age)) {
+                continue;
+            }
             try {
-                services.runner.dispatch(sender, operation);
+                services.runner.dispatch(sender, TimeLeft.of(operation, age));
             } catch (MpregException e) {
-                if (OperationRunner.isTransient(e)) {
+                if (TransientRefusals.includes(e)) {
                     return Optional.of(e);
                 }
                 drop(operation, e);
@@ -227,6 +247,15 @@ final class PreparedTransaction {
             end(State.COMMITTED);
         }
         return Optional.empty();
+    }
+
+    private boolean dropIfExpired(AdmittedOperation one, long age) {
+        if (!TimeLeft.isExpired(one.operation(), age)) {
+            return false;
+        }
+        one.release();
+        drop(one.operation(), MpregException.of(ErrorCode.TIMED_OUT, "its time to live has ended"));
+        return true;
     }
 
     private void drop(DeferredOperation operation, MpregException refusal) {

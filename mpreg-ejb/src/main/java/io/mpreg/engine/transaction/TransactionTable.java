@@ -144,7 +144,7 @@ final class TransactionTable {
     }
 
     void commit(PreparedTransaction transaction) {
-        Optional<MpregException> delay = transaction.commit();
+        Optional<MpregException> delay = transaction.commit(platform.clock().millis());
         Open entry = open.get(transaction.id);
         if (delay.isEmpty()) {
             end(transaction, committed);

@@ -214,6 +214,25 @@ class PreparedTransactionTest {
     }
 
     @Test
+    void theMessagesOfAnUndecidedTransactionAgeFromTheirPreparation() {
+        Duration brief = Duration.ofSeconds(2);
+        Ulid id =
+                node.prepare(
+                        node.deferred.send("a", QueueMessage.of("stale").timeToLive(brief)),
+                        node.deferred.publish(Publication.on("news").timeToLive(brief)),
+                        node.deferred.send(
+                                "a", QueueMessage.of("fresh").timeToLive(Duration.ofSeconds(12))));
+        node.restart();
+        node.advance(10);
+        node.transactions.commit(id);
+        assertThat(node.waiting("a")).hasSize(1);
+        assertThat(node.client.topics().latest("news", 1)).isEmpty();
+        assertThat(node.metric("transactions.dropped")).isEqualTo(2);
+        node.advance(3);
+        assertThat(node.waiting("a")).isEmpty();
+    }
+
+    @Test
     void aCallPastItsDeadlineIsDroppedAndCounted() {
         Ulid id =
                 node.prepare(

@@ -130,18 +130,30 @@ public final class Parking {
         }
     }
 
+    /** Throws if a queue exists or may exist, and this node knows no owner of it. */
+    public void checkOwner(String target) {
+        QueueLocation location = directory.locate(target);
+        if (location.owner() == null && location.state() != QueueLocation.State.ABSENT) {
+            throw location.refusal(target, false);
+        }
+    }
+
     /**
-     * Returns those of some messages that wait here for a queue that is or may be replicated, each
-     * with its queue.
+     * Returns those of some messages that wait here, each with its queue.
+     *
+     * @param all the messages that count if their queue is or may be replicated
+     * @param ordered those of them that count for any queue
      */
-    public Map<Ulid, String> awaitingReplicas(Supplier<Set<Ulid>> ids) {
+    public Map<Ulid, String> unconfirmed(Supplier<Set<Ulid>> all, Supplier<Set<Ulid>> ordered) {
         Map<Ulid, String> found = new HashMap<>();
         byTarget.forEach(
                 (target, parked) -> {
-                    QueueLocation location = directory.locate(target);
-                    if ((location.replicated() || location.state() == QueueLocation.State.UNKNOWN)
-                            && parked.size() > 0) {
-                        Set<Ulid> wanted = ids.get();
+                    if (parked.size() > 0) {
+                        QueueLocation location = directory.locate(target);
+                        boolean replicated =
+                                location.replicated()
+                                        || location.state() == QueueLocation.State.UNKNOWN;
+                        Set<Ulid> wanted = (replicated ? all : ordered).get();
                         parked.queue
                                 .call(state -> QueueContents.held(state, wanted))
                                 .keySet()
