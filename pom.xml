@@ -67,6 +67,7 @@
     <weld.version>5.1.6.Final</weld.version>
     <derby.version>10.16.1.1</derby.version>
     <h2.version>2.3.232</h2.version>
+    <mariadb.version>3.5.3</mariadb.version>
     <postgresql.version>42.7.13</postgresql.version>
     <jmh.version>1.37</jmh.version>
     <jnats.version>2.21.5</jnats.version>
@@ -220,6 +221,11 @@
         <groupId>org.postgresql</groupId>
         <artifactId>postgresql</artifactId>
         <version>${postgresql.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.mariadb.jdbc</groupId>
+        <artifactId>mariadb-java-client</artifactId>
+        <version>${mariadb.version}</version>
       </dependency>
       <dependency>
         <groupId>io.nats</groupId>

@@ -23,7 +23,8 @@ public final class TableSeeds implements SeedSource {
     private static final int TIMEOUT_SECONDS = 5;
     private static final String CREATE =
             "CREATE TABLE MPREG_MEMBERS (CLUSTER_ID VARCHAR(64) NOT NULL, NODE_URL VARCHAR(255) NOT NULL, PRIMARY KEY (CLUSTER_ID, NODE_URL))";
-    private static final String SELECT = "SELECT NODE_URL FROM MPREG_MEMBERS WHERE CLUSTER_ID = ?";
+    private static final String SELECT =
+            "SELECT CLUSTER_ID, NODE_URL FROM MPREG_MEMBERS WHERE CLUSTER_ID = ?";
     private static final String INSERT =
             "INSERT INTO MPREG_MEMBERS (CLUSTER_ID, NODE_URL) VALUES (?, ?)";
     private static final String DELETE =
@@ -53,6 +54,8 @@ public final class TableSeeds implements SeedSource {
             connection.setAutoCommit(true);
             List<Seed> seeds = selectOrCreate(connection);
             if (!left && !seeds.contains(Seed.of(self))) {
+                // The collation may take a row of this URL in another cluster for the same.
+                update(connection, DELETE, cluster, self.toString());
                 update(connection, INSERT, cluster, self.toString());
             }
             return seeds;
@@ -85,11 +88,19 @@ public final class TableSeeds implements SeedSource {
         } catch (SQLException missing) {
             try {
                 update(connection, CREATE);
-            } catch (SQLException e) {
-                LOG.log(
-                        Level.DEBUG,
-                        "MPREG_MEMBERS was not created; another node may have been first",
-                        e);
+            } catch (SQLException notCreated) {
+                // Another node may have been first.
+                try {
+                    return select(connection);
+                } catch (SQLException e) {
+                    throw new SQLException(
+                            "MPREG_MEMBERS can be neither created ("
+                                    + notCreated.getMessage()
+                                    + ") nor read ("
+                                    + e.getMessage()
+                                    + ")",
+                            e);
+                }
             }
             return select(connection);
         }
@@ -102,8 +113,12 @@ public final class TableSeeds implements SeedSource {
             statement.setString(1, cluster);
             try (ResultSet rows = statement.executeQuery()) {
                 while (rows.next()) {
+                    // MySQL and SQL Server ignore case by default.
+                    if (!cluster.equals(rows.getString(1))) {
+                        continue;
+                    }
                     try {
-                        seeds.add(Seed.of(Seed.parse(rows.getString(1))));
+                        seeds.add(Seed.of(Seed.parse(rows.getString(2))));
                     } catch (IllegalArgumentException e) {
                         LOG.log(Level.DEBUG, "a row of MPREG_MEMBERS has no valid URL", e);
                     }

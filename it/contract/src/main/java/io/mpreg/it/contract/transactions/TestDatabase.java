@@ -47,7 +47,7 @@ record TestDatabase(Class<? extends DataSource> dataSource, String url, String u
         }
     }
 
-    /** Starts a PostgreSQL database; empty if PostgreSQL is not installed. */
+    /** Starts a PostgreSQL database; empty if PostgreSQL is not installed, except in CI. */
     static Optional<TestDatabase> postgresql() {
         try {
             Process script =
@@ -65,6 +65,9 @@ record TestDatabase(Class<? extends DataSource> dataSource, String url, String u
             }
             if (script.onExit().join().exitValue() != NOT_INSTALLED) {
                 throw new IOException(new String(script.getErrorStream().readAllBytes(), UTF_8));
+            }
+            if (System.getenv("CI") != null) {
+                throw new IOException("it is not installed");
             }
             System.out.println(
                     "Skipping the tests with PostgreSQL: it is not installed (apt-get install postgresql)");
