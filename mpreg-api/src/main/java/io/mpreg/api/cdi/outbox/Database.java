@@ -60,7 +60,7 @@ final class Database {
 
     /** Runs work in the caller's JTA transaction. */
     <T> T joined(Work<T> work) {
-        try (Connection connection = source().getConnection()) {
+        try (Connection connection = connect()) {
             if (outsideJta) {
                 throw failures.misconfigured(
                         "does not take part in JTA transactions; name the application's JTA data source",
@@ -74,7 +74,7 @@ final class Database {
 
     /** Runs work in a local transaction. The calling thread must have no JTA transaction. */
     <T> T local(Work<T> work) {
-        try (Connection connection = source().getConnection()) {
+        try (Connection connection = connect()) {
             connection.setAutoCommit(false);
             try {
                 T result = work.run(connection);
@@ -90,6 +90,16 @@ final class Database {
         }
     }
 
+    private Connection connect() {
+        try {
+            return source().getConnection();
+        } catch (SQLException e) {
+            // The server may have replaced the data source.
+            setup.set(null);
+            throw failures.unusable(e, dialect);
+        }
+    }
+
     private static void rollBack(Connection connection, Throwable cause) {
         try {
             connection.rollback();
@@ -101,10 +111,9 @@ final class Database {
 
     private MpregException failed(SQLException failure) {
         // Only a schema error repeats the checks, for which an exhausted pool has no connection.
-        if (SqlFailures.isSchemaError(failure)) {
+        if (SqlErrors.isSchemaError(failure, dialect)) {
             checked = false;
         }
-        // The server may have replaced the data source.
         setup.set(null);
         return failures.translate(failure, dialect);
     }
@@ -197,7 +206,7 @@ final class Database {
                     "SEQ, ID, APPLICATION, ORIGIN, DESTINATION, CREATED, ATTEMPTS, REFUSAL, CALLER, BODY");
             ensure(connection, "MPREG_INBOX", "ID, RECEIVER, EXPIRES");
         } catch (SQLException e) {
-            throw failures.translate(e, dialect);
+            throw failures.unusable(e, dialect);
         }
     }
 
@@ -206,7 +215,7 @@ final class Database {
         if (missing.isEmpty()) {
             return;
         }
-        if (dialect == Dialect.OTHER) {
+        if (!dialect.createsTables()) {
             throw failures.noTables(missing.get(), dialect);
         }
         try (Statement statement = connection.createStatement()) {
@@ -222,19 +231,21 @@ final class Database {
             // Another server may have created it meanwhile.
             if (probe(connection, table, columns).isPresent()) {
                 e.addSuppressed(missing.get());
-                throw failures.noTables(e, dialect);
+                throw SqlErrors.isTransient(e)
+                        ? failures.unusable(e, dialect)
+                        : failures.noTables(e, dialect);
             }
         }
     }
 
     /** Returns the error that a query of the columns causes, if any. */
-    private static Optional<SQLException> probe(Connection connection, String table, String columns)
+    private Optional<SQLException> probe(Connection connection, String table, String columns)
             throws SQLException {
         try (Statement statement = connection.createStatement()) {
             statement.execute("SELECT " + columns + " FROM " + table + " WHERE 1 = 0");
             return Optional.empty();
         } catch (SQLException e) {
-            if (!SqlFailures.isSchemaError(e)) {
+            if (!SqlErrors.isSchemaError(e, dialect)) {
                 throw e;
             }
             return Optional.of(e);

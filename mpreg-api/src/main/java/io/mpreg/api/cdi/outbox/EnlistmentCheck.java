@@ -38,7 +38,8 @@ record EnlistmentCheck(InboxTable inbox, Executor context, TrialTransaction tria
 
     private boolean insert(DataSource source, Ulid id) throws SQLException {
         try (Connection connection = source.getConnection()) {
-            return inbox.insert(connection, "mpreg.enlistment-check", "", id);
+            return inbox.insert(
+                    connection, Dialect.of(connection), "mpreg.enlistment-check", "", id);
         }
     }
 }

@@ -1,64 +1,167 @@
 package io.mpreg.api.cdi.outbox;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.mpreg.api.Ulid;
 import io.mpreg.wire.Millis;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HexFormat;
+import java.util.List;
 
 /**
  * The table {@code MPREG_INBOX}, with the messages that each consumer group has processed.
+ *
+ * <p>{@code RECEIVER} holds the names of queue and group. It holds their digest instead if they do
+ * not fit, or if the column's collation takes them for another group's that has the same message.
  *
  * @param clock the wall clock
  * @param retention the time for which a row is kept
  */
 record InboxTable(InstantSource clock, Duration retention) {
 
-    /** The span of expiry times that one purge deletes, which bounds its transaction. */
-    private static final long PURGE_SPAN_MS = 60_000;
+    private static final int RECEIVER_LENGTH = 512;
+    private static final int PURGE_ROWS = 500;
+    private static final int PURGE_TIMEOUT_S = 5;
+
+    private record Key(String id, String receiver) {}
 
     /**
      * Records a message. The insert waits for another transaction that has recorded the same one.
      *
      * @return false if the group has processed it already
      */
-    boolean insert(Connection connection, String queue, String group, Ulid id) throws SQLException {
+    boolean insert(Connection connection, Dialect dialect, String queue, String group, Ulid id)
+            throws SQLException {
+        String receiver = group.isEmpty() ? queue : queue + " " + group;
+        long expires = clock.millis() + Millis.of(retention);
+        if (fits(receiver, dialect)) {
+            Key key = new Key(id.toString(), receiver);
+            if (insert(connection, dialect, key, expires)) {
+                return true;
+            }
+            // PostgreSQL allows no query now, and needs none: it compares texts exactly.
+            if (!dialect.survivesFailure() || !isTakenByAnother(connection, key)) {
+                return false;
+            }
+            // The other group's row leads to the digest, so it must last as long.
+            extend(connection, key, expires);
+        }
+        return insert(connection, dialect, new Key(id.toString(), digest(receiver)), expires);
+    }
+
+    private static boolean fits(String receiver, Dialect dialect) {
+        return dialect.length(receiver) <= RECEIVER_LENGTH
+                && (dialect != Dialect.POSTGRESQL || receiver.indexOf('\0') < 0);
+    }
+
+    /* No queue's name begins with this sign. */
+    private static String digest(String receiver) {
+        try {
+            byte[] hash = MessageDigest.getInstance("SHA-256").digest(receiver.getBytes(UTF_8));
+            return "#" + HexFormat.of().formatHex(hash);
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("every JVM has SHA-256", e);
+        }
+    }
+
+    private static boolean insert(Connection connection, Dialect dialect, Key key, long expires)
+            throws SQLException {
         try (PreparedStatement insert =
                 connection.prepareStatement(
                         "INSERT INTO MPREG_INBOX (ID, RECEIVER, EXPIRES) VALUES (?, ?, ?)")) {
-            insert.setString(1, id.toString());
-            insert.setString(2, group.isEmpty() ? queue : queue + " " + group);
-            insert.setLong(3, clock.millis() + Millis.of(retention));
+            bind(insert, 1, key);
+            insert.setLong(3, expires);
             insert.executeUpdate();
             return true;
         } catch (SQLException e) {
-            if (SqlFailures.isDuplicateKey(e)) {
+            if (SqlErrors.isDuplicateKey(e, dialect)) {
                 return false;
             }
             throw e;
         }
     }
 
-    /** Deletes the oldest expired rows, and returns whether there may be more. */
-    boolean purge(Connection connection) throws SQLException {
-        long now = clock.millis();
-        long until;
-        try (Statement query = connection.createStatement();
-                ResultSet oldest = query.executeQuery("SELECT MIN(EXPIRES) FROM MPREG_INBOX")) {
-            if (!oldest.next() || oldest.getLong(1) > now || oldest.wasNull()) {
-                return false;
+    /** Returns whether the row with this key has a name that only the collation finds equal. */
+    private static boolean isTakenByAnother(Connection connection, Key key) throws SQLException {
+        try (PreparedStatement query =
+                connection.prepareStatement(
+                        "SELECT RECEIVER FROM MPREG_INBOX WHERE ID = ? AND RECEIVER = ?")) {
+            bind(query, 1, key);
+            try (ResultSet row = query.executeQuery()) {
+                // Digests compare the names in UTF-8, as they have travelled to the database.
+                return row.next() && !digest(row.getString(1)).equals(digest(key.receiver()));
             }
-            until = Math.min(now, oldest.getLong(1) + PURGE_SPAN_MS);
         }
+    }
+
+    private static void extend(Connection connection, Key key, long expires) throws SQLException {
+        try (PreparedStatement update =
+                connection.prepareStatement(
+                        "UPDATE MPREG_INBOX SET EXPIRES = ? WHERE ID = ? AND RECEIVER = ? AND EXPIRES < ?")) {
+            update.setLong(1, expires);
+            bind(update, 2, key);
+            update.setLong(4, expires);
+            update.executeUpdate();
+        }
+    }
+
+    /**
+     * Deletes the oldest expired rows, and returns whether there may be more. It deletes them by
+     * their keys, because InnoDB locks every row that a search passes, and waits for the row of a
+     * running consumer among them.
+     */
+    boolean purge(Connection connection, Dialect dialect) throws SQLException {
+        long now = clock.millis();
+        List<Key> expired = expired(connection, dialect, now);
+        if (expired.isEmpty()) {
+            return false;
+        }
+        // Servers that purge at the same time take the locks in one order.
+        expired.sort(Comparator.comparing(Key::id).thenComparing(Key::receiver));
         try (PreparedStatement delete =
-                connection.prepareStatement("DELETE FROM MPREG_INBOX WHERE EXPIRES <= ?")) {
-            delete.setLong(1, until);
-            delete.executeUpdate();
+                connection.prepareStatement(
+                        "DELETE FROM MPREG_INBOX WHERE ID = ? AND RECEIVER = ? AND EXPIRES <= ?")) {
+            delete.setQueryTimeout(PURGE_TIMEOUT_S);
+            for (Key key : expired) {
+                bind(delete, 1, key);
+                delete.setLong(3, now);
+                delete.addBatch();
+            }
+            delete.executeBatch();
         }
-        return until < now;
+        return expired.size() == PURGE_ROWS;
+    }
+
+    private static List<Key> expired(Connection connection, Dialect dialect, long now)
+            throws SQLException {
+        try (PreparedStatement query =
+                connection.prepareStatement(
+                        "SELECT ID, RECEIVER FROM MPREG_INBOX WHERE EXPIRES <= ? ORDER BY EXPIRES"
+                                + dialect.limit(PURGE_ROWS))) {
+            query.setQueryTimeout(PURGE_TIMEOUT_S);
+            query.setMaxRows(PURGE_ROWS);
+            query.setLong(1, now);
+            try (ResultSet rows = query.executeQuery()) {
+                List<Key> keys = new ArrayList<>();
+                while (rows.next()) {
+                    keys.add(new Key(rows.getString(1), rows.getString(2)));
+                }
+                return keys;
+            }
+        }
+    }
+
+    private static void bind(PreparedStatement statement, int index, Key key) throws SQLException {
+        statement.setString(index, key.id());
+        statement.setString(index + 1, key.receiver());
     }
 }

@@ -65,7 +65,7 @@ public final class JdbcOutbox {
                         dataSource,
                         this::runApart,
                         new EnlistmentCheck(inbox, application.context(), trial)::isOutsideJta);
-        this.relay = new OutboxRelay(database, table);
+        this.relay = new OutboxRelay(database, table, threads::millis);
         this.loop = new RelayLoop(application.context(), this::step);
         this.nextRelease = threads.millis();
         this.nextPurge = nextRelease;
@@ -134,7 +134,9 @@ public final class JdbcOutbox {
      * @return false if it has done so before; the transaction must then be rolled back
      */
     public boolean claim(String queue, String group, Ulid messageId) {
-        return database.joined(connection -> inbox.insert(connection, queue, group, messageId));
+        return database.joined(
+                connection ->
+                        inbox.insert(connection, database.dialect(), queue, group, messageId));
     }
 
     private Optional<TransactionClient> reachable(Identity caller) {
@@ -150,27 +152,33 @@ public final class JdbcOutbox {
         LOG.log(System.Logger.Level.DEBUG, "an operation is left to the relay", failure);
     }
 
-    private boolean step() {
+    private long step() {
         long now = threads.millis();
         if (now >= nextRelease) {
             nextRelease = now + HOLD_MS;
             relay.releaseHeld();
         }
-        boolean more = node.connectedClient().isPresent() && relay.relay(this::deliver);
+        boolean connected = node.connectedClient().isPresent();
+        boolean more = connected && relay.relay(this::deliver);
         if (more) {
             silent = false;
         }
         if (now >= nextPurge) {
-            if (database.local(inbox::purge)) {
-                return true;
-            }
+            // A purge that keeps failing must not slow the relay down.
             nextPurge = now + HOUSEKEEPING_MS;
+            if (database.local(connection -> inbox.purge(connection, database.dialect()))) {
+                nextPurge = now;
+                return 0;
+            }
         }
         if (now >= nextCount) {
             nextCount = now + HOUSEKEEPING_MS;
             reportStuck();
         }
-        return more;
+        if (more) {
+            return 0;
+        }
+        return connected ? relay.pauseMs() : Long.MAX_VALUE;
     }
 
     private Map<Ulid, MpregException> deliver(Identity caller, List<DeferredOperation> operations) {

@@ -2,10 +2,12 @@ package io.mpreg.api.cdi.outbox;
 
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
+import io.mpreg.api.MpregStorageException;
 import io.mpreg.api.Ulid;
-import io.mpreg.api.cdi.outbox.OutboxTable.Row;
+import io.mpreg.api.cdi.outbox.OutboxRow.Head;
 import io.mpreg.api.spi.Identity;
 import io.mpreg.api.transaction.DeferredOperation;
+import io.mpreg.wire.transaction.TimeLeft;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -14,10 +16,13 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.LongSupplier;
 
 /**
  * The transfer of committed rows to the node. One local transaction locks a batch, delivers it and
  * deletes it. A crash leaves the rows, and the node recognises their ids when they come again.
+ * Another node would not, so a row stays with its server as long as that server works.
  *
  * <p><b>Threads.</b> Not thread-safe.
  */
@@ -27,6 +32,12 @@ final class OutboxRelay {
 
     /** The most destinations that are held back singly. Beyond that, all rows wait. */
     private static final int MAX_HELD = 500;
+
+    /** The rows that a search returns while they are large. InnoDB reads a body to measure it. */
+    private static final int LARGE_ROWS = 16;
+
+    /** The time in which the other servers' relays notice that the database is back. */
+    private static final long RECOVERY_MS = 2 * RelayLoop.MAX_RETRY_MS;
 
     private static final Set<ErrorCode> FINAL =
             Set.of(
@@ -43,12 +54,29 @@ final class OutboxRelay {
 
     private final Database database;
     private final OutboxTable table;
+    private final LongSupplier millis;
+    private final KeyOrder order;
     private final Set<String> held = new HashSet<>();
     private Set<String> heldBefore = Set.of();
 
-    OutboxRelay(Database database, OutboxTable table) {
+    /** The rows whose messages the node has, but their queues not yet, in the order of locking. */
+    private final Set<Long> parked = new TreeSet<>();
+
+    private boolean renewalDue;
+    private int limit = OutboxTable.BATCH_ROWS;
+    private long takeoverFrom = Long.MIN_VALUE;
+    private long pauseMs = Long.MAX_VALUE;
+
+    /**
+     * Creates the relay.
+     *
+     * @param millis a monotonic clock
+     */
+    OutboxRelay(Database database, OutboxTable table, LongSupplier millis) {
         this.database = database;
         this.table = table;
+        this.millis = millis;
+        this.order = new KeyOrder(database, table, millis);
     }
 
     /** The node, as the relay sees it. */
@@ -69,60 +97,112 @@ final class OutboxRelay {
     void releaseHeld() {
         heldBefore = Set.copyOf(held);
         held.clear();
+        renewalDue = true;
+    }
+
+    /** Returns the most milliseconds to wait after the last search has found nothing. */
+    long pauseMs() {
+        return pauseMs;
     }
 
     /** Relays one batch, and returns whether there may be more. */
     boolean relay(Receiver node) {
-        return held.size() < MAX_HELD && database.local(connection -> relayBatch(connection, node));
+        long now = millis.getAsLong();
+        Set<String> except = new HashSet<>(order.paused(now));
+        except.addAll(held);
+        pauseMs = order.nextMs(now);
+        try {
+            if (renewalDue && !parked.isEmpty()) {
+                database.local(connection -> table.renew(connection, List.copyOf(parked)))
+                        .forEach(parked::remove);
+            }
+            renewalDue = false;
+            return except.size() < MAX_HELD
+                    && database.local(connection -> relayBatch(connection, node, except, now));
+        } catch (MpregStorageException e) {
+            // Rows that have aged while the database was away do not prove their server dead.
+            takeoverFrom = millis.getAsLong() + RECOVERY_MS;
+            throw e;
+        }
     }
 
-    private boolean relayBatch(Connection connection, Receiver node) throws SQLException {
-        List<Row> due = table.due(connection, database.dialect(), held);
-        List<Row> locked = table.lock(connection, due);
-        List<Row> taken = new ArrayList<>();
+    private boolean relayBatch(Connection connection, Receiver node, Set<String> except, long now)
+            throws SQLException {
+        List<Head> due =
+                table.due(connection, database.dialect(), now >= takeoverFrom, except, limit);
+        List<OutboxRow> batch = table.read(connection, due);
+        limit =
+                batch.size() < Math.min(due.size(), LARGE_ROWS)
+                        ? LARGE_ROWS
+                        : OutboxTable.BATCH_ROWS;
+        List<OutboxRow> locked = table.lock(connection, order.ready(connection, batch, held));
+        List<OutboxRow> finished = new ArrayList<>();
         int start = 0;
         for (int end = 1; end <= locked.size(); end++) {
-            if (end == locked.size()
-                    || !locked.get(end).caller().equals(locked.get(start).caller())) {
-                taken.addAll(deliver(connection, node, locked.subList(start, end)));
+            if (end == locked.size() || !locked.get(end).caller.equals(locked.get(start).caller)) {
+                finished.addAll(deliver(connection, node, locked.subList(start, end)));
                 start = end;
             }
         }
-        table.delete(connection, taken);
+        table.delete(connection, finished);
         return !due.isEmpty();
     }
 
-    /** Delivers rows of one caller, and returns those that the node has taken. */
-    private List<Row> deliver(Connection connection, Receiver node, List<Row> rows)
+    /**
+     * Delivers rows of one caller, and returns those that the node has taken or that have expired.
+     */
+    private List<OutboxRow> deliver(Connection connection, Receiver node, List<OutboxRow> rows)
             throws SQLException {
-        Map<Row, DeferredOperation> operations = new LinkedHashMap<>();
-        for (Row row : rows) {
-            if (held.contains(row.destination())) {
+        long now = table.clock().millis();
+        Map<OutboxRow, DeferredOperation> operations = new LinkedHashMap<>();
+        List<OutboxRow> finished = new ArrayList<>();
+        for (OutboxRow row : rows) {
+            if (held.contains(row.head.destination())) {
                 continue;
             }
-            try {
-                operations.put(row, DeferredOperation.fromBytes(row.body()));
-            } catch (MpregException e) {
-                setAside(connection, row, e);
+            if (row.damage().isPresent()) {
+                setAside(connection, row.head, row.damage().get());
+                continue;
             }
-        }
-        List<Row> taken = new ArrayList<>();
-        if (operations.isEmpty()) {
-            return taken;
+            long age = now - row.operation().id().millis();
+            if (TimeLeft.isExpired(row.operation(), age)) {
+                finished.add(row);
+            } else {
+                operations.put(row, TimeLeft.of(row.operation(), age));
+            }
         }
         Map<Ulid, MpregException> refusals =
-                node.deliver(rows.get(0).caller(), List.copyOf(operations.values()));
-        for (Map.Entry<Row, DeferredOperation> entry : operations.entrySet()) {
-            MpregException refusal = refusals.get(entry.getValue().id());
+                operations.isEmpty()
+                        ? Map.of()
+                        : node.deliver(rows.get(0).caller, List.copyOf(operations.values()));
+        reportExpired(finished);
+        List<Long> newlyParked = new ArrayList<>();
+        for (OutboxRow row : operations.keySet()) {
+            MpregException refusal = refusals.get(row.operation().id());
             if (refusal == null) {
-                taken.add(entry.getKey());
+                finished.add(row);
             } else if (isFinal(refusal)) {
-                setAside(connection, entry.getKey(), refusal);
+                setAside(connection, row.head, refusal);
             } else {
-                hold(entry.getKey().destination(), refusal);
+                hold(row.head.destination(), refusal);
+                if (Boolean.TRUE.equals(refusal.details().get("uncertain"))
+                        && parked.add(row.head.sequence())) {
+                    newlyParked.add(row.head.sequence());
+                }
             }
         }
-        return taken;
+        table.renew(connection, newlyParked);
+        return finished;
+    }
+
+    private static void reportExpired(List<OutboxRow> rows) {
+        if (!rows.isEmpty()) {
+            LOG.log(
+                    System.Logger.Level.WARNING,
+                    "the outbox drops {0} rows whose time to live has ended; the first is for {1}",
+                    rows.size(),
+                    rows.get(0).head.destination());
+        }
     }
 
     private void hold(String destination, MpregException refusal) {
@@ -135,7 +215,7 @@ final class OutboxRelay {
         }
     }
 
-    private void setAside(Connection connection, Row row, MpregException refusal)
+    private void setAside(Connection connection, Head row, MpregException refusal)
             throws SQLException {
         table.refuse(connection, row, describe(refusal));
         LOG.log(

@@ -1,16 +1,26 @@
 package io.mpreg.api.cdi.outbox;
 
+import io.mpreg.api.cdi.outbox.OutboxRow.Head;
 import io.mpreg.api.spi.Identity;
 import io.mpreg.api.transaction.DeferredOperation;
 import io.mpreg.wire.Millis;
+import java.nio.ByteBuffer;
+import java.nio.CharBuffer;
+import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -18,7 +28,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The table {@code MPREG_OUTBOX}, as one application on one server sees it.
+ * The table {@code MPREG_OUTBOX}, as one application on one server sees it. Rows are changed by
+ * their key only, because InnoDB locks every row that a search passes.
  *
  * @param owner the writer of new rows
  * @param clock the wall clock
@@ -26,29 +37,39 @@ import org.jspecify.annotations.Nullable;
  */
 record OutboxTable(RowOwner owner, InstantSource clock, Duration takeover) {
 
-    private static final int BATCH_ROWS = 200;
+    static final int BATCH_ROWS = 200;
+
     private static final int BATCH_BYTES = 256 * 1024;
     private static final int FETCH_ROWS = 25;
     private static final int NAME_LENGTH = 255;
-    private static final int REFUSAL_LENGTH = 1000;
-
-    /** A committed operation in its stored form. */
-    @SuppressWarnings("ArrayRecordComponent") // rows are never compared
-    record Row(long sequence, String destination, Identity caller, byte[] body) {}
+    private static final int REFUSAL_BYTES = 1000;
+    private static final String ROUTED = DeferredOperation.Kind.SEND_VIA + " ";
 
     static String fitName(String name) {
-        return fit(name, NAME_LENGTH);
+        return name.substring(0, Math.min(NAME_LENGTH, name.length())).replace('\0', ' ');
     }
 
-    private static String fit(String text, int length) {
-        return text.substring(0, Math.min(length, text.length())).replace('\0', ' ');
+    /* Some databases count a column's length in bytes. */
+    private static String fitRefusal(String text) {
+        CharBuffer rest = CharBuffer.wrap(text);
+        StandardCharsets.UTF_8.newEncoder().encode(rest, ByteBuffer.allocate(REFUSAL_BYTES), true);
+        return text.substring(0, rest.position());
+    }
+
+    /** Returns whether two sends may reach one queue. Only the node knows the queues of a topic. */
+    static boolean mayShareQueue(Head one, Head other) {
+        return one.destination().equals(other.destination()) || isRouted(one) || isRouted(other);
+    }
+
+    private static boolean isRouted(Head row) {
+        return row.destination().startsWith(ROUTED);
     }
 
     int insert(Connection connection, Identity caller, DeferredOperation operation)
             throws SQLException {
         try (PreparedStatement insert =
                 connection.prepareStatement(
-                        "INSERT INTO MPREG_OUTBOX (ID, APPLICATION, ORIGIN, DESTINATION, CREATED, BODY, CALLER) VALUES (?, ?, ?, ?, ?, ?, ?)")) {
+                        "INSERT INTO MPREG_OUTBOX (ID, APPLICATION, ORIGIN, DESTINATION, CREATED, CALLER, BODY) VALUES (?, ?, ?, ?, ?, ?, ?)")) {
             insert.setString(1, operation.id().toString());
             insert.setString(2, owner.application());
             insert.setString(3, owner.origin());
@@ -60,82 +81,176 @@ record OutboxTable(RowOwner owner, InstantSource clock, Duration takeover) {
                                             ? ""
                                             : " " + operation.target())));
             insert.setLong(5, clock.millis());
-            insert.setBytes(6, operation.toBytes());
-            insert.setString(7, caller.isNone() ? null : write(caller));
+            insert.setString(6, caller.isNone() ? null : writeCaller(caller));
+            // Oracle takes no short value after a long one.
+            insert.setBytes(7, operation.toBytes());
             return insert.executeUpdate();
         }
     }
 
-    /** Returns the oldest rows that are due, except those for the held destinations. */
-    List<Row> due(Connection connection, Dialect dialect, Set<String> held) throws SQLException {
+    /**
+     * Returns the oldest rows that are due, except those for some destinations.
+     *
+     * @param takesOver whether the old rows of other servers are due too
+     */
+    List<Head> due(
+            Connection connection,
+            Dialect dialect,
+            boolean takesOver,
+            Set<String> except,
+            int limit)
+            throws SQLException {
+        return heads(
+                connection,
+                dialect,
+                "(APPLICATION = ? AND ORIGIN = ? OR CREATED < ?)",
+                List.of(
+                        owner.application(),
+                        owner.origin(),
+                        takesOver ? clock.millis() - Millis.of(takeover) : 0L),
+                except,
+                limit);
+    }
+
+    /**
+     * Returns the oldest sends of any server that precede the last of some sends, and may share a
+     * queue with one of them.
+     */
+    List<Head> sendsBefore(
+            Connection connection, Dialect dialect, List<Head> sends, Set<String> except, int limit)
+            throws SQLException {
+        List<Object> values = new ArrayList<>(List.of(sends.get(sends.size() - 1).sequence()));
+        String related = "DESTINATION LIKE 'SEND%'";
+        if (sends.stream().noneMatch(OutboxTable::isRouted)) {
+            List<String> queues = sends.stream().map(Head::destination).distinct().toList();
+            related = "DESTINATION LIKE '" + ROUTED + "%' OR DESTINATION " + in(queues, values);
+        }
+        return heads(connection, dialect, "SEQ < ? AND (" + related + ")", values, except, limit);
+    }
+
+    /** Searches the rows that this server sends now, or would send after a takeover. */
+    private List<Head> heads(
+            Connection connection,
+            Dialect dialect,
+            String condition,
+            List<Object> arguments,
+            Set<String> except,
+            int limit)
+            throws SQLException {
+        List<Object> values = new ArrayList<>(List.of(owner.application(), owner.origin()));
+        values.addAll(arguments);
         String sql =
-                "SELECT SEQ, DESTINATION, CALLER, BODY FROM MPREG_OUTBOX WHERE REFUSAL IS NULL AND (APPLICATION = ? AND ORIGIN = ? OR (APPLICATION = ? OR ORIGIN = ?) AND CREATED < ?)"
-                        + (held.isEmpty()
+                "SELECT SEQ, DESTINATION, CREATED, "
+                        + dialect.size("BODY")
+                        + " FROM MPREG_OUTBOX WHERE REFUSAL IS NULL AND (APPLICATION = ? OR ORIGIN = ?) AND "
+                        + condition
+                        + (except.isEmpty()
                                 ? ""
-                                : " AND DESTINATION NOT IN (?"
-                                        + ", ?".repeat(held.size() - 1)
-                                        + ")")
+                                : " AND DESTINATION NOT " + in(List.copyOf(except), values))
                         + " ORDER BY SEQ"
-                        + dialect.limit(BATCH_ROWS);
+                        + dialect.limit(limit);
         try (PreparedStatement query = connection.prepareStatement(sql)) {
-            int index = 1;
-            for (String name :
-                    List.of(
-                            owner.application(),
-                            owner.origin(),
-                            owner.application(),
-                            owner.origin())) {
-                query.setString(index++, name);
-            }
-            query.setLong(index++, clock.millis() - Millis.of(takeover));
-            for (String destination : held) {
-                query.setString(index++, destination);
-            }
-            query.setMaxRows(BATCH_ROWS);
-            query.setFetchSize(FETCH_ROWS);
+            bind(query, values);
+            query.setMaxRows(limit);
+            query.setFetchSize(limit);
             try (ResultSet result = query.executeQuery()) {
-                List<Row> rows = new ArrayList<>();
-                long bytes = 0;
-                while (bytes < BATCH_BYTES && result.next()) {
-                    Row row =
-                            new Row(
+                List<Head> heads = new ArrayList<>();
+                while (result.next()) {
+                    heads.add(
+                            new Head(
                                     result.getLong(1),
                                     result.getString(2),
-                                    read(result.getString(3)),
-                                    result.getBytes(4));
-                    rows.add(row);
-                    bytes += row.body().length;
+                                    result.getLong(3),
+                                    result.getLong(4)));
                 }
-                return rows;
+                return heads;
             }
         }
     }
 
     /**
-     * Locks rows until the transaction ends, and returns those that no other relay has finished.
-     * Waiting for locked rows keeps their order, which skipping them would not.
+     * Reads one batch from the beginning of some rows, without those that are gone. The query names
+     * no further row, because a driver may receive a whole result whatever its fetch size.
      */
-    List<Row> lock(Connection connection, List<Row> rows) throws SQLException {
+    List<OutboxRow> read(Connection connection, List<Head> heads) throws SQLException {
+        Map<Long, Head> batch = new HashMap<>();
+        long planned = 0;
+        for (int i = 0; i < Math.min(heads.size(), BATCH_ROWS) && planned < BATCH_BYTES; i++) {
+            batch.put(heads.get(i).sequence(), heads.get(i));
+            planned += heads.get(i).size();
+        }
+        List<OutboxRow> rows = new ArrayList<>();
+        if (batch.isEmpty()) {
+            return rows;
+        }
+        List<Object> values = new ArrayList<>();
+        try (PreparedStatement query =
+                connection.prepareStatement(
+                        "SELECT SEQ, CALLER, BODY FROM MPREG_OUTBOX WHERE SEQ "
+                                + in(List.copyOf(batch.keySet()), values)
+                                + " ORDER BY SEQ")) {
+            bind(query, values);
+            // Without sizes, only this loop bounds the batch.
+            query.setFetchSize(planned == 0 ? FETCH_ROWS : batch.size());
+            try (ResultSet result = query.executeQuery()) {
+                long bytes = 0;
+                while (bytes < BATCH_BYTES && result.next()) {
+                    Head head = Objects.requireNonNull(batch.get(result.getLong(1)));
+                    Identity caller = readCaller(result.getString(2));
+                    // Oracle gives null for an empty value.
+                    byte[] body = Objects.requireNonNullElse(result.getBytes(3), new byte[0]);
+                    rows.add(new OutboxRow(head, caller, body));
+                    bytes += body.length;
+                }
+            }
+        }
+        return rows;
+    }
+
+    /**
+     * Locks rows until the transaction ends, and returns those before the first that another relay
+     * has finished or renewed. Waiting for locked rows keeps their order, which skipping them would
+     * not.
+     */
+    List<OutboxRow> lock(Connection connection, List<OutboxRow> rows) throws SQLException {
         int[] counts =
-                forEach(
+                count(
                         connection,
-                        "UPDATE MPREG_OUTBOX SET ATTEMPTS = ATTEMPTS + 1 WHERE SEQ = ? AND REFUSAL IS NULL",
-                        rows);
+                        "UPDATE MPREG_OUTBOX SET ATTEMPTS = ATTEMPTS + 1 WHERE SEQ = ? AND CREATED = ? AND REFUSAL IS NULL",
+                        rows.stream()
+                                .map(row -> List.of(row.head.sequence(), row.head.created()))
+                                .toList());
+        return rows.subList(0, (int) Arrays.stream(counts).takeWhile(count -> count > 0).count());
+    }
+
+    /** Makes rows this server's own and postpones their takeover. Returns those that are gone. */
+    List<Long> renew(Connection connection, List<Long> sequences) throws SQLException {
+        long now = clock.millis();
+        int[] counts =
+                count(
+                        connection,
+                        "UPDATE MPREG_OUTBOX SET APPLICATION = ?, ORIGIN = ?, CREATED = ?, ATTEMPTS = ATTEMPTS + 1 WHERE SEQ = ? AND REFUSAL IS NULL",
+                        sequences.stream()
+                                .map(one -> List.of(owner.application(), owner.origin(), now, one))
+                                .toList());
         return IntStream.range(0, counts.length)
-                .filter(i -> counts[i] != 0)
-                .mapToObj(rows::get)
+                .filter(i -> counts[i] == 0)
+                .mapToObj(sequences::get)
                 .toList();
     }
 
-    void delete(Connection connection, List<Row> rows) throws SQLException {
-        forEach(connection, "DELETE FROM MPREG_OUTBOX WHERE SEQ = ?", rows);
+    void delete(Connection connection, List<OutboxRow> rows) throws SQLException {
+        batch(
+                connection,
+                "DELETE FROM MPREG_OUTBOX WHERE SEQ = ?",
+                rows.stream().map(row -> List.of(row.head.sequence())).toList());
     }
 
     /** Sets a row aside until an operator clears its refusal or deletes it. */
-    void refuse(Connection connection, Row row, String reason) throws SQLException {
+    void refuse(Connection connection, Head row, String reason) throws SQLException {
         try (PreparedStatement update =
                 connection.prepareStatement("UPDATE MPREG_OUTBOX SET REFUSAL = ? WHERE SEQ = ?")) {
-            update.setString(1, fit(reason, REFUSAL_LENGTH));
+            update.setString(1, fitRefusal(reason));
             update.setLong(2, row.sequence());
             update.executeUpdate();
         }
@@ -156,28 +271,68 @@ record OutboxTable(RowOwner owner, InstantSource clock, Duration takeover) {
         }
     }
 
-    private static int[] forEach(Connection connection, String sql, List<Row> rows)
+    /**
+     * Runs a repeatable update for each list of values, and returns the numbers of rows. A driver
+     * need not report them for a batch; single statements ask again then.
+     */
+    private static int[] count(Connection connection, String sql, List<? extends List<?>> values)
             throws SQLException {
-        if (rows.isEmpty()) {
+        int[] counts = batch(connection, sql, values);
+        if (Arrays.stream(counts).anyMatch(count -> count == Statement.SUCCESS_NO_INFO)) {
+            try (PreparedStatement statement = connection.prepareStatement(sql)) {
+                for (int i = 0; i < counts.length; i++) {
+                    bind(statement, values.get(i));
+                    counts[i] = statement.executeUpdate();
+                }
+            }
+        }
+        return counts;
+    }
+
+    private static int[] batch(Connection connection, String sql, List<? extends List<?>> values)
+            throws SQLException {
+        if (values.isEmpty()) {
             return new int[0];
         }
         try (PreparedStatement statement = connection.prepareStatement(sql)) {
-            for (Row row : rows) {
-                statement.setLong(1, row.sequence());
+            for (List<?> one : values) {
+                bind(statement, one);
                 statement.addBatch();
             }
             return statement.executeBatch();
         }
     }
 
+    /**
+     * Returns an IN clause, and adds its values. Its length is a power of two, so that few
+     * statements have to be prepared.
+     */
+    private static String in(List<?> items, Collection<Object> values) {
+        int length = Integer.highestOneBit(2 * items.size() - 1);
+        for (int i = 0; i < length; i++) {
+            values.add(items.get(Math.min(i, items.size() - 1)));
+        }
+        return "IN (?" + ", ?".repeat(length - 1) + ")";
+    }
+
+    private static void bind(PreparedStatement statement, List<?> values) throws SQLException {
+        for (int i = 0; i < values.size(); i++) {
+            if (values.get(i) instanceof Long number) {
+                statement.setLong(i + 1, number);
+            } else {
+                statement.setString(i + 1, (String) values.get(i));
+            }
+        }
+    }
+
     /** Returns the user and the roles, one on each line. */
-    private static String write(Identity caller) {
+    private static String writeCaller(Identity caller) {
         return Stream.concat(Stream.of(caller.user()), caller.roles().stream())
                 .map(name -> name.replace("%", "%25").replace("\n", "%0A"))
                 .collect(Collectors.joining("\n"));
     }
 
-    private static Identity read(@Nullable String caller) {
+    private static Identity readCaller(@Nullable String caller) {
         if (caller == null) {
             return Identity.NONE;
         }

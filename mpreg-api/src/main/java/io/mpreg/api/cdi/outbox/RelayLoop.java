@@ -5,7 +5,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
 
 /**
  * The schedule of an outbox's background work: at once after a commit, and otherwise every second.
@@ -18,24 +18,25 @@ final class RelayLoop implements Runnable {
     private static final System.Logger LOG = System.getLogger(RelayLoop.class.getName());
     private static final long POLL_MS = 1000;
     private static final long FIRST_RETRY_MS = 100;
-    private static final long MAX_RETRY_MS = 5000;
+    static final long MAX_RETRY_MS = 5000;
     private static final long STOP_TIMEOUT_MS = 2000;
 
     private final Executor context;
-    private final BooleanSupplier step;
+    private final LongSupplier step;
     private final BlockingQueue<Boolean> woken = new ArrayBlockingQueue<>(1);
     private final CountDownLatch stopping = new CountDownLatch(1);
     private final CountDownLatch stopped = new CountDownLatch(1);
-    private boolean more;
+    private long pauseMs;
     private long retryMs;
 
     /**
      * Creates the loop.
      *
      * @param context runs a step in the application's context
-     * @param step does a bounded amount of work, and returns whether there may be more
+     * @param step does a bounded amount of work, and returns the most milliseconds until the next
+     *     step
      */
-    RelayLoop(Executor context, BooleanSupplier step) {
+    RelayLoop(Executor context, LongSupplier step) {
         this.context = context;
         this.step = step;
     }
@@ -54,8 +55,8 @@ final class RelayLoop implements Runnable {
                 woken.clear();
                 if (!step()) {
                     last = stopping.await(retryMs, TimeUnit.MILLISECONDS);
-                } else if (!more && stopping.getCount() > 0) {
-                    woken.poll(POLL_MS, TimeUnit.MILLISECONDS);
+                } else if (pauseMs > 0 && stopping.getCount() > 0) {
+                    woken.poll(Math.min(pauseMs, POLL_MS), TimeUnit.MILLISECONDS);
                 }
             }
         } catch (InterruptedException e) {
@@ -67,7 +68,7 @@ final class RelayLoop implements Runnable {
 
     private boolean step() {
         try {
-            context.execute(() -> more = step.getAsBoolean());
+            context.execute(() -> pauseMs = step.getAsLong());
             if (retryMs > FIRST_RETRY_MS) {
                 LOG.log(System.Logger.Level.INFO, "the outbox relay works again");
             }

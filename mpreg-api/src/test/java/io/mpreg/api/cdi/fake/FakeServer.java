@@ -34,10 +34,7 @@ import javax.naming.NamingException;
 import javax.naming.spi.InitialContextFactory;
 import javax.sql.DataSource;
 
-/**
- * The JNDI, JTA and data source of a server, over an embedded database. A transaction has one
- * connection.
- */
+/** The JNDI, JTA and data source of a server, over a database. A transaction has one connection. */
 public final class FakeServer implements AutoCloseable {
     /** The transaction timeouts that were set, in seconds. */
     public final List<Integer> timeouts = new CopyOnWriteArrayList<>();
@@ -48,7 +45,7 @@ public final class FakeServer implements AutoCloseable {
     @SuppressWarnings("ThreadLocalUsage") // each server has its own transactions
     private final ThreadLocal<Transaction> current = new ThreadLocal<>();
 
-    private final String url;
+    public final String url;
     public final UserTransaction transaction = Partial.of(UserTransaction.class, this);
     private final TransactionSynchronizationRegistry registry =
             Partial.of(TransactionSynchronizationRegistry.class, this);
@@ -58,13 +55,18 @@ public final class FakeServer implements AutoCloseable {
 
     public volatile boolean enlists = true;
 
-    /** Starts a server with an empty database, {@code h2} or {@code derby}. */
+    /**
+     * Starts a server with an empty database, {@code h2}, {@code derby} or a {@link
+     * DatabaseServer}.
+     */
     public FakeServer(String database) {
         System.setProperty("derby.stream.error.method", "java.io.OutputStream.nullOutputStream");
         url =
-                database.equals("h2")
-                        ? "jdbc:h2:mem:" + UUID.randomUUID() + ";DB_CLOSE_DELAY=-1"
-                        : "jdbc:derby:memory:" + UUID.randomUUID() + ";create=true";
+                switch (database) {
+                    case "h2" -> "jdbc:h2:mem:" + UUID.randomUUID() + ";DB_CLOSE_DELAY=-1";
+                    case "derby" -> "jdbc:derby:memory:" + UUID.randomUUID() + ";create=true";
+                    default -> DatabaseServer.of(database).newSchema();
+                };
         pool = this::connect;
         NAMES.put("java:comp/UserTransaction", transaction);
         NAMES.put("java:comp/TransactionSynchronizationRegistry", registry);

@@ -4,93 +4,40 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.mpreg.api.ErrorCode;
-import io.mpreg.api.MpregException;
 import io.mpreg.api.MpregStorageException;
 import io.mpreg.api.MpregUnavailableException;
 import io.mpreg.api.Ulid;
-import io.mpreg.api.cdi.fake.FakeServer;
-import io.mpreg.api.cdi.fake.MemoryTransactions;
-import io.mpreg.api.codec.Codecs;
 import io.mpreg.api.queue.QueueMessage;
 import io.mpreg.api.spi.Identity;
+import io.mpreg.api.topic.Publication;
 import io.mpreg.api.transaction.DeferredOperation;
-import io.mpreg.api.transaction.DeferredOperations;
-import java.sql.Connection;
+import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.time.Duration;
-import java.time.Instant;
-import java.time.InstantSource;
-import java.time.ZoneOffset;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Relay and inbox, step by step, on each embedded database. */
+/** Relay and inbox, step by step, on each database. */
 @ParameterizedClass
-@ValueSource(strings = {"h2", "derby"})
-class OutboxTablesTest {
-
-    private final FakeServer server;
-    private final MemoryTransactions node = new MemoryTransactions();
-    private final List<Identity> callers = new CopyOnWriteArrayList<>();
-    private Identity caller = Identity.NONE;
-    private final AtomicLong now = new AtomicLong(1_000_000);
-    private final InstantSource clock = () -> Instant.ofEpochMilli(now.get());
-    private final DeferredOperations operations =
-            new DeferredOperations(
-                    Codecs.standard(getClass().getClassLoader()), clock.withZone(ZoneOffset.UTC));
-    private final Database database =
-            new Database(FakeServer.DATA_SOURCE, Runnable::run, source -> false);
-    private final OutboxTable table = table("shop", "here");
-    private final OutboxRelay relay = new OutboxRelay(database, table);
+@ValueSource(strings = {"h2", "derby", "postgresql", "mariadb"})
+class OutboxTablesTest extends OutboxFixture {
 
     OutboxTablesTest(String product) {
-        server = new FakeServer(product);
-    }
-
-    @AfterEach
-    void stop() {
-        server.close();
-    }
-
-    private OutboxTable table(String application, String origin) {
-        return new OutboxTable(new RowOwner(application, origin), clock, Duration.ofMinutes(1));
-    }
-
-    private void write(OutboxTable writer, String queue, Object value) {
-        database.local(
-                connection ->
-                        writer.insert(
-                                connection,
-                                caller,
-                                operations.send(queue, QueueMessage.of(value))));
-    }
-
-    private Map<Ulid, MpregException> deliver(Identity sender, List<DeferredOperation> batch) {
-        callers.add(sender);
-        return node.client().deliver(batch);
-    }
-
-    private void drain(OutboxRelay one) {
-        for (int batches = 0; one.relay(this::deliver); batches++) {
-            assertThat(batches).isLessThan(20);
-        }
+        super(product);
     }
 
     @Test
     void twoRelaysDeliverEachRowOnceAndInOrder() throws Exception {
-        IntStream.range(0, 450).forEach(i -> write(table, "q", i));
-        CompletableFuture<Void> other =
-                CompletableFuture.runAsync(() -> compete(new OutboxRelay(database, table)));
+        writeAtOnce(table, "q", IntStream.range(0, 450));
+        CompletableFuture<Void> other = CompletableFuture.runAsync(() -> compete(relay(table)));
         compete(relay);
         other.join();
         drain(relay);
@@ -124,8 +71,15 @@ class OutboxTablesTest {
         write(table, "large", "x".repeat(100_000));
         write(table, "damaged", 3);
         write(table, "q", 4);
-        server.sql(
-                "UPDATE MPREG_OUTBOX SET BODY = CAST(X'FF' AS BLOB) WHERE DESTINATION = 'SEND damaged'");
+        database.local(
+                connection -> {
+                    try (PreparedStatement update =
+                            connection.prepareStatement(
+                                    "UPDATE MPREG_OUTBOX SET BODY = ? WHERE DESTINATION = 'SEND damaged'")) {
+                        update.setBytes(1, new byte[] {-1});
+                        return update.executeUpdate();
+                    }
+                });
         node.refusals.putAll(
                 Map.of("secret", ErrorCode.FORBIDDEN, "large", ErrorCode.PAYLOAD_TOO_LARGE));
         drain(relay);
@@ -161,27 +115,102 @@ class OutboxTablesTest {
         write(table("other", "there"), "q", 3);
         drain(relay);
         assertThat(node.delivered).isEmpty();
-        now.addAndGet(60_001);
+        now.addAndGet(PAST_TAKEOVER_MS);
         drain(relay);
         assertThat(node.delivered).containsExactly("q 1", "q 2");
     }
 
     @Test
     void theInboxRemembersAMessageForEachQueueAndGroupUntilItExpires() throws Exception {
-        InboxTable inbox = new InboxTable(clock, Duration.ofHours(1));
         Ulid id = operations.nextId();
-        try (Connection connection = server.connect()) {
-            database.local(inbox::purge);
-            assertThat(inbox.insert(connection, "q", "", id)).isTrue();
-            assertThat(inbox.insert(connection, "q", "audit", id)).isTrue();
-            now.addAndGet(3_599_999);
-            assertThat(inbox.insert(connection, "r", "", id)).isTrue();
-            inbox.purge(connection);
-            assertThat(inbox.insert(connection, "q", "", id)).isFalse();
-            now.addAndGet(1);
-            inbox.purge(connection);
-            assertThat(server.sql("SELECT RECEIVER FROM MPREG_INBOX")).containsExactly("r");
+        purge();
+        assertThat(claim("q", "", id)).isTrue();
+        assertThat(claim("q", "audit", id)).isTrue();
+        now.addAndGet(3_599_999);
+        assertThat(claim("r", "", id)).isTrue();
+        purge();
+        assertThat(claim("q", "", id)).isFalse();
+        now.addAndGet(1);
+        assertThat(purge()).isFalse();
+        assertThat(server.sql("SELECT RECEIVER FROM MPREG_INBOX")).containsExactly("r");
+    }
+
+    @Test
+    void everyNameOfAGroupHasItsOwnEntry() {
+        Ulid id = operations.nextId();
+        List<String> groups =
+                List.of(
+                        "",
+                        " ",
+                        "a",
+                        "a ",
+                        "A",
+                        "a\0",
+                        "😀".repeat(500),
+                        "x".repeat(999) + "1",
+                        "x".repeat(999) + "2");
+        assertThat(groups).allMatch(group -> claim("q", group, id));
+        assertThat(groups).noneMatch(group -> claim("q", group, id));
+    }
+
+    @Test
+    void aGroupIsRememberedLongerThanOneThatItsNameResembles() {
+        Ulid id = operations.nextId();
+        claim("q", "billing", id);
+        now.addAndGet(1_800_000);
+        assertThat(claim("q", "billing ", id)).isTrue();
+        now.addAndGet(1_800_000);
+        purge();
+        assertThat(claim("q", "billing ", id)).isFalse();
+    }
+
+    @Test
+    void theInboxRecognisesTheRowsOfTheReleasedVersion() throws Exception {
+        Ulid id = operations.nextId();
+        purge();
+        List<String> groups = List.of("billing ", "Ünïcode", "x".repeat(510));
+        for (String group : groups) {
+            server.sql("INSERT INTO MPREG_INBOX VALUES ('" + id + "', 'q " + group + "', 9999999)");
         }
+        assertThat(groups).noneMatch(group -> claim("q", group, id));
+    }
+
+    @Test
+    void aLongRefusalIsCutToItsColumn() throws Exception {
+        write(table, "q", 1);
+        database.local(
+                connection -> {
+                    table.refuse(
+                            connection,
+                            table.due(connection, database.dialect(), true, Set.of(), 1).get(0),
+                            "a" + "😀".repeat(1000));
+                    return true;
+                });
+        assertThat(server.sql("SELECT REFUSAL FROM MPREG_OUTBOX"))
+                .containsExactly("a" + "😀".repeat(249));
+    }
+
+    @Test
+    void theTimeInTheOutboxCountsAgainstTheTimeToLiveAndTheDelay() throws Exception {
+        QueueMessage delayed = QueueMessage.of(3).delay(Duration.ofSeconds(10));
+        write(table, operations.send("q", QueueMessage.of(1).timeToLive(Duration.ofSeconds(2))));
+        write(table, operations.publish(Publication.on("t").timeToLive(Duration.ofSeconds(8))));
+        write(table, operations.send("q", QueueMessage.of(2).timeToLive(Duration.ofSeconds(9))));
+        write(table, operations.send("q", delayed));
+        write(table, operations.send("q", delayed.orderingKey("k")));
+        write(table, operations.send("q", QueueMessage.of(4).timeToLive(Duration.ZERO)));
+        now.addAndGet(8_000);
+        List<QueueMessage> sent = new ArrayList<>();
+        drain(
+                relay,
+                (sender, batch) -> {
+                    batch.forEach(one -> sent.add(((DeferredOperation.Send) one).message()));
+                    return Map.of();
+                });
+        assertThat(sent)
+                .extracting(one -> one.delay() + " " + one.timeToLive().orElse(null))
+                .containsExactly("PT0S PT1S", "PT3S null", "PT10S null", "PT0S PT0S");
+        assertThat(server.sql("SELECT SEQ FROM MPREG_OUTBOX")).isEmpty();
     }
 
     @Test

@@ -1,0 +1,23 @@
+-- MPREG's outbox and inbox for SQL Server 2016 and later. Times are milliseconds since 1970.
+-- Written from Microsoft's manual, and not run by MPREG's tests.
+-- Without the database option READ_COMMITTED_SNAPSHOT, the relay waits for every open transaction that has sent.
+CREATE TABLE MPREG_OUTBOX (
+    SEQ BIGINT IDENTITY(1, 1) NOT NULL PRIMARY KEY,
+    ID NCHAR(26) NOT NULL,
+    APPLICATION NVARCHAR(255) COLLATE Latin1_General_100_BIN2 NOT NULL,
+    ORIGIN NCHAR(36) NOT NULL,
+    DESTINATION NVARCHAR(255) COLLATE Latin1_General_100_BIN2 NOT NULL,
+    CREATED BIGINT NOT NULL,
+    ATTEMPTS INTEGER DEFAULT 0 NOT NULL,
+    REFUSAL NVARCHAR(1000) NULL,
+    CALLER NVARCHAR(MAX) NULL,
+    BODY VARBINARY(MAX) NOT NULL
+);
+-- The key is longer than the 900 bytes that a clustered index allows.
+CREATE TABLE MPREG_INBOX (
+    ID NCHAR(26) COLLATE Latin1_General_100_BIN2 NOT NULL,
+    RECEIVER NVARCHAR(512) COLLATE Latin1_General_100_BIN2 NOT NULL,
+    EXPIRES BIGINT NOT NULL,
+    PRIMARY KEY NONCLUSTERED (ID, RECEIVER)
+);
+CREATE CLUSTERED INDEX MPREG_INBOX_EXPIRES ON MPREG_INBOX (EXPIRES);

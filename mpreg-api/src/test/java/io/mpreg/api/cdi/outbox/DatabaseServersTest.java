@@ -1,0 +1,228 @@
+package io.mpreg.api.cdi.outbox;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.mpreg.api.MpregConfigException;
+import io.mpreg.api.MpregStorageException;
+import io.mpreg.api.Payload;
+import io.mpreg.api.Ulid;
+import io.mpreg.api.cdi.fake.DatabaseServer;
+import io.mpreg.api.queue.QueueMessage;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Test;
+
+/** The behaviour of outbox and inbox that only a real server and its driver show. */
+class DatabaseServersTest {
+
+    /** The rules for both servers. */
+    abstract static class OnAServer extends OutboxFixture {
+        private final String product;
+
+        OnAServer(String product) {
+            super(product);
+            this.product = product;
+        }
+
+        /** Creates a user without rights on tables, as whom the data source then connects. */
+        abstract void connectAsNewUser(String name) throws Exception;
+
+        /** Lets a user have one connection. */
+        abstract String limitToOneConnection(String name);
+
+        void connectAs(String name) {
+            server.pool =
+                    () -> DriverManager.getConnection(server.url.replace("=tester", "=" + name));
+        }
+
+        @Test
+        void aRestartLosesNoRowAndHandsNoneToAnotherServer() {
+            OutboxTable there = table("shop", "there");
+            OutboxRelay relayThere = relay(there);
+            Ulid id = operations.nextId();
+            claim("q", "", id);
+            write(there, "q", 1);
+            try {
+                assertThatThrownBy(
+                                () ->
+                                        relayThere.relay(
+                                                (sender, batch) -> {
+                                                    DatabaseServer.of(product).stop();
+                                                    return deliver(sender, batch);
+                                                }))
+                        .isInstanceOf(MpregStorageException.class);
+                now.addAndGet(PAST_TAKEOVER_MS);
+                assertThatThrownBy(() -> drain(relay)).isInstanceOf(MpregStorageException.class);
+                assertThatThrownBy(() -> claim("q", "", id))
+                        .isInstanceOf(MpregStorageException.class);
+            } finally {
+                DatabaseServer.of(product).start();
+            }
+            node.delivered.clear();
+
+            write(table, "q", 2);
+            drain(relay);
+            assertThat(node.delivered).containsExactly("q 2");
+            drain(relayThere);
+            assertThat(node.delivered).containsExactly("q 2", "q 1");
+            assertThat(claim("q", "", id)).isFalse();
+
+            write(there, "q", 3);
+            now.addAndGet(PAST_TAKEOVER_MS);
+            drain(relay);
+            assertThat(node.delivered).contains("q 3");
+        }
+
+        @Test
+        void aUserWithoutRightsGetsTheScript() throws Exception {
+            connectAsNewUser("clerk");
+            assertThatThrownBy(() -> write(table, "q", 1))
+                    .isInstanceOf(MpregConfigException.class)
+                    .hasMessageContaining("CREATE TABLE MPREG_OUTBOX");
+        }
+
+        @Test
+        void anExceededQuotaIsNoMistakeInTheConfiguration() throws Exception {
+            connectAsNewUser("frugal");
+            try (Connection owner = server.connect();
+                    Statement statement = owner.createStatement()) {
+                statement.execute(limitToOneConnection("frugal"));
+            }
+            try (Connection only = server.pool.call()) {
+                assertThatThrownBy(() -> write(table, "q", 1))
+                        .isInstanceOf(MpregStorageException.class);
+                assertThat(only.isClosed()).isFalse();
+            }
+        }
+
+        @Test
+        void thePurgeDoesNotWaitForARunningConsumer() throws Exception {
+            database.local(
+                    connection -> {
+                        for (int i = 0; i < 100; i++) {
+                            inbox.insert(
+                                    connection, database.dialect(), "q", "", operations.nextId());
+                        }
+                        return true;
+                    });
+            now.addAndGet(3_600_000);
+            try (Connection consumer = server.connect()) {
+                consumer.setAutoCommit(false);
+                inbox.insert(consumer, database.dialect(), "running", "", operations.nextId());
+                purge();
+                consumer.commit();
+            }
+            assertThat(server.sql("SELECT RECEIVER FROM MPREG_INBOX")).containsExactly("running");
+        }
+
+        @Test
+        void theRelayDoesNotWaitForAnOpenTransaction() throws Exception {
+            write(table, "q", 1);
+            try (Connection sender = server.connect()) {
+                sender.setAutoCommit(false);
+                table.insert(sender, caller, operations.send("q", QueueMessage.of(2)));
+                write(table, "q", 3);
+                drain(relay);
+                sender.commit();
+            }
+            drain(relay);
+            assertThat(node.delivered).containsExactly("q 1", "q 3", "q 2");
+        }
+    }
+
+    @Nested
+    class Postgresql extends OnAServer {
+        Postgresql() {
+            super("postgresql");
+        }
+
+        @Override
+        void connectAsNewUser(String name) throws Exception {
+            server.sql("CREATE USER " + name + " PASSWORD 'only-for-tests'");
+            connectAs(name);
+        }
+
+        @Override
+        String limitToOneConnection(String name) {
+            return "ALTER USER " + name + " CONNECTION LIMIT 1";
+        }
+    }
+
+    @Nested
+    class Mariadb extends OnAServer {
+        Mariadb() {
+            super("mariadb");
+        }
+
+        @Override
+        void connectAsNewUser(String name) throws Exception {
+            server.sql("CREATE USER " + name + "@127.0.0.1 IDENTIFIED BY 'only-for-tests'");
+            server.sql("GRANT SHOW VIEW ON * TO " + name + "@127.0.0.1");
+            connectAs(name);
+        }
+
+        @Override
+        String limitToOneConnection(String name) {
+            return "ALTER USER " + name + "@127.0.0.1 WITH MAX_USER_CONNECTIONS 1";
+        }
+
+        @Test
+        void aBatchTransfersOnlyTheBodiesThatItDelivers() throws Exception {
+            for (int i = 0; i < 6; i++) {
+                write(table, "q", new Payload("text/plain", new byte[300_000]));
+            }
+            long before = bytesSent();
+            relay.relay(this::deliver);
+            assertThat(node.delivered).hasSize(1);
+            assertThat(bytesSent() - before).isBetween(300_000L, 400_000L);
+        }
+
+        private long bytesSent() throws SQLException {
+            try (Connection connection = server.connect();
+                    Statement statement = connection.createStatement();
+                    ResultSet status =
+                            statement.executeQuery("SHOW GLOBAL STATUS LIKE 'Bytes_sent'")) {
+                assertThat(status.next()).isTrue();
+                return status.getLong(2);
+            }
+        }
+
+        @Test
+        void aDriverWithoutBatchCountsLocksNoRowThatIsGone() throws Exception {
+            server.pool = () -> DriverManager.getConnection(server.url + "&useBulkStmts=true");
+            write(table, "q", 1);
+            write(table, "q", 2);
+            List<OutboxRow> locked =
+                    database.local(
+                            late -> {
+                                List<OutboxRow> rows =
+                                        table.read(
+                                                late,
+                                                table.due(late, Dialect.MYSQL, true, Set.of(), 9));
+                                assertThat(rows).hasSize(2);
+                                drain(relay);
+                                return table.lock(late, rows);
+                            });
+            assertThat(locked).isEmpty();
+            assertThat(node.delivered).containsExactly("q 1", "q 2");
+        }
+
+        @Test
+        void aCollationThatIgnoresCaseAndAccentsConfusesNoGroups() throws Exception {
+            purge();
+            server.sql(
+                    "ALTER TABLE MPREG_INBOX CONVERT TO CHARACTER SET utf8mb4 COLLATE utf8mb4_general_ci");
+            Ulid id = operations.nextId();
+            List<String> groups = List.of("resume", "Resume", "résumé");
+            assertThat(groups).allMatch(group -> claim("q", group, id));
+            assertThat(groups).noneMatch(group -> claim("q", group, id));
+        }
+    }
+}

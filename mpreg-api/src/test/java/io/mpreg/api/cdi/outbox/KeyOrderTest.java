@@ -1,0 +1,168 @@
+package io.mpreg.api.cdi.outbox;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.mpreg.api.ErrorCode;
+import io.mpreg.api.MpregException;
+import io.mpreg.api.queue.QueueMessage;
+import io.mpreg.api.queue.SendStrategy;
+import io.mpreg.api.transaction.DeferredOperation;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The order of one key's rows that several servers have written. */
+@ParameterizedClass
+@ValueSource(strings = {"h2", "derby", "postgresql", "mariadb"})
+class KeyOrderTest extends OutboxFixture {
+
+    private final OutboxTable there = table("shop", "there");
+    private final OutboxRelay relayThere = relay(there);
+
+    KeyOrderTest(String product) {
+        super(product);
+    }
+
+    private void send(OutboxTable writer, String queue, String key, int value) {
+        write(writer, operations.send(queue, QueueMessage.of(value).orderingKey(key)));
+    }
+
+    private void route(OutboxTable writer, String topic, String key) {
+        write(
+                writer,
+                operations.sendVia(
+                        topic, QueueMessage.of(0).orderingKey(key), SendStrategy.FANOUT_ALL));
+    }
+
+    private void drainLater(OutboxRelay one) {
+        now.addAndGet(1000);
+        one.releaseHeld();
+        drain(one);
+    }
+
+    @Test
+    void eachServerSendsItsOwnRowsAndEveryKeyKeepsItsOrder() {
+        List<OutboxTable> tables = List.of(table, there, table("shop", "elsewhere"));
+        List<OutboxRelay> relays = tables.stream().map(this::relay).toList();
+        Random random = new Random(1);
+        for (int i = 0; i < 24; i++) {
+            send(tables.get(random.nextInt(3)), "q", "k" + i % 2, i);
+        }
+        for (int turn = 0; turn < 59 && node.delivered.size() < 24; turn++) {
+            drainLater(relays.get(2 - turn % 3));
+        }
+        assertThat(node.delivered)
+                .hasSize(24)
+                .containsSubsequence(IntStream.range(0, 12).mapToObj(i -> "q " + 2 * i).toList())
+                .containsSubsequence(
+                        IntStream.range(0, 12).mapToObj(i -> "q " + (2 * i + 1)).toList());
+    }
+
+    @Test
+    void aRowWaitsForASlowServerAndHoldsBackOnlyItsOwnQueue() {
+        send(there, "q", "k", 1);
+        send(table, "q", "other", 2);
+        send(table, "q", "k", 3);
+        write(table, "q", 4);
+        send(table, "r", "k", 5);
+        drain(relay);
+        assertThat(node.delivered).containsExactly("q 2", "r 5");
+        assertThat(relay.pauseMs()).isEqualTo(2);
+        drain(relayThere);
+        now.addAndGet(2);
+        drain(relay);
+        assertThat(node.delivered).containsExactly("q 2", "r 5", "q 1", "q 3", "q 4");
+    }
+
+    @Test
+    void theRowsOfAServerThatIsDownGoFirstAfterTheTakeover() {
+        send(there, "q", "k", 1);
+        now.addAndGet(30_000);
+        send(table, "q", "k", 2);
+        drain(relay);
+        assertThat(node.delivered).isEmpty();
+        now.addAndGet(30_001);
+        drain(relay);
+        drain(relayThere);
+        assertThat(node.delivered).containsExactly("q 1", "q 2");
+    }
+
+    @Test
+    void aKeyKeepsItsOrderAcrossTopics() {
+        route(there, "created", "k");
+        route(table, "paid", "k");
+        route(table, "paid", "other");
+        drain(relay);
+        route(table, "shipped", "other");
+        send(table, "q", "k", 1);
+        drain(relay);
+        assertThat(node.delivered).isEmpty();
+        drain(relayThere);
+        drainLater(relay);
+        assertThat(node.delivered)
+                .containsExactly(
+                        "SEND_VIA created",
+                        "SEND_VIA paid",
+                        "SEND_VIA paid",
+                        "SEND_VIA shipped",
+                        "q 1");
+    }
+
+    @Test
+    void aRowThatNobodyWillSendHoldsNothingBack() throws Exception {
+        send(there, "q", "k", 1);
+        server.sql("UPDATE MPREG_OUTBOX SET REFUSAL = 'too large'");
+        send(table("other", "there"), "q", "k", 2);
+        send(table, "q", "k", 3);
+        drain(relay);
+        assertThat(node.delivered).containsExactly("q 3");
+    }
+
+    @Test
+    void aRowThatANodeHasParkedIsNotTakenOverWhileItsServerLives() {
+        OutboxRelay.Receiver parks =
+                (sender, batch) ->
+                        batch.stream()
+                                .collect(
+                                        Collectors.toMap(
+                                                DeferredOperation::id,
+                                                any ->
+                                                        MpregException.of(
+                                                                ErrorCode.UNAVAILABLE,
+                                                                "parked",
+                                                                Map.of("uncertain", true))));
+        send(there, "q", "k", 1);
+        send(there, "q", "k", 2);
+        drain(relayThere, parks);
+        send(table, "q", "k", 3);
+        for (int i = 0; i < 3; i++) {
+            now.addAndGet(40_000);
+            drain(relay);
+            relayThere.releaseHeld();
+            drain(relayThere, parks);
+        }
+        assertThat(node.delivered).isEmpty();
+        drainLater(relayThere);
+        drainLater(relay);
+        assertThat(node.delivered).containsExactly("q 1", "q 2", "q 3");
+    }
+
+    @Test
+    void aKeyIsFoundBehindMoreRowsThanAreExamined() {
+        writeAtOnce(there, "q", IntStream.range(10, 1010));
+        send(there, "q", "k", 1);
+        send(table, "q", "k", 2);
+        for (int i = 0; i < 7; i++) {
+            drainLater(relay);
+        }
+        assertThat(node.delivered).isEmpty();
+        drain(relayThere);
+        drainLater(relay);
+        assertThat(List.copyOf(node.delivered)).endsWith("q 1", "q 2");
+    }
+}

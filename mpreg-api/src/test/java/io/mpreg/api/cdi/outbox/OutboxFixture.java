@@ -1,0 +1,103 @@
+package io.mpreg.api.cdi.outbox;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.mpreg.api.MpregException;
+import io.mpreg.api.Ulid;
+import io.mpreg.api.cdi.fake.FakeServer;
+import io.mpreg.api.cdi.fake.MemoryTransactions;
+import io.mpreg.api.codec.Codecs;
+import io.mpreg.api.queue.QueueMessage;
+import io.mpreg.api.spi.Identity;
+import io.mpreg.api.transaction.DeferredOperation;
+import io.mpreg.api.transaction.DeferredOperations;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.time.ZoneOffset;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+
+/** An empty database with one application's outbox, relay and inbox, in virtual time. */
+abstract class OutboxFixture {
+
+    static final long PAST_TAKEOVER_MS = 60_001;
+
+    final FakeServer server;
+    final MemoryTransactions node = new MemoryTransactions();
+    final List<Identity> callers = new CopyOnWriteArrayList<>();
+    final AtomicLong now = new AtomicLong(1_000_000);
+    final InstantSource clock = () -> Instant.ofEpochMilli(now.get());
+    final DeferredOperations operations =
+            new DeferredOperations(
+                    Codecs.standard(getClass().getClassLoader()), clock.withZone(ZoneOffset.UTC));
+    final Database database = new Database(FakeServer.DATA_SOURCE, Runnable::run, source -> false);
+    final OutboxTable table = table("shop", "here");
+    final OutboxRelay relay = relay(table);
+    final InboxTable inbox = new InboxTable(clock, Duration.ofHours(1));
+    Identity caller = Identity.NONE;
+
+    OutboxFixture(String product) {
+        server = new FakeServer(product);
+    }
+
+    @AfterEach
+    void stop() {
+        server.close();
+    }
+
+    final OutboxTable table(String application, String origin) {
+        return new OutboxTable(new RowOwner(application, origin), clock, Duration.ofMinutes(1));
+    }
+
+    final OutboxRelay relay(OutboxTable of) {
+        return new OutboxRelay(database, of, now::get);
+    }
+
+    void write(OutboxTable writer, String queue, Object value) {
+        write(writer, operations.send(queue, QueueMessage.of(value)));
+    }
+
+    void write(OutboxTable writer, DeferredOperation operation) {
+        database.local(connection -> writer.insert(connection, caller, operation));
+    }
+
+    void writeAtOnce(OutboxTable writer, String queue, IntStream values) {
+        database.local(
+                connection -> {
+                    for (int value : values.toArray()) {
+                        writer.insert(
+                                connection, caller, operations.send(queue, QueueMessage.of(value)));
+                    }
+                    return true;
+                });
+    }
+
+    boolean claim(String queue, String group, Ulid id) {
+        return database.joined(
+                connection -> inbox.insert(connection, database.dialect(), queue, group, id));
+    }
+
+    boolean purge() {
+        return database.local(connection -> inbox.purge(connection, database.dialect()));
+    }
+
+    Map<Ulid, MpregException> deliver(Identity sender, List<DeferredOperation> batch) {
+        callers.add(sender);
+        return node.client().deliver(batch);
+    }
+
+    void drain(OutboxRelay one) {
+        drain(one, this::deliver);
+    }
+
+    void drain(OutboxRelay one, OutboxRelay.Receiver receiver) {
+        for (int batches = 0; one.relay(receiver); batches++) {
+            assertThat(batches).isLessThan(20);
+        }
+    }
+}
