@@ -21,6 +21,9 @@ public final class TlsChannel implements ByteChannel {
     /** Leaves the engine room for one more record in a pooled buffer. */
     private static final int READ_BYTES = BufferPool.BYTES - (40 << 10);
 
+    /** One batch of data, and the answers to some hundred key updates. */
+    private static final int MAX_UNSENT = BufferPool.BYTES + (8 << 10);
+
     private final ByteChannel socket;
     private final SSLEngine engine;
     private final BufferPool buffers;
@@ -167,20 +170,33 @@ public final class TlsChannel implements ByteChannel {
     private void encrypt(ByteBuffer source) throws IOException {
         ByteBuffer records = buffers.take();
         try {
-            int waiting = append(records, unsent).position();
             SSLEngineResult result;
             do {
                 result = noted(engine.wrap(source, records));
             } while (result.bytesProduced() > 0 && source.hasRemaining());
-            if (records.position() == waiting
+            if (records.position() == 0
                     && (source.hasRemaining()
                             || result.getHandshakeStatus() == HandshakeStatus.NEED_WRAP)) {
                 throw new SSLException("the connection takes no more data: " + result.getStatus());
             }
-            socket.write(records.flip());
-            unsent = rest(records);
+            records.flip();
+            if (flush()) {
+                socket.write(records);
+            }
+            keep(records);
         } finally {
             buffers.release(records);
+        }
+    }
+
+    /* The engine's own records, such as the answer to a key update, may have to wait behind data. */
+    private void keep(ByteBuffer records) throws SSLException {
+        int size = unsent.remaining() + records.remaining();
+        if (size > MAX_UNSENT) {
+            throw new SSLException("the peer asks for key updates and reads nothing");
+        }
+        if (records.hasRemaining()) {
+            unsent = append(ByteBuffer.allocate(size), unsent).put(records).flip();
         }
     }
 
