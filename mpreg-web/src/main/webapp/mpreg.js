@@ -79,7 +79,7 @@ function template(text) {
       if (form === "%") {
         return encode(value);
       }
-      if (!(form ? value.split(".") : [value]).every((part) => /^[\p{L}\p{Nd}_\-:/@%+=]+$/u.test(part))) {
+      if (!(form ? value.split(".") : [value]).every((part) => /^[\p{L}\p{Mn}\p{Mc}\p{Nd}_\-:/@%+=]+$/u.test(part))) {
         throw new MpregError("MPREG-1400", `${name}: '${value}' cannot stand in a topic`, { field: name });
       }
       return value;

@@ -651,6 +651,7 @@ test("connects with a fresh token when one expires, and reports a refused one", 
 test("fills the templates of control topics", () => {
   assert.equal(controlTopics.queueDlq("orders.eu é€%"), "mpreg.queue.orders%2Eeu%20é%E2%82%AC%25.dlq");
   assert.equal(controlTopics.cacheEvents(undefined, "put"), "mpreg.cache.events.*.put");
+  assert.equal(controlTopics.rpcFunctionFailed("ข่าว"), "mpreg.rpc.function.ข่าว.failed");
   assert.equal(controlTopics.rpcFunctionFailed("a.b"), "mpreg.rpc.function.a.b.failed");
   assert.throws(() => controlTopics.cacheEvents("r", "a.b"), /event/);
 });

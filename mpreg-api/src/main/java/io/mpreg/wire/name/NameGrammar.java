@@ -25,27 +25,24 @@ public final class NameGrammar {
         if (name.isEmpty()) {
             throw MpregRequestException.field("queue", "the name is empty");
         }
-        if (name.length() > MAX_QUEUE_LENGTH) {
+        if (NameCharacters.length(name) > MAX_QUEUE_LENGTH) {
             throw MpregRequestException.field(
                     "queue",
                     "the name has "
-                            + name.length()
-                            + " characters, at most "
+                            + NameCharacters.shownLength(name)
+                            + ", at most "
                             + MAX_QUEUE_LENGTH
                             + " are allowed");
         }
-        for (int i = 0; i < name.length(); ) {
-            int c = name.codePointAt(i);
-            if (!Character.isLetterOrDigit(c) && QUEUE_SIGNS.indexOf(c) < 0) {
-                throw MpregRequestException.field(
-                        "queue",
-                        "character "
-                                + (i + 1)
-                                + " of '"
-                                + name
-                                + "' is not a letter, a digit or one of . _ - : / @ % + =");
-            }
-            i += Character.charCount(c);
+        int invalid = NameCharacters.firstInvalid(name, QUEUE_SIGNS);
+        if (invalid >= 0) {
+            throw MpregRequestException.field(
+                    "queue",
+                    "character "
+                            + (invalid + 1)
+                            + " of '"
+                            + name
+                            + "' is not a letter, a digit or one of . _ - : / @ % + =");
         }
     }
 
@@ -55,12 +52,12 @@ public final class NameGrammar {
      * @throws MpregRequestException saying what is wrong with it
      */
     public static void checkRegion(String name) {
-        if (name.isEmpty() || name.length() > MAX_REGION_LENGTH) {
+        if (name.isEmpty() || NameCharacters.length(name) > MAX_REGION_LENGTH) {
             throw MpregRequestException.field(
                     "region",
                     "it has "
-                            + name.length()
-                            + " characters, 1 to "
+                            + NameCharacters.shownLength(name)
+                            + ", 1 to "
                             + MAX_REGION_LENGTH
                             + " are allowed");
         }
@@ -76,15 +73,8 @@ public final class NameGrammar {
 
     /** Returns whether a text can be the name of a region. */
     public static boolean isRegion(String name) {
-        if (name.isEmpty() || name.length() > MAX_REGION_LENGTH) {
-            return false;
-        }
-        for (int i = 0; i < name.length(); i++) {
-            char c = name.charAt(i);
-            if (!Character.isLetterOrDigit(c) && REGION_SIGNS.indexOf(c) < 0) {
-                return false;
-            }
-        }
-        return true;
+        return !name.isEmpty()
+                && NameCharacters.length(name) <= MAX_REGION_LENGTH
+                && NameCharacters.firstInvalid(name, REGION_SIGNS) < 0;
     }
 }

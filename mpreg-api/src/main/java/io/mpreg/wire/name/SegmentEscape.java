@@ -9,7 +9,10 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 
-/** Percent-escapes any text into one topic segment, and back. */
+/**
+ * Percent-escapes any text into one topic segment, and back. Marks are escaped although topics may
+ * have them, because released clients compute the same topics.
+ */
 public final class SegmentEscape {
 
     private static final String EMPTY = "%";
@@ -27,7 +30,7 @@ public final class SegmentEscape {
         for (int i = 0; i < text.length(); ) {
             int c = text.codePointAt(i);
             int length = Character.charCount(c);
-            boolean plain = c != '%' && TopicGrammar.allowed(c);
+            boolean plain = c != '%' && TopicGrammar.standsAlone(c);
             if (!plain && segment == null) {
                 segment = new StringBuilder(text.length() + 8).append(text, 0, i);
             }
@@ -75,6 +78,21 @@ public final class SegmentEscape {
         } catch (CharacterCodingException notUtf8) {
             throw bad(segment);
         }
+    }
+
+    /** Escapes only the marks of a pattern, so that it matches the escaped form of its names. */
+    public static String marks(String pattern) {
+        StringBuilder escaped = new StringBuilder(pattern.length());
+        pattern.codePoints()
+                .forEach(
+                        c -> {
+                            if (NameCharacters.isMark(c)) {
+                                escape(escaped, Character.toString(c));
+                            } else {
+                                escaped.appendCodePoint(c);
+                            }
+                        });
+        return escaped.toString();
     }
 
     /** Escapes a text, or uses its digest if that is longer than 600 bytes. */

@@ -20,7 +20,7 @@ public final class TopicGrammar {
 
     static {
         for (int c = 0; c < PLAIN.length; c++) {
-            PLAIN[c] = allowed(c);
+            PLAIN[c] = standsAlone(c);
         }
     }
 
@@ -109,42 +109,37 @@ public final class TopicGrammar {
                     field, "segment " + number + " of '" + text + "' is empty");
         }
         boolean single = to - from == 1;
-        for (int i = from; i < to; i++) {
-            char c = text.charAt(i);
-            if (Character.isSurrogate(c)) {
-                i += checkPair(text, i, to, number, field);
-            } else if (c == '*' || c == '#') {
+        for (int i = from; i < to; i += Character.charCount(text.codePointAt(i))) {
+            int c = text.codePointAt(i);
+            if (c == '*' || c == '#') {
                 if (!wildcards) {
-                    throw segment(field, text, number, "holds the wildcard '" + c + "'");
+                    throw segment(field, text, number, "holds the wildcard '" + (char) c + "'");
                 }
                 if (!single) {
                     throw segment(
-                            field, text, number, "mixes the wildcard '" + c + "' with others");
+                            field,
+                            text,
+                            number,
+                            "mixes the wildcard '" + (char) c + "' with others");
                 }
-            } else if (!allowed(c)) {
+            } else if (!standsAlone(c) && !NameCharacters.isWordAt(text, i)) {
                 throw segment(field, text, number, "holds " + named(c));
             }
         }
     }
 
-    /** Returns whether a character may stand in a segment. */
-    public static boolean allowed(int codePoint) {
+    /** Returns whether a character may stand anywhere in a segment, which a mark may not. */
+    static boolean standsAlone(int codePoint) {
         return Character.isLetterOrDigit(codePoint) || "_-:/@%+=".indexOf(codePoint) >= 0;
-    }
-
-    /** Checks that a surrogate pair is a letter or digit, and returns 1 for its extra char. */
-    private static int checkPair(String text, int at, int to, int number, String field) {
-        int codePoint = text.codePointAt(at);
-        if (at + 1 >= to || Character.charCount(codePoint) != 2 || !allowed(codePoint)) {
-            throw segment(field, text, number, "holds " + named(codePoint));
-        }
-        return 1;
     }
 
     private static String named(int codePoint) {
         boolean visible =
                 codePoint > ' '
                         && !Character.isISOControl(codePoint)
+                        && !Character.isSpaceChar(codePoint)
+                        && Character.getType(codePoint) != Character.FORMAT
+                        && Character.getType(codePoint) != Character.NON_SPACING_MARK
                         && Character.getType(codePoint) != Character.SURROGATE;
         return visible
                 ? "the character '" + Character.toString(codePoint) + "'"

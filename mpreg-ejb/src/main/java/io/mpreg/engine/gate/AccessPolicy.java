@@ -2,10 +2,12 @@ package io.mpreg.engine.gate;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
+import io.mpreg.engine.gate.Subject.Spelling;
 import io.mpreg.engine.time.Clock;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
 /**
@@ -58,7 +60,7 @@ final class AccessPolicy {
     Permissions permissions(Caller caller) {
         boolean remote = caller.origin() == Caller.Origin.REMOTE;
         boolean named = !caller.principal().isEmpty();
-        boolean page = (remote || named) && settings.page().includes(caller);
+        boolean page = isPage(caller, Spelling.FOLDED);
         Identity identity =
                 new Identity(
                         remote ? "" : caller.application(),
@@ -68,7 +70,9 @@ final class AccessPolicy {
         UserAccount account =
                 named || page
                         ? accounts.get(
-                                named ? caller.owner() : withoutPort(caller.application()),
+                                named
+                                        ? Caller.folded(caller.owner())
+                                        : withoutPort(caller.application()),
                                 key ->
                                         new UserAccount(
                                                 new TokenBucket(settings.page().userRate(), clock)))
@@ -77,7 +81,7 @@ final class AccessPolicy {
         return new Permissions(
                 this,
                 caller,
-                compiled.get(identity, key -> compile(caller, page)),
+                compiled.get(identity, key -> compile(caller)),
                 new UserLimits(this, caller, account, rate));
     }
 
@@ -86,17 +90,32 @@ final class AccessPolicy {
         return connection.replaceFirst(":\\d+$", "");
     }
 
-    private Grant[] compile(Caller caller, boolean page) {
-        List<PermissionRule> rules =
-                caller.origin() == Caller.Origin.NODE
-                        ? List.of()
-                        : settings.rules().stream().filter(rule -> rule.appliesTo(caller)).toList();
+    private boolean isPage(Caller caller, Spelling spelling) {
+        return (caller.origin() == Caller.Origin.REMOTE || !caller.principal().isEmpty())
+                && settings.page().includes(caller, spelling);
+    }
+
+    /* The caller gets what it would get both if other spellings are the same user and if they are not. */
+    private Grant[] compile(Caller caller) {
+        Function<Action, Grant.Terms> exact = terms(caller, Spelling.EXACT);
+        Function<Action, Grant.Terms> folded = terms(caller, Spelling.FOLDED);
         return Arrays.stream(Action.values())
                 .map(
                         action ->
                                 grants.get(
-                                        Grant.Terms.of(settings, rules, caller, page, action),
+                                        exact.apply(action).within(folded.apply(action)),
                                         Grant::new))
                 .toArray(Grant[]::new);
+    }
+
+    private Function<Action, Grant.Terms> terms(Caller caller, Spelling spelling) {
+        List<PermissionRule> rules =
+                caller.origin() == Caller.Origin.NODE
+                        ? List.of()
+                        : settings.rules().stream()
+                                .filter(rule -> rule.appliesTo(caller, spelling))
+                                .toList();
+        boolean page = isPage(caller, spelling);
+        return action -> Grant.Terms.of(settings, rules, caller, page, action);
     }
 }

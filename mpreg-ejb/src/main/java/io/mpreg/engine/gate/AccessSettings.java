@@ -45,9 +45,12 @@ public record AccessSettings(
                                     : "their roles and " + count + " allow");
         }
         Caller anyone = new Caller("", "", Set.of(), Caller.Origin.REMOTE);
-        boolean limited = denyByDefault || rules.stream().anyMatch(rule -> rule.appliesTo(anyone));
+        boolean limited =
+                denyByDefault
+                        || rules.stream()
+                                .anyMatch(rule -> rule.appliesTo(anyone, Subject.Spelling.EXACT));
         return "it is open: anyone who can connect may do "
-                + (page.includes(anyone)
+                + (page.includes(anyone, Subject.Spelling.EXACT)
                         ? "what the profile public-page lists"
                         : limited ? "what is allowed under " + count : "everything")
                 + ", without a login (mpreg.transport.secured)";

@@ -1,5 +1,6 @@
 package io.mpreg.engine.gate;
 
+import java.text.Normalizer;
 import java.util.Collections;
 import java.util.Objects;
 import java.util.Optional;
@@ -54,6 +55,23 @@ public record Caller(String application, String principal, Set<String> roles, Or
             return "user " + principal;
         }
         return origin == Origin.REMOTE ? "" : "app " + application;
+    }
+
+    /**
+     * Returns the form that all spellings of a user's name have in common. Registries such as LDAP
+     * may ignore case, blanks and the encoding of letters, and report the name as it was typed.
+     */
+    public static String folded(String user) {
+        StringBuilder folded = new StringBuilder();
+        Normalizer.normalize(user, Normalizer.Form.NFKC)
+                .strip()
+                .replaceAll("\\s+", " ")
+                .codePoints()
+                .forEach(
+                        c ->
+                                folded.appendCodePoint(
+                                        Character.toLowerCase(Character.toUpperCase(c))));
+        return folded.toString().replace("ß", "ss");
     }
 
     /** Returns the caller as errors name it. */

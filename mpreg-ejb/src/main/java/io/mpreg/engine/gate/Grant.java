@@ -4,6 +4,7 @@ import io.mpreg.engine.topic.NamePatterns;
 import io.mpreg.engine.topic.SegmentMatcher;
 import io.mpreg.engine.topic.TopicName;
 import io.mpreg.engine.topic.TopicPattern;
+import io.mpreg.wire.name.NameCharacters;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -24,11 +25,31 @@ final class Grant {
     enum Source {
         ROLE,
         RULES,
-        PROFILE
+        PROFILE,
+        /** The role or the rules, depending on whether another spelling is the same user. */
+        SPELLING
     }
 
-    /** The patterns that are allowed, and the rules that deny. */
-    record Terms(Source source, List<TopicPattern> allowed, List<PermissionRule> denying) {
+    /** A name must match {@code allowed} and {@code limit}, and none of the rules that deny. */
+    record Terms(
+            Source source,
+            List<TopicPattern> allowed,
+            List<TopicPattern> limit,
+            List<PermissionRule> denying) {
+
+        Terms(Source source, List<TopicPattern> allowed, List<PermissionRule> denying) {
+            this(source, allowed, RoleDefaults.EVERYTHING, denying);
+        }
+
+        /** Narrows these terms to those that the caller has under any spelling of its name. */
+        Terms within(Terms folded) {
+            if (equals(folded)) {
+                return this;
+            }
+            boolean same = source == folded.source || folded.source == Source.PROFILE;
+            return new Terms(
+                    same ? folded.source : Source.SPELLING, allowed, folded.allowed, denying);
+        }
 
         /** Selects the terms for a caller from the rules that apply to it. */
         static Terms of(
@@ -63,6 +84,7 @@ final class Grant {
 
     private final Terms terms;
     private final NamePatterns allowed;
+    private final NamePatterns limit;
     private final NamePatterns denied;
     private final boolean total;
     private final @Nullable String[] memo;
@@ -70,10 +92,14 @@ final class Grant {
     Grant(Terms terms) {
         this.terms = terms;
         this.allowed = new NamePatterns(terms.allowed);
+        this.limit = new NamePatterns(terms.limit);
         this.denied =
                 new NamePatterns(
                         terms.denying.stream().flatMap(rule -> rule.patterns().stream()).toList());
-        this.total = terms.denying.isEmpty() && terms.allowed.containsAll(RoleDefaults.EVERYTHING);
+        this.total =
+                terms.denying.isEmpty()
+                        && terms.allowed.containsAll(RoleDefaults.EVERYTHING)
+                        && terms.limit.containsAll(RoleDefaults.EVERYTHING);
         this.memo = new String[total || isEmpty() ? 1 : MEMO_SLOTS];
     }
 
@@ -86,7 +112,7 @@ final class Grant {
     }
 
     boolean isEmpty() {
-        return terms.allowed.isEmpty();
+        return terms.allowed.isEmpty() || terms.limit.isEmpty();
     }
 
     /** Returns whether the role alone decides. */
@@ -102,11 +128,16 @@ final class Grant {
         if (name.equals(memo[slot])) {
             return true;
         }
-        boolean allows = allowed.matches(name) && !denied.matches(name);
+        boolean allows =
+                allowed.matches(name) && (!isLimited() || limit.matches(name)) && !denies(name);
         if (allows && name.length() <= MAX_MEMO_LENGTH) {
             memo[slot] = name;
         }
         return allows;
+    }
+
+    private boolean isLimited() {
+        return !terms.limit.equals(RoleDefaults.EVERYTHING);
     }
 
     boolean hasDenials() {
@@ -114,21 +145,27 @@ final class Grant {
     }
 
     boolean denies(String name) {
-        return denied.matches(name);
+        return hasDenials() && denied.matches(NameCharacters.composed(name));
     }
 
     boolean covers(TopicPattern wanted) {
-        return total || (allowed.covers(wanted) && denyingRule(wanted).isEmpty());
+        return total
+                || (allowed.covers(wanted)
+                        && (!isLimited() || limit.covers(wanted))
+                        && denyingRule(wanted).isEmpty());
     }
 
     Optional<String> denyingRule(String name) {
-        return firstDenying(pattern -> SegmentMatcher.matches(pattern.value(), name));
+        return firstDenying(
+                pattern -> SegmentMatcher.matches(pattern.value(), NameCharacters.composed(name)));
     }
 
     /* Only a pattern that begins with "mpreg." receives control topics. */
     Optional<String> denyingRule(TopicPattern wanted) {
         return firstDenying(
-                pattern -> (isControl(wanted) || !isControl(pattern)) && pattern.overlaps(wanted));
+                pattern ->
+                        (isControl(wanted) || !isControl(pattern))
+                                && pattern.overlaps(wanted.composed()));
     }
 
     private static boolean isControl(TopicPattern pattern) {

@@ -23,15 +23,18 @@ public record PermissionRule(
 
     public PermissionRule {
         actions = List.copyOf(actions);
-        patterns = List.copyOf(patterns);
+        patterns =
+                allows
+                        ? List.copyOf(patterns)
+                        : patterns.stream().map(TopicPattern::composed).toList();
         subjects = List.copyOf(subjects);
         exceptions = List.copyOf(exceptions);
     }
 
-    boolean appliesTo(Caller caller) {
-        return (allows
-                        ? Subject.anyIncludes(subjects, caller)
-                        : Subject.anyResembles(subjects, caller))
-                && !Subject.anyIncludes(exceptions, caller);
+    /* A denial holds for every spelling, and spares only the exact one. */
+    boolean appliesTo(Caller caller, Subject.Spelling spelling) {
+        return Subject.anyIncludes(subjects, caller, allows ? spelling : Subject.Spelling.FOLDED)
+                && !Subject.anyIncludes(
+                        exceptions, caller, allows ? spelling : Subject.Spelling.EXACT);
     }
 }

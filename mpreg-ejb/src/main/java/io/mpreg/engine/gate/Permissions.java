@@ -298,6 +298,11 @@ public final class Permissions {
                             action,
                             name,
                             "no rule that allows it covers this name (mpreg.security.rule.*)");
+            case SPELLING ->
+                    deny(
+                            action,
+                            name,
+                            "a rule names this user in another spelling; log in with the name as the rule has it");
             case PROFILE -> deny(action, name, "the profile public-page does not list it");
         };
     }

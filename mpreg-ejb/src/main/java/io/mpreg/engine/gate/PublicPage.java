@@ -30,9 +30,10 @@ public record PublicPage(
         return new PublicPage(List.of(), List.of(), List.of(), 50, 200);
     }
 
-    boolean includes(Caller caller) {
+    boolean includes(Caller caller, Subject.Spelling spelling) {
         return !caller.hasRole(RoleNames.ADMIN)
-                && (caller.hasRole(RoleNames.PUBLIC_PAGE) || Subject.anyResembles(members, caller));
+                && (caller.hasRole(RoleNames.PUBLIC_PAGE)
+                        || Subject.anyIncludes(members, caller, spelling));
     }
 
     List<TopicPattern> patterns(Action action) {

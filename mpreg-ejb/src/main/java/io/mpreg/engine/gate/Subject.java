@@ -20,23 +20,22 @@ public record Subject(Kind kind, String name) {
         EVERYONE
     }
 
-    static boolean anyIncludes(List<Subject> subjects, Caller caller) {
-        return subjects.stream().anyMatch(subject -> subject.includes(caller));
+    /** The ways in which a registry may compare the names of users. The node cannot tell which. */
+    enum Spelling {
+        EXACT,
+        FOLDED
     }
 
-    /* Registries such as LDAP accept any case of a name, which must not evade a denial. */
-    static boolean anyResembles(List<Subject> subjects, Caller caller) {
-        return subjects.stream()
-                .anyMatch(
-                        subject ->
-                                subject.kind == Kind.USER
-                                        ? subject.name.equalsIgnoreCase(caller.principal())
-                                        : subject.includes(caller));
+    static boolean anyIncludes(List<Subject> subjects, Caller caller, Spelling spelling) {
+        return subjects.stream().anyMatch(subject -> subject.includes(caller, spelling));
     }
 
-    private boolean includes(Caller caller) {
+    private boolean includes(Caller caller, Spelling spelling) {
         return switch (kind) {
-            case USER -> name.equals(caller.principal());
+            case USER ->
+                    (spelling == Spelling.EXACT || caller.principal().isEmpty())
+                            ? name.equals(caller.principal())
+                            : Caller.folded(name).equals(Caller.folded(caller.principal()));
             case ROLE -> caller.hasRole(name);
             case APPLICATION ->
                     caller.origin() == Caller.Origin.LOCAL && name.equals(caller.application());

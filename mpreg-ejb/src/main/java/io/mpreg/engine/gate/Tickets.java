@@ -84,8 +84,9 @@ public final class Tickets<T> {
      *
      * @throws MpregLimitException if too many tickets are unused, of all users or of this one
      */
-    public String issue(T holder, String user) {
+    public String issue(T holder, String name) {
         Objects.requireNonNull(holder, "holder");
+        String user = Caller.folded(name);
         byte[] bytes = new byte[BYTES];
         random.nextBytes(bytes);
         String ticket = Base64.getUrlEncoder().withoutPadding().encodeToString(bytes);
@@ -125,11 +126,12 @@ public final class Tickets<T> {
         }
     }
 
-    /** Invalidates the unused tickets of a user, in any case of the name. */
-    public void revoke(String user) {
+    /** Invalidates the unused tickets of a user, in any spelling of the name. */
+    public void revoke(String name) {
+        String user = Caller.folded(name);
         synchronized (unused) {
-            unused.values().removeIf(ticket -> ticket.user().equalsIgnoreCase(user));
-            unusedByUser.keySet().removeIf(user::equalsIgnoreCase);
+            unused.values().removeIf(ticket -> ticket.user().equals(user));
+            unusedByUser.remove(user);
         }
     }
 

@@ -3,7 +3,10 @@ package io.mpreg.engine.gate;
 import io.mpreg.api.MpregLimitException;
 import java.util.Collection;
 import java.util.Locale;
+import java.util.Map;
 import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -70,9 +73,20 @@ public final class UserLimits {
         int share = share(nodeLimit);
         if (account != null
                 && existing.size() >= share
-                && existing.stream().map(owner).filter(caller.owner()::equals).count() >= share) {
+                && owned(existing.stream().map(owner)) >= share) {
             throw exhausted(resource, share);
         }
+    }
+
+    private long owned(Stream<String> owners) {
+        String user = Caller.folded(caller.owner());
+        return owners
+                .collect(Collectors.groupingBy(Function.identity(), Collectors.counting()))
+                .entrySet()
+                .stream()
+                .filter(owner -> Caller.folded(owner.getKey()).equals(user))
+                .mapToLong(Map.Entry::getValue)
+                .sum();
     }
 
     /**

@@ -1,5 +1,6 @@
 package io.mpreg.engine.topic;
 
+import io.mpreg.wire.name.NameCharacters;
 import io.mpreg.wire.name.TopicGrammar;
 
 /**
@@ -22,6 +23,12 @@ public record TopicPattern(String value) implements Comparable<TopicPattern> {
      */
     public static TopicPattern of(String value) {
         return new TopicPattern(value);
+    }
+
+    /** Returns the pattern in the form that denials compare, {@link NameCharacters#composed}. */
+    public TopicPattern composed() {
+        String composed = NameCharacters.composed(value);
+        return composed.equals(value) ? this : of(composed);
     }
 
     /** Returns whether the pattern has no wildcard. */

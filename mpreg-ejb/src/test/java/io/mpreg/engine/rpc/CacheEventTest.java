@@ -61,4 +61,13 @@ class CacheEventTest {
         fixture.scheduler.drain();
         assertThat(gone.join().result("a")).hasToString("null");
     }
+
+    @Test
+    void aRegionAndAKeyMayHaveMarks() {
+        CompletableFuture<RpcResult> news = await("ข่าว.กีฬา");
+        cache.client(fixture.context("app"), "ข่าว").put("กีฬา", 1);
+        fixture.scheduler.drain();
+        assertThat(news).isDone();
+        assertThat(news.join().result("a")).hasToString("1");
+    }
 }

@@ -58,4 +58,9 @@ class TaxonomyTest {
             assertThat(TopicName.of(segment).value()).doesNotContain(".");
         }
     }
+
+    @Test
+    void marksAreEscapedAsReleasedClientsExpect() {
+        assertThat(Escape.segment("Bu\u0308cher")).isEqualTo("Bu%CC%88cher");
+    }
 }

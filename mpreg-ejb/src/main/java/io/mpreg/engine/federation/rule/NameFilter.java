@@ -4,6 +4,7 @@ import io.mpreg.api.federation.FederationKind;
 import io.mpreg.engine.federation.spi.NeighbourSettings;
 import io.mpreg.engine.topic.TopicName;
 import io.mpreg.engine.topic.TopicPattern;
+import io.mpreg.wire.name.NameCharacters;
 import java.util.List;
 import java.util.Map;
 
@@ -14,7 +15,8 @@ public final class NameFilter {
 
     /** Returns whether a name may cross in neither direction. */
     public static boolean blocks(NeighbourSettings terms, FederationKind kind, String name) {
-        return name.startsWith(TopicName.CONTROL_PREFIX) || matches(terms.blocked(), kind, name);
+        return name.startsWith(TopicName.CONTROL_PREFIX)
+                || matches(terms.blocked(), kind, NameCharacters.composed(name));
     }
 
     /** Returns whether a name may come in. */

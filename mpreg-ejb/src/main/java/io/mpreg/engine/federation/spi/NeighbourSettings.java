@@ -5,6 +5,7 @@ import io.mpreg.engine.topic.TopicPattern;
 import java.net.URI;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 
 /**
  * The terms of the link to one cluster.
@@ -13,7 +14,7 @@ import java.util.Map;
  * @param principal the user as which it must authenticate; empty for the user with the cluster's
  *     name
  * @param allowed the only names that may come in, of any kind; all if there is no pattern
- * @param blocked the names that cross in neither direction
+ * @param blocked the names that cross in neither direction, however their marks are encoded
  * @param ratePerMinute the messages that may come in; 0 for no limit
  * @param weight the cluster's weight in a quorum
  */
@@ -28,7 +29,15 @@ public record NeighbourSettings(
     public NeighbourSettings {
         urls = List.copyOf(urls);
         allowed = Map.copyOf(allowed);
-        blocked = Map.copyOf(blocked);
+        blocked =
+                blocked.entrySet().stream()
+                        .collect(
+                                Collectors.toUnmodifiableMap(
+                                        Map.Entry::getKey,
+                                        kind ->
+                                                kind.getValue().stream()
+                                                        .map(TopicPattern::composed)
+                                                        .toList()));
     }
 
     /** Returns terms without limits. */

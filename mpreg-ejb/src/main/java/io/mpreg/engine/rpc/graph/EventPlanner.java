@@ -6,6 +6,7 @@ import io.mpreg.api.rpc.EventDependency.Strategy;
 import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.rpc.spi.RpcSettings;
 import io.mpreg.engine.topic.TopicPattern;
+import io.mpreg.wire.name.SegmentEscape;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -30,17 +31,19 @@ final class EventPlanner {
         String where = "commands[" + command + "]." + place;
         check(where, event);
         Optional<TopicPattern> entries = Optional.empty();
+        // The topics of these events have the marks of names escaped.
+        String named = SegmentEscape.marks(event.pattern());
         String topics;
         switch (event.type()) {
-            case RPC_COMMAND -> topics = below(COMMAND, event.pattern());
-            case QUEUE_MESSAGE -> topics = below(QUEUE, event.pattern());
+            case RPC_COMMAND -> topics = below(COMMAND, named);
+            case QUEUE_MESSAGE -> topics = below(QUEUE, named);
             case FEDERATION_SYNC -> topics = below(FEDERATION, event.pattern());
             case CACHE_UPDATE -> {
-                if (event.pattern().startsWith(ANY_CACHE)) {
-                    topics = event.pattern();
+                if (named.startsWith(ANY_CACHE)) {
+                    topics = named;
                 } else {
-                    topics = CACHE + region(event.pattern());
-                    entries = Optional.of(pattern(where, event.pattern()));
+                    topics = CACHE + region(named);
+                    entries = Optional.of(pattern(where, named));
                 }
             }
             default -> topics = event.pattern();

@@ -8,6 +8,7 @@ import io.mpreg.api.rpc.EventDependency;
 import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.rpc.spi.RpcSettings;
 import io.mpreg.engine.topic.TopicName;
+import io.mpreg.wire.name.NameCharacters;
 import io.mpreg.wire.name.VersionConstraint;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -109,18 +110,22 @@ public final class GraphBuilder {
         if (name.isEmpty()) {
             throw badGraph(name, "name", "a command has no name");
         }
-        if (name.length() > MAX_NAME_LENGTH) {
+        if (NameCharacters.length(name) > MAX_NAME_LENGTH) {
             throw badGraph(
-                    name.substring(0, MAX_NAME_LENGTH),
+                    name.substring(0, Math.min(name.length(), MAX_NAME_LENGTH)),
                     "name",
-                    "a name has at most " + MAX_NAME_LENGTH + " characters, not " + name.length());
+                    "a name has at most "
+                            + MAX_NAME_LENGTH
+                            + " characters, not "
+                            + NameCharacters.shownLength(name));
         }
-        for (int i = 0; i < name.length(); i++) {
-            char c = name.charAt(i);
-            if (!Character.isLetterOrDigit(c) && c != '_' && c != '-') {
-                throw badGraph(
-                        name, "name", "a name consists of letters, digits, '_' and '-', not " + c);
-            }
+        int invalid = NameCharacters.firstInvalid(name, "_-");
+        if (invalid >= 0) {
+            throw badGraph(
+                    name,
+                    "name",
+                    "a name consists of letters, digits, '_' and '-', not "
+                            + Character.toString(name.codePointAt(invalid)));
         }
         if (command.function().isEmpty()) {
             throw badGraph(name, "function", "it names no function");

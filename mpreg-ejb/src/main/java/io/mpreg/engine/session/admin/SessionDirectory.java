@@ -160,7 +160,12 @@ public final class SessionDirectory {
     private static boolean matches(Fields query, SessionCore session) {
         return query.optionalText("session").map(session.id()::equals).orElse(true)
                 && query.optionalText("user")
-                        .map(session.caller().principal()::equalsIgnoreCase)
+                        .map(
+                                user ->
+                                        Caller.folded(user)
+                                                .equals(
+                                                        Caller.folded(
+                                                                session.caller().principal())))
                         .orElse(true);
     }
 

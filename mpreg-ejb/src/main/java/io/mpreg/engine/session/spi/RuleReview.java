@@ -8,6 +8,7 @@ import io.mpreg.engine.gate.RoleNames;
 import io.mpreg.engine.gate.Subject;
 import io.mpreg.engine.topic.TopicName;
 import io.mpreg.engine.topic.TopicPattern;
+import io.mpreg.wire.name.SegmentEscape;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -73,6 +74,13 @@ public final class RuleReview {
                     reason(
                             pattern.value().startsWith(TopicName.CONTROL_PREFIX),
                             "only the node may " + action.word() + " below 'mpreg.'");
+            case SUBSCRIBE -> {
+                String escaped = SegmentEscape.marks(pattern.value());
+                yield reason(
+                        pattern.value().matches("mpreg\\.(queue|cache)\\..*")
+                                && !escaped.equals(pattern.value()),
+                        "the topics of events escape marks, as in '" + escaped + "'");
+            }
             case CACHE_READ, CACHE_WRITE ->
                     reason(pattern.value().contains(":"), "the name of a region has no colon");
             case MONITOR, TRANSPORT ->
