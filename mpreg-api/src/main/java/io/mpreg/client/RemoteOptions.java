@@ -2,6 +2,7 @@ package io.mpreg.client;
 
 import io.mpreg.api.MpregRequestException;
 import io.mpreg.api.codec.ValueCodec;
+import io.mpreg.client.link.Address;
 import java.net.URI;
 import java.time.Duration;
 import java.util.Arrays;
@@ -73,7 +74,7 @@ public record RemoteOptions(
 
     private static URI uri(String text) {
         try {
-            return URI.create(text);
+            return URI.create(Address.bracketed(text));
         } catch (IllegalArgumentException e) {
             throw MpregRequestException.field(
                     "urls", "'" + UrlCredentials.masked(text) + "' is not a URL");

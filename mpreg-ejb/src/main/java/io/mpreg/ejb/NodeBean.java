@@ -111,7 +111,7 @@ public class NodeBean {
                                 node::stay);
             }
             node.onApplicationStopped(platform.workers()::renew);
-            admin.open(node, configuration, platform.platform(), ConfigProvider.getConfig());
+            admin.open(node, configuration, platform.platform(), source);
             stopTelemetry = Telemetry.start(node, source);
             running.started(node);
             vitals.begin(new LocalVitals(node, configuration.node().data(), probe));

@@ -1,5 +1,7 @@
 package io.mpreg.bench;
 
+import io.mpreg.wire.text.ListText;
+import io.mpreg.wire.text.MalformedTextException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -96,9 +98,22 @@ public record Options(
         }
     }
 
-    /** Splits a list at its commas, without regard to blanks and case. */
+    /** Returns the items of a list in lower case. */
     public static List<String> names(String list) {
-        return List.of(list.strip().toLowerCase(Locale.ROOT).split("\\s*,\\s*", -1));
+        return items(list.toLowerCase(Locale.ROOT));
+    }
+
+    /** Returns the items of a list, which must have some. */
+    public static List<String> items(String list) {
+        try {
+            List<String> items = ListText.of(list).words();
+            if (items.isEmpty()) {
+                throw new UsageException("the list '" + list + "' is empty");
+            }
+            return items;
+        } catch (MalformedTextException e) {
+            throw new UsageException("the list '" + list + "' is wrong: " + e.getMessage());
+        }
     }
 
     public boolean quick() {

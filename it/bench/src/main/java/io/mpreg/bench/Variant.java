@@ -4,7 +4,6 @@ import io.mpreg.bench.server.NodeSpec;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.stream.Stream;
 
 /**
  * A way to use MPREG that is measured beside the others. Its metrics have its name as a prefix,
@@ -21,8 +20,8 @@ public enum Variant {
         String names = options.settings().get("ways");
         return names == null
                 ? offered
-                : Stream.of(names.split(",", -1))
-                        .map(name -> named(name.strip(), offered))
+                : Options.items(names).stream()
+                        .map(name -> named(name, offered))
                         .distinct()
                         .toList();
     }

@@ -12,6 +12,7 @@ import java.io.OutputStream;
 import java.io.PrintStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -87,6 +88,29 @@ class MainTest {
         replies.add("{'items':[{'node':'web1'}]}");
         environment.put("MPREG_ON", "unknown");
         assertThat(run("node", "ls", "--on", form.formatted(address())).out).contains("web1");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"UTF-8", "UTF-16LE"})
+    void aPasswordFileAndTheContextsMayHaveAByteOrderMark(String encoding) throws IOException {
+        Charset charset = Charset.forName(encoding);
+        Path password = Files.writeString(home.resolve("password"), "\uFEFFsecret\r\n", charset);
+        Files.writeString(
+                Files.createDirectories(home.resolve(".config/mpreg"))
+                        .resolve("contexts.properties"),
+                "\uFEFFshop.url=" + address(),
+                charset);
+        replies.add("{'items':[]}");
+        run(
+                "queue",
+                "ls",
+                "--on",
+                "shop",
+                "--user",
+                "user",
+                "--password-file",
+                password.toString());
+        assertThat(requests).singleElement().asString().contains("Basic dXNlcjpzZWNyZXQ=");
     }
 
     @Test

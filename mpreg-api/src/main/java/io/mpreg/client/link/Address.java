@@ -1,6 +1,7 @@
 package io.mpreg.client.link;
 
 import java.net.URI;
+import java.net.URISyntaxException;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -14,7 +15,28 @@ import java.util.regex.Pattern;
  */
 public record Address(String host, int port) {
 
+    private static final Pattern BARE_IPV6 =
+            Pattern.compile("(\\w+://|)([\\p{XDigit}.]*:[\\p{XDigit}:.]+)(:\\d{1,5}(?:[/?].*)?)");
     private static final Pattern LOOSE = Pattern.compile("([\\w.~-]+)(?::(\\d{1,5}))?");
+
+    /**
+     * Puts brackets around an IPv6 address that has none and is followed by a port, as {@code
+     * ${POD_IP}:9080} gives it. Any other text is returned unchanged.
+     *
+     * @param text a host and a port, or a URL
+     */
+    public static String bracketed(String text) {
+        Matcher parts = BARE_IPV6.matcher(text);
+        if (!parts.matches()) {
+            return text;
+        }
+        try {
+            String host = new URI(null, "[" + parts.group(2) + "]", null, null).getHost();
+            return parts.group(1) + host + parts.group(3);
+        } catch (URISyntaxException noAddress) {
+            return text;
+        }
+    }
 
     /** Returns the address in a URL, or empty if it has none. */
     public static Optional<Address> of(URI url) {

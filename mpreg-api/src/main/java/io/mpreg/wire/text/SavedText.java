@@ -5,6 +5,7 @@ import java.nio.CharBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
+import java.util.regex.Pattern;
 
 /**
  * Text as editors and shells save it: UTF-8 or UTF-16, with or without a byte order mark.
@@ -16,10 +17,22 @@ import java.nio.charset.StandardCharsets;
  */
 public final class SavedText {
 
-    /** The byte order mark, as a reader that does not know it leaves it in the text. */
-    public static final char MARK = '\uFEFF';
+    private static final char MARK = '\uFEFF';
+
+    /**
+     * White space, including the kinds that come with text copied from a page, as a character
+     * class.
+     */
+    static final String BLANK = "\\p{javaWhitespace}\\p{Z}\\u200B\\uFEFF";
+
+    private static final Pattern AROUND = Pattern.compile("^[" + BLANK + "]+|[" + BLANK + "]+$");
 
     private SavedText() {}
+
+    /** Removes the white space around a value, including no-break spaces and byte order marks. */
+    public static String strip(String text) {
+        return AROUND.matcher(text).replaceAll("");
+    }
 
     /**
      * Returns the text without its byte order mark. Line breaks and white space are unchanged.

@@ -1,5 +1,8 @@
 package io.mpreg.api.cdi;
 
+import static java.nio.charset.StandardCharsets.UTF_16BE;
+import static java.nio.charset.StandardCharsets.UTF_16LE;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -11,7 +14,12 @@ import io.mpreg.api.cdi.fake.MapConfig;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.se.SeContainer;
 import jakarta.inject.Inject;
+import java.io.IOException;
+import java.io.StringReader;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Properties;
 import org.assertj.core.api.AbstractThrowableAssert;
 import org.junit.jupiter.api.Test;
 
@@ -77,5 +85,47 @@ class ConfigurationTest {
                         () -> ApplicationSettings.read(of(Map.of("mpreg.client.url", "${NODE}"))))
                 .isInstanceOf(MpregConfigException.class)
                 .hasMessageContaining("mpreg.client.url = '${NODE}'");
+    }
+
+    @Test
+    void aKeyBehindAByteOrderMarkActs() {
+        for (String mark : List.of("\uFEFF", "ï»¿", "\u00a0")) {
+            Configuration marked = of(Map.of(mark + "mpreg.a", "${B}", "B", "true"));
+            assertThat(marked.apply("mpreg.a")).contains("true");
+            assertThat(marked.names()).containsExactlyInAnyOrder("mpreg.a", "B");
+        }
+        assertThat(of(Map.of("\uFEFFmpreg.a", "first", "mpreg.a", "later")).apply("mpreg.a"))
+                .contains("later");
+    }
+
+    @Test
+    void aMarkedKeyOfAProfileActsInThatProfileOnly() {
+        for (String profile : List.of("prod", "dev")) {
+            assertThat(
+                            of(Map.of(
+                                            "\uFEFF%prod.mpreg.a",
+                                            "prod", "mpreg.a", "dev", "mp.config.profile", profile))
+                                    .apply("mpreg.a"))
+                    .contains(profile);
+        }
+    }
+
+    @Test
+    void aKeyThatAMarkOrUtf16MakesUnreadableIsRefused() throws IOException {
+        for (byte[] file :
+                List.of(
+                        "\uFEFFmpreg.a=true\r\n".getBytes(UTF_16LE),
+                        "\uFEFF# remark\r\nmpreg.a = true\r\n".getBytes(UTF_16BE),
+                        "\uFEFF  mpreg.a=true".getBytes(UTF_8),
+                        "\uFEFFB=true\nmpreg.a=${B:false}".getBytes(UTF_8))) {
+            Properties loaded = new Properties();
+            loaded.load(new StringReader(new String(file, UTF_8)));
+            Map<String, String> written = new HashMap<>();
+            loaded.stringPropertyNames()
+                    .forEach(name -> written.put(name, loaded.getProperty(name)));
+            assertThatThrownBy(() -> of(written).apply("mpreg.a"))
+                    .isInstanceOf(MpregConfigException.class)
+                    .hasMessageContainingAll("mpreg.a", "UTF-8 without a byte order mark");
+        }
     }
 }

@@ -2,6 +2,7 @@ package io.mpreg.ejb.admin;
 
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
+import io.mpreg.api.cdi.config.Configuration;
 import io.mpreg.ejb.config.NodeConfiguration;
 import io.mpreg.ejb.config.OperatorKeys;
 import io.mpreg.ejb.session.User;
@@ -15,9 +16,7 @@ import jakarta.enterprise.context.ApplicationScoped;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.util.List;
-import java.util.Objects;
 import java.util.concurrent.CopyOnWriteArrayList;
-import org.eclipse.microprofile.config.Config;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,7 +32,10 @@ public class AdminPort {
 
     /** Starts answering and exporting. */
     public void open(
-            LocalNode node, NodeConfiguration configuration, Platform platform, Config config) {
+            LocalNode node,
+            NodeConfiguration configuration,
+            Platform platform,
+            Configuration source) {
         OperatorKeys keys = configuration.operator();
         node.exchange().countPatterns(keys.topics());
         Administration opened =
@@ -41,11 +43,7 @@ public class AdminPort {
                         node,
                         configuration.node(),
                         platform,
-                        keys.effective(
-                                key ->
-                                        Objects.requireNonNullElse(
-                                                config.getConfigValue(key).getSourceName(),
-                                                "environment")));
+                        keys.effective(key -> source.origin(key).orElse("environment")));
         closings.add(opened::close);
         closings.add(MetricsBean.register(node.metrics(), node.info().node())::unregister);
         try {

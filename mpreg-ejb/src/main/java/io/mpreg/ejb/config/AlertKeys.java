@@ -2,6 +2,7 @@ package io.mpreg.ejb.config;
 
 import io.mpreg.engine.alert.AlertSettings;
 import io.mpreg.engine.alert.AlertType;
+import io.mpreg.wire.text.ListText;
 import java.time.Duration;
 import java.util.EnumMap;
 import java.util.List;
@@ -58,10 +59,11 @@ final class AlertKeys {
     }
 
     private static AlertSettings.Thresholds thresholds(AlertType.Unit unit, String text) {
-        String[] parts = text.split(",", -1);
-        double warning = threshold(unit, parts[0].strip());
-        double critical = parts.length > 1 ? threshold(unit, parts[1].strip()) : AlertSettings.OFF;
-        if (parts.length > 2
+        List<String> parts = ValueParser.some(ListText.of(text).entries());
+        double warning = threshold(unit, parts.get(0));
+        double critical = parts.size() > 1 ? threshold(unit, parts.get(1)) : AlertSettings.OFF;
+        if (parts.size() > 2
+                || text.startsWith(",")
                 || warning <= 0
                 || critical <= 0
                 || (warning != AlertSettings.OFF && critical < warning)) {

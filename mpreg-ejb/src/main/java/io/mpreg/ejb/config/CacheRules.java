@@ -8,6 +8,7 @@ import io.mpreg.engine.cache.spi.EventRule;
 import io.mpreg.engine.cache.spi.Invalidation;
 import io.mpreg.engine.cache.spi.InvalidationTrigger;
 import io.mpreg.engine.topic.TopicPattern;
+import io.mpreg.wire.text.ListText;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
@@ -42,11 +43,11 @@ final class CacheRules {
 
     private static <T> List<T> rules(String text, Function<String[], T> rule) {
         List<T> rules = new ArrayList<>();
-        for (String each : text.split(",")) {
+        for (List<String> fields : ListText.rules(text)) {
             try {
-                rules.add(rule.apply(each.strip().split("\\s+")));
+                rules.add(rule.apply(fields.toArray(String[]::new)));
             } catch (MpregRequestException e) {
-                throw new IllegalArgumentException(each, e);
+                throw new IllegalArgumentException(e);
             }
         }
         return rules;

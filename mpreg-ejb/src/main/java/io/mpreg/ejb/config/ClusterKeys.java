@@ -7,12 +7,10 @@ import io.mpreg.engine.cluster.spi.ClusterSettings;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
-import java.util.stream.Stream;
 
 /** The keys of a node's membership in a cluster. */
 final class ClusterKeys {
@@ -52,7 +50,11 @@ final class ClusterKeys {
                         "mpreg.cluster.seeds",
                         List.of(),
                         "comma-separated URLs, " + URL_FORM,
-                        text -> parts(text, "[,;\\s]").map(Seed::parse).distinct().toList()),
+                        text ->
+                                ValueParser.words(text).stream()
+                                        .map(Seed::parse)
+                                        .distinct()
+                                        .toList()),
                 one("mpreg.cluster.dns", "one URL, " + URL_FORM, Seed::parse),
                 one("mpreg.cluster.data-source", "a JNDI name", text -> text),
                 keys.duration(
@@ -65,11 +67,16 @@ final class ClusterKeys {
                                 ProofSettings.SECRET_FILE,
                                 List.of(),
                                 "comma-separated files",
-                                text -> parts(text, ",").map(Path::of).toList()),
+                                text -> ValueParser.entries(text).stream().map(Path::of).toList()),
                         one(ProofSettings.KEY_STORE, "a file", Path::of),
                         one(ProofSettings.TRUST_STORE, "a file", Path::of),
                         one(ProofSettings.PASSWORD_FILE, "a file", Path::of),
-                        keys.words(ProofSettings.MEMBER_NAMES, Set.of())),
+                        Set.copyOf(
+                                keys.rules(
+                                        ProofSettings.MEMBER_NAMES,
+                                        List.of(),
+                                        "comma-separated common names",
+                                        ValueParser::entries))),
                 keys.duration(
                         "mpreg.cluster.redial-delay",
                         FabricSettings.defaults().redialDelay(),
@@ -84,14 +91,6 @@ final class ClusterKeys {
             throw new IllegalArgumentException(text);
         }
         return url;
-    }
-
-    private static Stream<String> parts(String text, String separator) {
-        return text.equalsIgnoreCase("none")
-                ? Stream.empty()
-                : Arrays.stream(text.split(separator))
-                        .map(String::strip)
-                        .filter(part -> !part.isEmpty());
     }
 
     private <T> Optional<T> one(String key, String valid, Function<String, T> parser) {

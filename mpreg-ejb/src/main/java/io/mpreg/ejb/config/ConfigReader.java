@@ -2,6 +2,9 @@ package io.mpreg.ejb.config;
 
 import io.mpreg.api.MpregConfigException;
 import io.mpreg.engine.admin.spi.EffectiveSetting;
+import io.mpreg.wire.text.ListText;
+import io.mpreg.wire.text.MalformedTextException;
+import io.mpreg.wire.text.SavedText;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -172,9 +175,9 @@ final class ConfigReader {
                 text -> ValueParser.constant(type, text));
     }
 
-    /** Reads comma-separated words; {@code none} is the empty set. */
-    Set<String> words(String key, Set<String> otherwise) {
-        return convert(key, otherwise, "comma-separated words", ValueParser::words);
+    /** Reads the name of a user. */
+    String user(String key, String otherwise) {
+        return convert(key, otherwise, "the name of a user", ListText::single);
     }
 
     /** A name of a node or a cluster. */
@@ -195,7 +198,7 @@ final class ConfigReader {
                 text -> ValueParser.constants(type, text));
     }
 
-    /** Reads a list of rules with the given parser. */
+    /** Reads a list with the given parser. */
     <T> List<T> rules(String key, List<T> otherwise, String valid, Function<String, List<T>> form) {
         return convert(key, otherwise, valid, form);
     }
@@ -209,7 +212,9 @@ final class ConfigReader {
         try {
             return conversion.apply(text.get());
         } catch (IllegalArgumentException | ArithmeticException e) {
-            problems.add(key + " = '" + text.get() + "' is not valid, it takes " + valid);
+            String cause = e instanceof MalformedTextException ? e.getMessage() + "; " : "";
+            problems.add(
+                    key + " = '" + text.get() + "' is not valid, " + cause + "it takes " + valid);
             return otherwise;
         }
     }
@@ -222,7 +227,7 @@ final class ConfigReader {
     private Optional<String> text(String key) {
         read.add(key);
         try {
-            return source.apply(key).map(String::strip);
+            return source.apply(key).map(SavedText::strip);
         } catch (MpregConfigException e) {
             problems.add(e.getMessage());
             return Optional.empty();

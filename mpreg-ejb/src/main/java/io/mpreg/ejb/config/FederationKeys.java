@@ -120,7 +120,7 @@ final class FederationKeys {
     private Optional<NeighbourSettings> link(
             String cluster, NeighbourSettings others, boolean secured) {
         String key = LINK + cluster;
-        String principal = keys.text(key + ".principal", "");
+        String principal = keys.user(key + ".principal", "");
         NeighbourSettings terms =
                 terms(
                         key + ".",
@@ -224,7 +224,7 @@ final class FederationKeys {
     }
 
     private DialSettings.Login login(String prefix, DialSettings.Login general) {
-        String user = keys.text(prefix + "user", general.user());
+        String user = keys.user(prefix + "user", general.user());
         Optional<Path> password = file(prefix + "password-file");
         Optional<Path> token = file(prefix + "token-file");
         if (password.isPresent() && token.isPresent()) {

@@ -6,9 +6,9 @@ import io.mpreg.api.federation.FederationRule;
 import io.mpreg.api.federation.HopStrategy;
 import io.mpreg.ejb.cluster.seed.Seed;
 import io.mpreg.engine.topic.TopicPattern;
+import io.mpreg.wire.text.ListText;
 import java.net.URI;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
@@ -34,10 +34,11 @@ final class FederationValues {
     private FederationValues() {}
 
     static List<URI> urls(String text) {
-        if (text.equalsIgnoreCase("incoming")) {
+        List<String> urls = ValueParser.some(ListText.of(text).words());
+        if (ValueParser.isOnly(urls, "incoming")) {
             return List.of();
         }
-        return Arrays.stream(text.split("[,;\\s]+"))
+        return urls.stream()
                 .map(
                         url ->
                                 Seed.parse(url.replaceFirst("(?<!/)/federation/*$", "/fabric"))
@@ -47,7 +48,8 @@ final class FederationValues {
     }
 
     static FederationRule rule(String id, String text) {
-        List<String> words = words(text);
+        List<String> words =
+                ListText.fields(ListText.joinOptions(text).replaceAll("\\s*,\\s*", ","));
         FederationRule rule = FederationRule.of(id, pattern(words.get(0)).value());
         Set<String> seen = new HashSet<>();
         for (String word : words.subList(1, words.size())) {
@@ -84,12 +86,18 @@ final class FederationValues {
 
     /** Returns each pattern with each of its kinds. */
     static List<Map.Entry<FederationKind, TopicPattern>> patterns(String text) {
-        if (text.equalsIgnoreCase("none")) {
+        String joined = ListText.joinOptions(text);
+        List<String> words = ValueParser.some(ListText.of(joined).words());
+        // A remark may also begin right behind the '=' of a kind.
+        for (String ofOneKind : joined.replace("\"", "").split("\\w+=")) {
+            var unused = ListText.of(ofOneKind).words();
+        }
+        if (ValueParser.isOnly(words, "none")) {
             return List.of(Map.entry(FederationKind.PUBSUB, NOTHING));
         }
         List<Map.Entry<FederationKind, TopicPattern>> all = new ArrayList<>();
         List<FederationKind> kinds = List.of(FederationKind.values());
-        for (String word : String.join(",", words(text)).split("[,;]+", -1)) {
+        for (String word : words) {
             int equals = word.indexOf('=');
             if (equals >= 0) {
                 kinds = List.of(kind(word.substring(0, equals)));
@@ -98,10 +106,6 @@ final class FederationValues {
             kinds.forEach(kind -> all.add(Map.entry(kind, pattern)));
         }
         return all;
-    }
-
-    private static List<String> words(String text) {
-        return List.of(text.replaceAll("\\s*([,=])\\s*", "$1").split("\\s+"));
     }
 
     private static FederationKind kind(String text) {

@@ -3,11 +3,15 @@ package io.mpreg.ejb.config;
 import io.mpreg.ejb.executor.WorkerSettings;
 import io.mpreg.engine.node.NodeIdentity;
 import io.mpreg.engine.node.NodeSettings;
+import io.mpreg.wire.text.ListText;
+import io.mpreg.wire.text.MalformedTextException;
 import java.io.File;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
+import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
+import java.util.Optional;
 
 /** The keys for the identity and the resources of a node. */
 final class NodeKeys {
@@ -34,10 +38,40 @@ final class NodeKeys {
         String preset = server == null ? "mpreg-data" : server + File.separator + "mpreg";
         String text = keys.text("mpreg.node.data-dir", preset);
         try {
-            return Path.of(text).toAbsolutePath();
+            Path folder = Path.of(text).toAbsolutePath();
+            shellSyntax(text).ifPresent(mistake -> report(text, folder, mistake));
+            return folder;
         } catch (InvalidPathException e) {
             keys.problem("mpreg.node.data-dir = '" + text + "' is not valid, it takes a folder");
             return Path.of(preset).toAbsolutePath();
+        }
+    }
+
+    private static Optional<String> shellSyntax(String text) {
+        try {
+            return ListText.single(text).matches("(~|\\$\\w+|%\\w+%)([/\\\\].*)?")
+                    ? Optional.of(
+                            "'~' and variables of a shell are not expanded; write ${user.home} or ${NAME}")
+                    : Optional.empty();
+        } catch (MalformedTextException e) {
+            return Optional.of(String.valueOf(e.getMessage()));
+        }
+    }
+
+    /* A folder that was created under the literal name has the node's data, so it stays in use. */
+    private void report(String text, Path folder, String mistake) {
+        String setting = "mpreg.node.data-dir = '" + text + "' ";
+        if (Files.isDirectory(folder)) {
+            keys.notices()
+                    .add(
+                            setting
+                                    + "is used as the folder "
+                                    + folder
+                                    + ", because that exists, but "
+                                    + mistake
+                                    + "; move the folder when you correct the key");
+        } else {
+            keys.problem(setting + "is not valid, " + mistake);
         }
     }
 

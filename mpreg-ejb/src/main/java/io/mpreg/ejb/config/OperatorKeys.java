@@ -37,7 +37,7 @@ public record OperatorKeys(
         try {
             List<TopicPattern> patterns =
                     ValueParser.words(text).stream()
-                            .filter(word -> !word.isEmpty())
+                            .distinct()
                             .sorted()
                             .map(TopicPattern::of)
                             .toList();

@@ -5,8 +5,9 @@ import io.mpreg.engine.gate.PermissionRule;
 import io.mpreg.engine.gate.PublicPage;
 import io.mpreg.engine.gate.Subject;
 import io.mpreg.engine.session.spi.RuleReview;
+import io.mpreg.engine.topic.TopicPattern;
+import io.mpreg.wire.text.ListText;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
@@ -35,9 +36,13 @@ final class PermissionKeys {
         List<String> roles =
                 Stream.concat(
                                 preset.roles().stream(),
-                                Arrays.stream(keys.text("mpreg.security.roles", "").split(","))
-                                        .map(String::strip))
-                        .filter(role -> !role.isEmpty())
+                                keys
+                                        .rules(
+                                                "mpreg.security.roles",
+                                                List.of(),
+                                                "comma-separated roles",
+                                                text -> ListText.of(text).entries())
+                                        .stream())
                         .distinct()
                         .toList();
         List<PermissionRule> rules = new ArrayList<>();
@@ -50,8 +55,8 @@ final class PermissionKeys {
         PublicPage page =
                 new PublicPage(
                         new RuleParser(keys, PAGE + "members", roles).subjects(),
-                        new RuleParser(keys, PAGE + "subscribe", roles).patterns(),
-                        new RuleParser(keys, PAGE + "call", roles).patterns(),
+                        pagePatterns(keys, PAGE + "subscribe"),
+                        pagePatterns(keys, PAGE + "call"),
                         keys.number(PAGE + "rate", preset.page().rate(), 1, MANY),
                         keys.number(PAGE + "user-rate", preset.page().userRate(), 1, MANY));
         if (page.members().stream().anyMatch(member -> member.kind() == Subject.Kind.APPLICATION)) {
@@ -77,6 +82,14 @@ final class PermissionKeys {
                     .forEach(warning -> keys.notices().add(RULE + rule.name() + " " + warning));
         }
         return settings;
+    }
+
+    private static List<TopicPattern> pagePatterns(ConfigReader keys, String key) {
+        List<TopicPattern> patterns = new RuleParser(keys, key, List.of()).patterns();
+        if (patterns.size() > 1 && patterns.contains(TopicPattern.of("#"))) {
+            keys.notices().add(key + " has the pattern '#' among others, so it allows every name");
+        }
+        return patterns;
     }
 
     /* MicroProfile Config may list an environment variable a second time, with dots. */

@@ -8,11 +8,13 @@ import io.mpreg.engine.queue.spi.QueueEngineSettings;
 import io.mpreg.engine.queue.spi.QueueEngineSettings.SendDefaults;
 import io.mpreg.engine.queue.spi.ReplicaSettings;
 import io.mpreg.engine.topic.TopicPattern;
+import io.mpreg.wire.text.ListText;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The keys of queues and of the journal that keeps them. */
 final class QueueKeys {
@@ -78,25 +80,35 @@ final class QueueKeys {
     }
 
     private static List<TopicPattern> parked(String text) {
-        String patterns =
-                switch (text.strip().toLowerCase(Locale.ROOT)) {
-                    case "true", "yes", "on" -> "#";
-                    case "false", "no", "off" -> "";
-                    default -> text;
-                };
+        if (isMistypedFlag(text.toLowerCase(Locale.ROOT))) {
+            throw new IllegalArgumentException(text);
+        }
+        List<String> words = ValueParser.words(text);
+        Optional<Boolean> all = ValueParser.asFlag(String.join(",", words));
+        if (all.isPresent()) {
+            return all.get() ? List.of(TopicPattern.of("#")) : List.of();
+        }
         try {
-            return Arrays.stream(patterns.split("[,;\\s]+", -1))
-                    .filter(one -> !one.isEmpty())
-                    .map(TopicPattern::of)
-                    .toList();
+            return words.stream().map(TopicPattern::of).toList();
         } catch (MpregRequestException e) {
             throw new IllegalArgumentException(e);
         }
     }
 
+    /* A queue that really has such a name is written in quotes. */
+    private static boolean isMistypedFlag(String word) {
+        return word.matches("(en|dis)abled")
+                || Stream.of("true", "false")
+                        .anyMatch(
+                                flag ->
+                                        !word.equals(flag)
+                                                && Arrays.equals(
+                                                        word.chars().sorted().toArray(),
+                                                        flag.chars().sorted().toArray()));
+    }
+
     private static List<ReplicaSettings.Rule> replicaRules(String text) {
-        return Arrays.stream(text.split("[,;]", -1))
-                .filter(rule -> !rule.isBlank())
+        return ListText.of(ListText.joinOptions(text)).words().stream()
                 .map(QueueKeys::replicaRule)
                 .toList();
     }
@@ -105,8 +117,8 @@ final class QueueKeys {
         int equals = text.lastIndexOf('=');
         try {
             return new ReplicaSettings.Rule(
-                    TopicPattern.of(equals < 0 ? "#" : text.substring(0, equals).strip()),
-                    Integer.parseInt(text.substring(equals + 1).strip()));
+                    TopicPattern.of(equals < 0 ? "#" : text.substring(0, equals)),
+                    Integer.parseInt(text.substring(equals + 1)));
         } catch (MpregRequestException e) {
             throw new IllegalArgumentException(e);
         }

@@ -7,6 +7,7 @@ import io.mpreg.api.route.RoutePolicy;
 import io.mpreg.api.route.RoutePolicyInfo.Source;
 import io.mpreg.engine.node.NodeRouting;
 import io.mpreg.engine.route.PolicyBook;
+import io.mpreg.wire.text.ListText;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -53,7 +54,9 @@ final class RoutePolicyKeys {
 
     private static PolicyBook.Entry policy(String name, String text) {
         try {
-            return NodeRouting.entry(parsed(name, text.split("\\s+")), Source.CONFIGURATION);
+            return NodeRouting.entry(
+                    parsed(name, ListText.fields(text).toArray(String[]::new)),
+                    Source.CONFIGURATION);
         } catch (MpregRequestException e) {
             throw new IllegalArgumentException(e);
         }

@@ -5,6 +5,8 @@ import io.mpreg.engine.gate.Action;
 import io.mpreg.engine.gate.PermissionRule;
 import io.mpreg.engine.gate.Subject;
 import io.mpreg.engine.topic.TopicPattern;
+import io.mpreg.wire.text.ListText;
+import io.mpreg.wire.text.MalformedTextException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.EnumSet;
@@ -12,7 +14,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.MatchResult;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -25,19 +27,14 @@ final class RuleParser {
     private static final String FORM =
             "it takes 'allow|deny <actions> on <patterns> to <subjects> [except <subjects>]'";
 
-    /** Blanks and commas separate words, except within double quotes. */
-    private static final Pattern WORD = Pattern.compile("(?:\"[^\"]*+\"|[^\\s,])++");
-
-    /**
-     * Signs of a wildcard, of wrong quotes or of a second rule, with which a name would match
-     * nobody.
-     */
-    private static final Pattern MISTYPED_NAME = Pattern.compile("[*\"]|^'|;$");
+    /** Signs of a wildcard or of wrong quotes, with which a name would match nobody. */
+    private static final Pattern MISTYPED_NAME = Pattern.compile("[*\"]|^['“„«‘]");
 
     private final ConfigReader keys;
     private final String key;
     private final String text;
     private final List<String> roles;
+    private final ListText list;
     private final List<String> words;
     private boolean valid = true;
 
@@ -46,7 +43,21 @@ final class RuleParser {
         this.key = key;
         this.roles = roles;
         this.text = keys.text(key, "");
-        this.words = WORD.matcher(text).results().map(MatchResult::group).toList();
+        this.list = checked(() -> ListText.of(text), ListText.of(""));
+        this.words = list.written();
+    }
+
+    private <T> T checked(Supplier<T> reading, T otherwise) {
+        try {
+            return reading.get();
+        } catch (MalformedTextException e) {
+            problem(String.valueOf(e.getMessage()));
+            return otherwise;
+        }
+    }
+
+    private List<String> part(int from, int to) {
+        return checked(() -> list.words(from, to), List.of());
     }
 
     /** Reads the value as a rule. An empty value is wrong, because it may be a lost denial. */
@@ -73,9 +84,9 @@ final class RuleParser {
                         name,
                         allows,
                         actions(lower.subList(1, on)),
-                        patterns(words.subList(on + 1, to)),
-                        subjects(words.subList(to + 1, except)),
-                        subjects(words.subList(Math.min(except + 1, words.size()), words.size())));
+                        patterns(part(on + 1, to)),
+                        subjects(part(to + 1, except)),
+                        subjects(part(Math.min(except + 1, words.size()), words.size())));
         return valid ? Optional.of(rule) : Optional.empty();
     }
 
@@ -101,14 +112,14 @@ final class RuleParser {
 
     /** Reads the value as a list of patterns. */
     List<TopicPattern> patterns() {
-        return patterns(words);
+        return patterns(checked(list::words, List.of()));
     }
 
     private List<TopicPattern> patterns(List<String> given) {
         List<TopicPattern> patterns = new ArrayList<>();
         for (String word : given) {
             try {
-                patterns.add(TopicPattern.of(unquoted(word)));
+                patterns.add(TopicPattern.of(word));
             } catch (MpregRequestException e) {
                 problem("the pattern '" + word + "' is wrong: " + e.details().get("reason"));
             }
@@ -118,7 +129,7 @@ final class RuleParser {
 
     /** Reads the value as a list of subjects. */
     List<Subject> subjects() {
-        return subjects(words);
+        return subjects(checked(list::words, List.of()));
     }
 
     private List<Subject> subjects(List<String> given) {

@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 
 /** The keys of connections and of the sessions on them. */
 final class TransportKeys {
@@ -28,6 +29,9 @@ final class TransportKeys {
 
     /** Clients batch messages into frames of this size. */
     private static final int SMALLEST_FRAME = 64 << 10;
+
+    private static final Pattern ORIGIN =
+            Pattern.compile("(?i)\\*|null|file://|[a-z][a-z\\d+.-]*://[^/*?#@]+(/.*)?");
 
     private final ConfigReader keys;
 
@@ -64,10 +68,42 @@ final class TransportKeys {
                                 SMALLEST_FRAME,
                                 LARGEST_FRAME),
                 keys.duration("mpreg.transport.send-timeout", preset.sendTimeout(), SECOND, HOUR),
-                Set.copyOf(keys.words("mpreg.transport.origins", preset.origins())),
+                origins(preset.origins()),
                 keys.deliberateFlag("mpreg.transport.secured", preset.secured()),
                 keys.flag("mpreg.transport.streams", preset.streams()),
                 keys.flag("mpreg.transport.certificates", preset.certificates()));
+    }
+
+    private Set<String> origins(Set<String> preset) {
+        String key = "mpreg.transport.origins";
+        List<String> origins =
+                keys.rules(
+                        key,
+                        List.copyOf(preset),
+                        "none, *, or comma-separated origins without wildcards, such as https://shop.example",
+                        text ->
+                                ValueParser.words(text).stream()
+                                        .map(TransportKeys::origin)
+                                        .toList());
+        for (String origin : origins) {
+            if (origin.matches(".*://[^/]+/.+")) {
+                keys.notices()
+                        .add(
+                                key
+                                        + " has '"
+                                        + origin
+                                        + "', which admits no page: an origin has no path");
+            }
+        }
+        return Set.copyOf(origins);
+    }
+
+    /* Browsers leave out the port of the scheme. */
+    private static String origin(String text) {
+        if (!ORIGIN.matcher(text).matches()) {
+            throw new IllegalArgumentException(text);
+        }
+        return text.replaceFirst("(?i)^(?:(http://[^/]+):80|(https://[^/]+):443)/?$", "$1$2");
     }
 
     TcpSettings tcp() {

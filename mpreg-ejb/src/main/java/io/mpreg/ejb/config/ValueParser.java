@@ -1,12 +1,14 @@
 package io.mpreg.ejb.config;
 
 import io.mpreg.wire.DurationText;
+import io.mpreg.wire.text.ListText;
 import java.math.BigDecimal;
 import java.time.Duration;
-import java.util.Arrays;
 import java.util.EnumSet;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -19,18 +21,22 @@ final class ValueParser {
     private static final Pattern NUMBER_AND_UNIT =
             Pattern.compile("(\\d{1,18}(?:\\.\\d{1,9})?)\\s*([A-Za-z]*)");
 
-    /** Size units as in RabbitMQ and in JVM options: only kB, MB, GB and TB are powers of 1000. */
+    /** Size units as in Kubernetes and JVM options: only kB, MB, GB and TB are powers of 1000. */
     private static final Map<String, Long> BYTES =
             Map.ofEntries(
                     Map.entry("", 1L),
                     Map.entry("b", 1L),
                     Map.entry("k", 1L << 10),
+                    Map.entry("ki", 1L << 10),
                     Map.entry("kib", 1L << 10),
                     Map.entry("m", 1L << 20),
+                    Map.entry("mi", 1L << 20),
                     Map.entry("mib", 1L << 20),
                     Map.entry("g", 1L << 30),
+                    Map.entry("gi", 1L << 30),
                     Map.entry("gib", 1L << 30),
                     Map.entry("t", 1L << 40),
+                    Map.entry("ti", 1L << 40),
                     Map.entry("tib", 1L << 40),
                     Map.entry("kb", 1_000L),
                     Map.entry("mb", 1_000_000L),
@@ -49,10 +55,31 @@ final class ValueParser {
         return text;
     }
 
-    static Set<String> words(String text) {
-        return text.equalsIgnoreCase("none")
-                ? Set.of()
-                : Set.copyOf(Arrays.asList(text.strip().split("\\s*,\\s*")));
+    /** The items of a list in which blanks separate; {@code none} is the empty list. */
+    static List<String> words(String text) {
+        return unlessNone(ListText.of(text).words());
+    }
+
+    /** The items of a list that may have blanks in them; {@code none} is the empty list. */
+    static List<String> entries(String text) {
+        return unlessNone(ListText.of(text).entries());
+    }
+
+    private static List<String> unlessNone(List<String> items) {
+        return isOnly(items, "none") ? List.of() : items;
+    }
+
+    /** Returns whether a list is one keyword, in any case. */
+    static boolean isOnly(List<String> items, String keyword) {
+        return items.size() == 1 && items.get(0).equalsIgnoreCase(keyword);
+    }
+
+    /** Refuses a list of nothing but separators, where an empty one would mean all. */
+    static List<String> some(List<String> items) {
+        if (items.isEmpty()) {
+            throw new IllegalArgumentException("the list is empty");
+        }
+        return items;
     }
 
     static <E extends Enum<E>> E constant(Class<E> type, String text) {
@@ -61,19 +88,21 @@ final class ValueParser {
 
     static <E extends Enum<E>> Set<E> constants(Class<E> type, String text) {
         Set<E> chosen = EnumSet.noneOf(type);
-        if (!text.equalsIgnoreCase("none")) {
-            for (String word : text.split(",")) {
-                chosen.add(constant(type, word.strip()));
-            }
+        for (String word : unlessNone(some(ListText.of(text).words()))) {
+            chosen.add(constant(type, word));
         }
         return chosen;
     }
 
     static boolean flag(String text) {
+        return asFlag(text).orElseThrow(() -> new IllegalArgumentException(text));
+    }
+
+    static Optional<Boolean> asFlag(String text) {
         return switch (text.toLowerCase(Locale.ROOT)) {
-            case "true", "yes", "y", "on", "1" -> true;
-            case "false", "no", "n", "off", "0" -> false;
-            default -> throw new IllegalArgumentException(text);
+            case "true", "yes", "y", "on", "1" -> Optional.of(true);
+            case "false", "no", "n", "off", "0" -> Optional.of(false);
+            default -> Optional.empty();
         };
     }
 

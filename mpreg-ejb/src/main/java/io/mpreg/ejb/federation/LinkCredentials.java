@@ -3,8 +3,7 @@ package io.mpreg.ejb.federation;
 import io.mpreg.client.Credentials;
 import io.mpreg.ejb.cluster.proof.CredentialFiles;
 import io.mpreg.ejb.cluster.proof.MemberCredentials;
-import java.io.IOException;
-import java.nio.file.Files;
+import io.mpreg.wire.text.SecretFile;
 import java.nio.file.Path;
 import java.security.KeyStore;
 import java.util.List;
@@ -84,15 +83,11 @@ final class LinkCredentials {
     }
 
     private static String line(String key, Path file) {
-        return CredentialFiles.read(
-                key,
-                file,
-                () -> {
-                    String text = Files.readString(file).strip();
-                    if (text.lines().count() != 1) {
-                        throw new IOException("it must have exactly one line");
-                    }
-                    return text;
-                });
+        SecretFile secret = new SecretFile(key, file.toString());
+        String text = secret.text();
+        if (text.isEmpty()) {
+            throw secret.refusal("it is empty");
+        }
+        return text;
     }
 }

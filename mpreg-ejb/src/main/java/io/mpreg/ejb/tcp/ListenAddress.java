@@ -1,5 +1,6 @@
 package io.mpreg.ejb.tcp;
 
+import io.mpreg.client.link.Address;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.regex.Matcher;
@@ -25,7 +26,7 @@ public record ListenAddress(String scheme, String host, int port) {
      * @throws IllegalArgumentException if the text is no address
      */
     public static ListenAddress parse(String text) {
-        Matcher parts = FORM.matcher(text.strip().toLowerCase(Locale.ROOT));
+        Matcher parts = FORM.matcher(Address.bracketed(text.strip().toLowerCase(Locale.ROOT)));
         if (!parts.matches()) {
             throw new IllegalArgumentException(text);
         }

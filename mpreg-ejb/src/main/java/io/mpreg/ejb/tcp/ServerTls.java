@@ -1,9 +1,14 @@
 package io.mpreg.ejb.tcp;
 
+import io.mpreg.wire.text.ListText;
 import java.lang.reflect.Method;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Properties;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
@@ -72,12 +77,40 @@ interface ServerTls {
         }
         String protocols = settings.getProperty("com.ibm.ssl.protocol", "").strip();
         if (protocols.startsWith("TLSv")) {
-            engine.setEnabledProtocols(protocols.split("[,\\s]+"));
+            engine.setEnabledProtocols(ListText.of(protocols).words().toArray(String[]::new));
         }
-        String ciphers = settings.getProperty("com.ibm.ssl.enabledCipherSuites", "").strip();
+        List<String> ciphers =
+                ListText.of(settings.getProperty("com.ibm.ssl.enabledCipherSuites", "")).words();
+        if (ciphers.stream().anyMatch(entry -> entry.startsWith("+") || entry.startsWith("-"))) {
+            ciphers = filtered(engine.getEnabledCipherSuites(), ciphers);
+        }
         if (!ciphers.isEmpty()) {
-            engine.setEnabledCipherSuites(ciphers.split("[,\\s]+"));
+            engine.setEnabledCipherSuites(ciphers.toArray(String[]::new));
         }
+    }
+
+    /* As in Liberty, all removals come before all additions. */
+    private static List<String> filtered(String[] enabled, List<String> filters) {
+        Set<String> suites = new LinkedHashSet<>(List.of(enabled));
+        List<String> added = new ArrayList<>();
+        for (String filter : filters) {
+            if (filter.matches("\\+\\w+")) {
+                added.add(filter.substring(1));
+            } else if (filter.matches("-\\w*\\*?")) {
+                String removed = filter.substring(1).replace("*", ".*");
+                suites.removeIf(suite -> suite.matches(removed));
+            } else {
+                throw new IllegalArgumentException(
+                        "enabledCiphers has '"
+                                + filter
+                                + "', but its filters are +NAME, -NAME and -PREFIX*");
+            }
+        }
+        suites.addAll(added);
+        if (suites.isEmpty()) {
+            throw new IllegalArgumentException("enabledCiphers removes all cipher suites");
+        }
+        return List.copyOf(suites);
     }
 
     private static SSLEngine ofWildFly(String name)

@@ -10,6 +10,7 @@ import io.mpreg.ejb.cluster.proof.MemberCredentials;
 import io.mpreg.ejb.cluster.proof.ProofSettings;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.KeyStore;
@@ -172,5 +173,16 @@ class MembershipProofTest {
             store.store(out, password);
         }
         return file;
+    }
+
+    @Test
+    void aSecretIsTheSameHoweverItWasSaved() throws Exception {
+        Path wide =
+                Files.writeString(
+                        folder.resolve("wide"),
+                        "\uFEFF0123456789abcdef\r\n",
+                        StandardCharsets.UTF_16LE);
+        Node a = nodes.start("a", "secret-file=" + file("0123456789abcdef"));
+        awaitView(a, nodes.start("b", "secret-file=" + wide, a.asSeed()));
     }
 }

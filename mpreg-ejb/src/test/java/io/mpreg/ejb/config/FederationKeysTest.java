@@ -7,6 +7,7 @@ import io.mpreg.api.MpregConfigException;
 import io.mpreg.api.federation.FederationKind;
 import io.mpreg.api.federation.FederationRule;
 import io.mpreg.api.federation.HopStrategy;
+import io.mpreg.engine.federation.rule.NameFilter;
 import io.mpreg.engine.federation.spi.FederationSettings;
 import io.mpreg.engine.federation.spi.NeighbourSettings;
 import java.net.URI;
@@ -136,5 +137,14 @@ class FederationKeysTest {
         assertThatThrownBy(() -> read("link.us=incoming", setting))
                 .isInstanceOf(MpregConfigException.class)
                 .hasMessageContainingAll("mpreg.federation." + setting.split("=", 2)[0], advice);
+    }
+
+    @Test
+    void aBlockHoldsForTheComposedAndTheDecomposedForm() {
+        NeighbourSettings us =
+                federation("link.us=incoming", "block=Bücher.#, Lo\u0308hne").terms("us");
+        assertThat(List.of("Bu\u0308cher.x", "Löhne", "Lohne"))
+                .filteredOn(name -> NameFilter.admits(us, FederationKind.PUBSUB, name))
+                .containsExactly("Lohne");
     }
 }

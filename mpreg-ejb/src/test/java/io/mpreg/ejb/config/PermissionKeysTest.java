@@ -102,6 +102,7 @@ class PermissionKeysTest {
                 "allow publish on mpreg.x to everyone",
                 "allow call on hr.pay to user:ann",
                 "deny call on f to anonymous",
+                "deny subscribe on mpreg.queue.ข่าว.# to everyone",
                 "deny monitor on orders.# to everyone",
                 "deny cache-read on r:key to everyone",
                 "allow call on f to role:public-page",
@@ -131,5 +132,25 @@ class PermissionKeysTest {
         assertThat(access(Map.of("mpreg.security.public-page.members", "anonymous")).summary())
                 .contains("open", "public-page");
         assertThat(access(Map.of(SECURED, "true")).summary()).contains("secured", "roles");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "allow subscribe on prices.* # only prices to everyone",
+                "allow subscribe on prices.* to user:ann # for user:bob"
+            })
+    void aRemarkInARuleIsRefused(String rule) {
+        assertThatThrownBy(() -> read(Map.of(RULE + "a", rule))).hasMessageContaining("remark");
+    }
+
+    @Test
+    void semicolonsAndNoBreakSpacesSeparateSubjects() {
+        assertThat(
+                        access(Map.of(RULE + "a", "deny all on # to user:a;user:b\u00a0user:c"))
+                                .rules()
+                                .get(0)
+                                .subjects())
+                .hasToString("[user:a, user:b, user:c]");
     }
 }

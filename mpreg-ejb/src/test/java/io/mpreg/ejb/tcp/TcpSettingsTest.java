@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.mpreg.api.MpregConfigException;
 import io.mpreg.ejb.config.NodeConfiguration;
+import java.util.List;
 import java.util.Optional;
 import java.util.Properties;
 import javax.net.ssl.SSLEngine;
@@ -44,7 +45,7 @@ class TcpSettingsTest {
                 "0",
                 "host",
                 "host:70000",
-                "::1:7400",
+                "fd00:1::5",
                 "ws://host:7400",
                 "7400,7401",
                 "tls://host:7400"
@@ -66,5 +67,27 @@ class TcpSettingsTest {
         assertThat(engine.getNeedClientAuth()).isTrue();
         assertThat(engine.getEnabledProtocols()).containsExactly("TLSv1.3");
         assertThat(engine.getEnabledCipherSuites()).containsExactly("TLS_AES_128_GCM_SHA256");
+    }
+
+    private static List<String> ciphers(String attribute) {
+        Properties element = new Properties();
+        element.setProperty("com.ibm.ssl.enabledCipherSuites", attribute);
+        SSLEngine engine = LoopbackKeys.serverEngine();
+        ServerTls.applyLiberty(element, engine);
+        return List.of(engine.getEnabledCipherSuites());
+    }
+
+    @Test
+    void libertysCipherFiltersRemoveFirstAndThenAdd() {
+        assertThat(ciphers("+TLS_AES_128_GCM_SHA256 -TLS_AES_* -TLS_CHACHA20_POLY1305_SHA256"))
+                .contains("TLS_AES_128_GCM_SHA256", "TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256")
+                .doesNotContain("TLS_AES_256_GCM_SHA384", "TLS_CHACHA20_POLY1305_SHA256");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"TLS_AES_128_GCM_SHA256 -TLS_RSA_*", "+TLS_AES_*", "-*_CBC_*", "-TLS_*"})
+    void aCipherFilterThatCannotActIsRefused(String attribute) {
+        assertThatThrownBy(() -> ciphers(attribute)).hasMessageContaining("enabledCiphers");
     }
 }

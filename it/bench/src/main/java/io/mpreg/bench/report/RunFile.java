@@ -1,8 +1,9 @@
 package io.mpreg.bench.report;
 
 import io.mpreg.bench.UsageException;
+import io.mpreg.wire.text.MalformedTextException;
+import io.mpreg.wire.text.SavedText;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -33,16 +34,19 @@ public final class RunFile {
         return !Files.exists(file) || Files.size(file) == 0 ? List.of() : read(file);
     }
 
-    /** Reads a text in UTF-8, or in UTF-16 with a byte order mark as PowerShell writes it. */
+    /** Reads a text as a shell has saved it. */
     public static String text(Path file) throws IOException {
         if (!Files.isReadable(file) || Files.isDirectory(file)) {
             throw new UsageException(file + " is not a readable file");
         }
-        byte[] bytes = Files.readAllBytes(file);
-        boolean wide = bytes.length > 0 && (bytes[0] == (byte) 0xFF || bytes[0] == (byte) 0xFE);
-        return new String(bytes, wide ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8)
-                .replace("\uFEFF", "")
-                .replace("\r\n", "\n");
+        try {
+            // Files that were joined have a mark at each joint.
+            return SavedText.decode(Files.readAllBytes(file))
+                    .replace("\uFEFF", "")
+                    .replace("\r\n", "\n");
+        } catch (MalformedTextException e) {
+            throw new UsageException(file + ": " + e.getMessage());
+        }
     }
 
     /** Returns the runs in a text; the source names it in messages. */

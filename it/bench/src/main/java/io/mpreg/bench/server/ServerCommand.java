@@ -120,7 +120,7 @@ public final class ServerCommand {
     }
 
     private static List<String> clusters(String text) {
-        List<String> names = List.of(text.strip().split("\\s*,\\s*", -1));
+        List<String> names = Options.items(text);
         if (Set.copyOf(names).size() < names.size()
                 || !names.stream().allMatch(name -> name.matches("[\\w-]{1,60}"))) {
             throw new UsageException(

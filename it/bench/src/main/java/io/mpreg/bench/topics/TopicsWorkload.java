@@ -36,7 +36,7 @@ public final class TopicsWorkload implements Workload {
                 options.settings()
                         .getOrDefault("patterns", quick ? "100000" : "1000,100000,1000000,2000000");
         List<String> peers = PEERS.stream().filter(options::measures).toList();
-        for (String size : sizes.split(",")) {
+        for (String size : Options.items(sizes)) {
             try {
                 size(Integer.parseInt(size), quick, options, peers, lines);
             } catch (NumberFormatException e) {

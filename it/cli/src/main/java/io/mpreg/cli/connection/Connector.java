@@ -1,5 +1,6 @@
 package io.mpreg.cli.connection;
 
+import io.mpreg.api.MpregConfigException;
 import io.mpreg.cli.terminal.CommandFailure;
 import io.mpreg.cli.terminal.Terminal;
 import io.mpreg.client.ConnectionState;
@@ -7,8 +8,13 @@ import io.mpreg.client.Credentials;
 import io.mpreg.client.MpregClients;
 import io.mpreg.client.RemoteMpregClient;
 import io.mpreg.client.RemoteOptions;
+import io.mpreg.wire.text.MalformedTextException;
+import io.mpreg.wire.text.SavedText;
+import io.mpreg.wire.text.SecretFile;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -178,11 +184,11 @@ public final class Connector implements AutoCloseable {
     private Optional<Credentials> credentials(Map<String, String> options) {
         String name = options.get("user");
         if (name == null) {
-            return secret(options.get("token-file"), "MPREG_TOKEN")
+            return secret(options, "token-file", "MPREG_TOKEN")
                     .map(token -> Credentials.bearer(() -> token));
         }
         String password =
-                secret(options.get("password-file"), "MPREG_PASSWORD")
+                secret(options, "password-file", "MPREG_PASSWORD")
                         .orElseGet(() -> askPassword(name));
         return Optional.of(Credentials.basic(name, () -> password));
     }
@@ -200,18 +206,19 @@ public final class Connector implements AutoCloseable {
         return new String(typed);
     }
 
-    private Optional<String> secret(@Nullable String file, String variable) {
+    private Optional<String> secret(Map<String, String> options, String option, String variable) {
+        String file = options.get(option);
         try {
             return file == null
                     ? terminal.variable(variable)
-                    : Optional.of(Files.readString(Path.of(file)).replace("\uFEFF", "").strip());
-        } catch (IOException e) {
-            throw CommandFailure.ofFile(String.valueOf(file), e);
+                    : Optional.of(new SecretFile("--" + option, file).text());
+        } catch (MpregConfigException e) {
+            throw CommandFailure.wrongUse(String.valueOf(e.getMessage()));
         }
     }
 
     private static SSLContext trusting(String file) {
-        try (InputStream pem = Files.newInputStream(Path.of(file))) {
+        try (InputStream pem = certificates(Path.of(file))) {
             KeyStore store = KeyStore.getInstance("PKCS12");
             store.load(null, null);
             for (Certificate certificate :
@@ -226,6 +233,17 @@ public final class Connector implements AutoCloseable {
             return context;
         } catch (IOException | GeneralSecurityException e) {
             throw CommandFailure.ofFile(file, e);
+        }
+    }
+
+    /* The JDK finds no certificate behind a byte order mark. */
+    private static InputStream certificates(Path file) throws IOException {
+        byte[] content = Files.readAllBytes(file);
+        try {
+            return new ByteArrayInputStream(
+                    SavedText.decode(content).getBytes(StandardCharsets.UTF_8));
+        } catch (MalformedTextException binary) {
+            return new ByteArrayInputStream(content);
         }
     }
 

@@ -2,8 +2,10 @@ package io.mpreg.cli.connection;
 
 import io.mpreg.cli.terminal.CommandFailure;
 import io.mpreg.cli.terminal.Terminal;
+import io.mpreg.wire.text.MalformedTextException;
+import io.mpreg.wire.text.SavedText;
 import java.io.IOException;
-import java.io.Reader;
+import java.io.StringReader;
 import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -32,9 +34,9 @@ public final class Contexts {
                         .orElse(home.resolve(".config"))
                         .resolve("mpreg/contexts.properties");
         if (Files.exists(file)) {
-            try (Reader reader = Files.newBufferedReader(file)) {
-                entries.load(reader);
-            } catch (IOException e) {
+            try {
+                entries.load(new StringReader(SavedText.decode(Files.readAllBytes(file))));
+            } catch (IOException | MalformedTextException e) {
                 throw CommandFailure.ofFile(file, e);
             }
         }

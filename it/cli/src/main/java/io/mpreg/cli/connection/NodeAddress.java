@@ -1,6 +1,7 @@
 package io.mpreg.cli.connection;
 
 import io.mpreg.cli.terminal.CommandFailure;
+import io.mpreg.client.link.Address;
 import io.mpreg.wire.tcp.TcpOffer;
 import java.net.URI;
 import java.net.URISyntaxException;
@@ -15,7 +16,7 @@ record NodeAddress(String root, String query) {
     /** Parses a host and port, or any URL of the node: its console, REST interface or WebSocket. */
     static NodeAddress parse(String text) {
         try {
-            URI url = new URI(text.contains("://") ? text : "http://" + text);
+            URI url = new URI(Address.bracketed(text.contains("://") ? text : "http://" + text));
             String scheme =
                     String.valueOf(url.getScheme())
                             .toLowerCase(Locale.ROOT)

@@ -6,11 +6,13 @@ import io.mpreg.it.probe.CallServlet;
 import io.mpreg.it.probe.ProbeServlet;
 import io.mpreg.it.probe.Scenario;
 import java.io.File;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.stream.Collectors;
 import org.jboss.shrinkwrap.api.Archive;
 import org.jboss.shrinkwrap.api.ShrinkWrap;
+import org.jboss.shrinkwrap.api.asset.ByteArrayAsset;
 import org.jboss.shrinkwrap.api.asset.StringAsset;
 import org.jboss.shrinkwrap.api.importer.ZipImporter;
 import org.jboss.shrinkwrap.api.spec.EnterpriseArchive;
@@ -119,7 +121,8 @@ public final class Artefacts {
         return ear.addAsLibrary(
                 ShrinkWrap.create(JavaArchive.class, "configuration.jar")
                         .addAsManifestResource(
-                                new StringAsset(properties), "microprofile-config.properties"));
+                                new ByteArrayAsset(properties.getBytes(StandardCharsets.UTF_8)),
+                                "microprofile-config.properties"));
     }
 
     private static WebArchive probe(String name) {

@@ -7,6 +7,10 @@ import io.mpreg.api.jta.TransactionMode;
 import io.mpreg.client.Credentials;
 import io.mpreg.client.RemoteOptions;
 import io.mpreg.wire.DurationText;
+import io.mpreg.wire.text.ListText;
+import io.mpreg.wire.text.MalformedTextException;
+import io.mpreg.wire.text.SavedText;
+import io.mpreg.wire.text.SecretFile;
 import java.net.URL;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -135,7 +139,7 @@ public record ApplicationSettings(
 
         private Optional<String> text(String key) {
             try {
-                return source.apply(key).map(String::strip).filter(text -> !text.isEmpty());
+                return source.apply(key).map(SavedText::strip).filter(text -> !text.isEmpty());
             } catch (MpregConfigException e) {
                 problems.add(e.getMessage());
                 return Optional.empty();
@@ -189,9 +193,9 @@ public record ApplicationSettings(
                 return Optional.empty();
             }
             try {
-                RemoteOptions options = authenticated(RemoteOptions.to(urls.get().split(",")));
-                return Optional.of(encrypted(options));
-            } catch (MpregException e) {
+                String[] all = ListText.of(urls.get()).urls().toArray(String[]::new);
+                return Optional.of(encrypted(authenticated(RemoteOptions.to(all))));
+            } catch (MpregException | MalformedTextException e) {
                 problems.add(URL + ": " + e.getMessage());
                 return Optional.empty();
             }

@@ -52,8 +52,10 @@ public final class Configuration implements Function<String, Optional<String>> {
      *
      * @param written the raw text; null if the key is not set
      * @param expanded the text with its expressions expanded; null if that is not possible
+     * @param origin the name of its source, if that is known
      */
-    private record Setting(@Nullable String written, @Nullable String expanded) {
+    private record Setting(
+            @Nullable String written, @Nullable String expanded, @Nullable String origin) {
 
         boolean isUsable() {
             return expanded != null && !(expanded.contains(OPENING) && expanded.equals(written));
@@ -70,17 +72,19 @@ public final class Configuration implements Function<String, Optional<String>> {
      * properties.
      */
     public static Configuration of(ClassLoader application) {
+        Supplier<Configuration> found;
         try {
-            return MicroProfile.of(application);
+            found = MicroProfile.find(application);
         } catch (LinkageError | RuntimeException e) {
             LOG.log(
                     System.Logger.Level.DEBUG,
                     "no MicroProfile Config, system properties are read: {0}",
                     e.toString());
             return new Configuration(
-                    key -> new Setting(System.getProperty(key), System.getProperty(key)),
+                    key -> new Setting(System.getProperty(key), System.getProperty(key), null),
                     () -> System.getProperties().stringPropertyNames());
         }
+        return found.get();
     }
 
     /**
@@ -104,6 +108,11 @@ public final class Configuration implements Function<String, Optional<String>> {
                 key,
                 key + " = '" + setting.written() + "' cannot be expanded: " + reason(setting),
                 null);
+    }
+
+    /** Returns the name of the source of a key that was read, if it has one. */
+    public Optional<String> origin(String key) {
+        return Optional.ofNullable(source.apply(key).origin());
     }
 
     /** Returns the names of all keys that the sources list. */
@@ -158,17 +167,19 @@ public final class Configuration implements Function<String, Optional<String>> {
 
         private MicroProfile() {}
 
-        static Configuration of(ClassLoader application) {
-            return of(ConfigProvider.getConfig(application));
+        /* A source that fails later must not count as an absent configuration. */
+        static Supplier<Configuration> find(ClassLoader application) {
+            Config config = ConfigProvider.getConfig(application);
+            return () -> of(config);
         }
 
         static Configuration of(Config config) {
-            return new Configuration(key -> setting(config, key), config::getPropertyNames);
+            MisreadKeys keys = new MisreadKeys(config);
+            return new Configuration(key -> setting(keys.value(key)), keys::names);
         }
 
-        private static Setting setting(Config config, String key) {
-            ConfigValue value = config.getConfigValue(key);
-            return new Setting(value.getRawValue(), value.getValue());
+        private static Setting setting(ConfigValue value) {
+            return new Setting(value.getRawValue(), value.getValue(), value.getSourceName());
         }
     }
 }

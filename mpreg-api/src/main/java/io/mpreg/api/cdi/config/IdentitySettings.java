@@ -1,12 +1,12 @@
 package io.mpreg.api.cdi.config;
 
 import io.mpreg.api.spi.Identity;
-import java.util.Arrays;
+import io.mpreg.wire.text.ListText;
+import io.mpreg.wire.text.MalformedTextException;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 
 /**
  * The user as whom an application in the node's server acts.
@@ -25,11 +25,20 @@ public record IdentitySettings(Identity own, boolean actsAsCaller) {
 
     static IdentitySettings read(Function<String, Optional<String>> text, Set<String> problems) {
         String user = text.apply(USER).orElse("");
-        Set<String> roles =
-                Arrays.stream(text.apply(ROLES).orElse("").split(","))
-                        .map(String::strip)
-                        .filter(role -> !role.isEmpty())
-                        .collect(Collectors.toSet());
+        Set<String> roles = Set.of();
+        try {
+            ListText.single(user);
+        } catch (MalformedTextException e) {
+            problems.add(USER + " is '" + user + "': " + e.getMessage());
+        }
+        try {
+            roles = Set.copyOf(ListText.of(text.apply(ROLES).orElse("")).entries());
+        } catch (MalformedTextException e) {
+            problems.add(ROLES + ": " + e.getMessage());
+        }
+        if (roles.stream().anyMatch(IdentitySettings::hidesNodeRole)) {
+            problems.add(ROLES + " has roles without a comma between them");
+        }
         String actAs = text.apply(ACT_AS).orElse("application");
         boolean caller = actAs.equalsIgnoreCase("caller");
         if (!caller && !actAs.equalsIgnoreCase("application")) {
@@ -46,5 +55,11 @@ public record IdentitySettings(Identity own, boolean actsAsCaller) {
                             + " exclude each other: a connection acts as the user of its credentials");
         }
         return new IdentitySettings(new Identity(user, roles), caller);
+    }
+
+    /* A user without a role of the node is a client, and so may do more than a viewer. */
+    private static boolean hidesNodeRole(String role) {
+        List<String> words = ListText.fields(role);
+        return words.size() > 1 && words.stream().anyMatch(word -> word.startsWith("mpreg-"));
     }
 }

@@ -2,6 +2,7 @@ package io.mpreg.api.cdi.config;
 
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
+import io.mpreg.wire.text.SecretFile;
 import java.io.File;
 import java.io.IOException;
 import java.security.GeneralSecurityException;

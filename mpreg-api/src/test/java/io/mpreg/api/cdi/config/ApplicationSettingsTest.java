@@ -4,13 +4,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.mpreg.api.MpregConfigException;
+import io.mpreg.api.spi.Identity;
 import io.mpreg.client.RemoteOptions;
 import io.mpreg.wire.DurationText;
+import java.net.URI;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -122,5 +128,70 @@ class ApplicationSettingsTest {
                 .containsExactly(ApplicationSettings.TIMEOUT);
         assertThat(read(remote).keysWithoutEffect(key -> Optional.ofNullable(remote.get(key))))
                 .isEmpty();
+    }
+
+    private static String login(Path password) {
+        return header(
+                read(Map.of(
+                                ApplicationSettings.URL,
+                                "ws://a/ws; ws://b/ws",
+                                ApplicationSettings.USER,
+                                "user",
+                                ApplicationSettings.PASSWORD_FILE,
+                                password.toString()))
+                        .remote()
+                        .orElseThrow());
+    }
+
+    @Test
+    void aPasswordFileIsReadAsItWasSaved(@TempDir Path folder) throws Exception {
+        Path file = folder.resolve("password");
+        for (String encoding : List.of("UTF-8", "UTF-16LE", "UTF-16BE")) {
+            Files.writeString(file, "\uFEFFsecret\r\n", Charset.forName(encoding));
+            assertThat(login(file)).isEqualTo("Basic dXNlcjpzZWNyZXQ=");
+        }
+        Files.writeString(file, "sécret", StandardCharsets.ISO_8859_1);
+        assertThatThrownBy(() -> login(file))
+                .hasMessageContainingAll(ApplicationSettings.PASSWORD_FILE, "not UTF-8");
+        Files.writeString(file, "# for the shop\nsecret\n");
+        assertThatThrownBy(() -> login(file)).hasMessageContaining("more than one line");
+    }
+
+    @Test
+    void anIdentityIsNeverAnotherOneThanMeant() {
+        assertThat(
+                        read(Map.of(
+                                        IdentitySettings.USER,
+                                        "shop\u00a0",
+                                        IdentitySettings.ROLES,
+                                        "mpreg-viewer;Sales Team"))
+                                .identity()
+                                .own())
+                .isEqualTo(new Identity("shop", Set.of("mpreg-viewer", "Sales Team")));
+        for (String user : List.of("shop # the web shop", "\"shop\"")) {
+            assertThatThrownBy(() -> read(Map.of(IdentitySettings.USER, user)))
+                    .hasMessageContaining(IdentitySettings.USER);
+        }
+        for (String roles : List.of("mpreg-viewer # reads only", "mpreg-viewer hr")) {
+            assertThatThrownBy(
+                            () ->
+                                    read(
+                                            Map.of(
+                                                    IdentitySettings.USER,
+                                                    "shop",
+                                                    IdentitySettings.ROLES,
+                                                    roles)))
+                    .hasMessageContaining(IdentitySettings.ROLES);
+        }
+    }
+
+    @Test
+    void aSemicolonSeparatesUrlsButNotAPassword() {
+        RemoteOptions options =
+                read(Map.of(ApplicationSettings.URL, "ws://u:p;w@a/ws;ws://u:p;w@b/ws"))
+                        .remote()
+                        .orElseThrow();
+        assertThat(options.urls()).map(URI::getHost).containsExactly("a", "b");
+        assertThat(header(options)).isEqualTo("Basic dTpwO3c=");
     }
 }

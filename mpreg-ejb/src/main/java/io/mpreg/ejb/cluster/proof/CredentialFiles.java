@@ -14,7 +14,7 @@ import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
 
-/** Readers of secrets, key stores and trust stores, for the links between nodes and clusters. */
+/** Readers of key stores and trust stores, for the links between nodes and clusters. */
 public final class CredentialFiles {
 
     private CredentialFiles() {}

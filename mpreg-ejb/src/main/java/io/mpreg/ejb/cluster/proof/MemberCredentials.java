@@ -4,9 +4,7 @@ import static io.mpreg.ejb.cluster.proof.CredentialFiles.read;
 import static io.mpreg.ejb.cluster.proof.CredentialFiles.trust;
 
 import io.mpreg.api.MpregConfigException;
-import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
+import io.mpreg.wire.text.SecretFile;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
@@ -81,20 +79,15 @@ public record MemberCredentials(List<MembershipProof> proofs, Optional<SSLContex
     }
 
     private static byte[] secret(Path file) {
-        return read(
-                ProofSettings.SECRET_FILE,
-                file,
-                () -> {
-                    // This character set keeps every byte of a binary secret.
-                    String text = Files.readString(file, StandardCharsets.ISO_8859_1).strip();
-                    if (text.length() < MIN_SECRET) {
-                        throw new IOException(
-                                "the secret needs at least "
-                                        + MIN_SECRET
-                                        + " characters; create it with: openssl rand -hex 32");
-                    }
-                    return text.getBytes(StandardCharsets.ISO_8859_1);
-                });
+        SecretFile secret = new SecretFile(ProofSettings.SECRET_FILE, file.toString());
+        byte[] bytes = secret.bytes();
+        if (bytes.length < MIN_SECRET) {
+            throw secret.refusal(
+                    "the secret needs at least "
+                            + MIN_SECRET
+                            + " characters; create it with: openssl rand -hex 32");
+        }
+        return bytes;
     }
 
     /* Opens the stores, and adds the proof by certificate if there is a key. */
@@ -104,10 +97,8 @@ public record MemberCredentials(List<MembershipProof> proofs, Optional<SSLContex
                 settings.passwordFile()
                         .map(
                                 file ->
-                                        read(
-                                                ProofSettings.PASSWORD_FILE,
-                                                file,
-                                                () -> Files.readString(file).strip()))
+                                        new SecretFile(ProofSettings.PASSWORD_FILE, file.toString())
+                                                .text())
                         .orElse("")
                         .toCharArray();
         TrustManagerFactory trust =

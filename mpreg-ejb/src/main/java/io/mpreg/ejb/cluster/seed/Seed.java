@@ -28,7 +28,7 @@ public record Seed(URI url, Optional<InetAddress> address) {
      * @throws IllegalArgumentException for any other text
      */
     public static URI parse(String text) {
-        String given = text.strip();
+        String given = Address.bracketed(text.strip());
         URI url = URI.create(given.contains("://") ? given : "ws://" + given);
         String scheme =
                 switch (String.valueOf(url.getScheme()).toLowerCase(Locale.ROOT)) {

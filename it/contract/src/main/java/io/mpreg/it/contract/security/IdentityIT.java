@@ -24,6 +24,7 @@ import io.mpreg.it.probe.security.GuardedBean;
 import io.mpreg.it.probe.security.GuardedEjb;
 import io.mpreg.it.probe.security.PublishingServlet;
 import java.net.http.HttpClient;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -34,6 +35,7 @@ import org.jboss.arquillian.container.test.api.Deployer;
 import org.jboss.arquillian.container.test.api.Deployment;
 import org.jboss.arquillian.junit5.ArquillianExtension;
 import org.jboss.arquillian.test.api.ArquillianResource;
+import org.jboss.shrinkwrap.api.asset.ByteArrayAsset;
 import org.jboss.shrinkwrap.api.asset.StringAsset;
 import org.jboss.shrinkwrap.api.spec.EnterpriseArchive;
 import org.jboss.shrinkwrap.api.spec.WebArchive;
@@ -44,8 +46,9 @@ import org.junit.jupiter.api.extension.ExtendWith;
 /** Security annotations and identities in beans, on each of the three ways to a node. */
 @ExtendWith(ArquillianExtension.class)
 public class IdentityIT {
+    /** Begins with a byte order mark, as some editors save a file. */
     private static final String ACTING =
-            "mpreg.client.act-as=caller\nmpreg.client.identity=shop\nmpreg.client.roles=batch";
+            "\uFEFFmpreg.client.act-as=caller\nmpreg.client.identity=shop\nmpreg.client.roles=batch";
 
     @ArquillianResource @Nullable Deployer deployer;
 
@@ -80,7 +83,8 @@ public class IdentityIT {
                         new StringAsset(
                                 "<web-app xmlns='https://jakarta.ee/xml/ns/jakartaee' version='6.0'><login-config><auth-method>BASIC</auth-method></login-config></web-app>"))
                 .addAsResource(
-                        new StringAsset(configuration), "META-INF/microprofile-config.properties");
+                        new ByteArrayAsset(configuration.getBytes(StandardCharsets.UTF_8)),
+                        "META-INF/microprofile-config.properties");
     }
 
     @Test

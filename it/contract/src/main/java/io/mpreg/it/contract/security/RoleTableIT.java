@@ -48,9 +48,10 @@ public class RoleTableIT {
 
     @Deployment(testable = false)
     public static EnterpriseArchive mpreg() {
+        // The key that secures the node stands behind a byte order mark.
         return Artefacts.configured(
                 """
-                mpreg.transport.secured=true
+                \uFEFFmpreg.transport.secured=true
                 mpreg.security.public-page.subscribe=listed.#
                 mpreg.security.public-page.call=mpreg.echo
                 mpreg.security.public-page.rate=1000
