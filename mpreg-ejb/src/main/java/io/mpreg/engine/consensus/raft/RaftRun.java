@@ -363,12 +363,12 @@ final class RaftRun implements StateMachine, RaftNodeExecutor {
 
     @Override
     public void execute(Runnable task) {
-        failure.record(task);
+        failure.record(() -> LibraryTasks.run(node(), task));
     }
 
     @Override
     public void submit(Runnable task) {
-        failure.record(() -> thread.execute(() -> step(task)));
+        failure.record(() -> thread.execute(() -> step(() -> LibraryTasks.run(node(), task))));
     }
 
     @Override
