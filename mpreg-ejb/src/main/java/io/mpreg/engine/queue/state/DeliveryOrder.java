@@ -22,6 +22,19 @@ abstract sealed class DeliveryOrder {
     /** Removes and returns the first copy. */
     abstract @Nullable Copy poll();
 
+    /** Removes the copies that are no longer ready. The others keep their identity. */
+    abstract void removeEnded();
+
+    private static void removeEnded(CopyRing ring) {
+        List<Copy> live = new ArrayList<>();
+        for (Copy copy = ring.poll(); copy != null; copy = ring.poll()) {
+            if (copy.state == Copy.State.READY) {
+                live.add(copy);
+            }
+        }
+        live.forEach(ring::insert);
+    }
+
     /** Visits the copies in order, including ended ones, until the sink returns false. */
     abstract boolean forEach(Predicate<Copy> sink);
 
@@ -70,6 +83,12 @@ abstract sealed class DeliveryOrder {
                 moveBlockToRing();
             }
             return ring.poll();
+        }
+
+        @Override
+        void removeEnded() {
+            DeliveryOrder.removeEnded(ring);
+            blocks.removeIf(Block::removeEnded);
         }
 
         @Override
@@ -139,6 +158,15 @@ abstract sealed class DeliveryOrder {
             }
         }
 
+        /** Returns whether the block is empty afterwards. Packed copies are ready. */
+        boolean removeEnded() {
+            if (packed != null) {
+                return false;
+            }
+            copies.removeIf(copy -> copy.state != Copy.State.READY);
+            return copies.isEmpty();
+        }
+
         /** Returns the copies, which stay unpacked from now on. */
         List<Copy> visit() {
             copies = unpack();
@@ -181,6 +209,12 @@ abstract sealed class DeliveryOrder {
                 rings.remove(first.getKey());
             }
             return copy;
+        }
+
+        @Override
+        void removeEnded() {
+            rings.values().forEach(ring -> DeliveryOrder.removeEnded(ring));
+            rings.values().removeIf(ring -> ring.size() == 0);
         }
 
         @Override

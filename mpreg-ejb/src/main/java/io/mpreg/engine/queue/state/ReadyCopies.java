@@ -16,14 +16,20 @@ import org.jspecify.annotations.Nullable;
  */
 final class ReadyCopies {
 
+    /** The number of ended copies that are never worth a pass over the queue. */
+    private static final int FEW_ENDED = 1024;
+
     private final DeliveryOrder ready;
     private final Map<String, KeyQueue> byKey = new LinkedHashMap<>(0);
 
     /**
      * The number of live copies in {@link #ready}. Ended copies stay there until they reach the
-     * head.
+     * head, or outnumber the live ones.
      */
     private int deliverable;
+
+    /** The number of all copies in {@link #ready}. */
+    private int held;
 
     private int behind;
 
@@ -41,6 +47,11 @@ final class ReadyCopies {
 
     /** Adds a copy for the first time. */
     void add(Copy copy) {
+        // Without consumers nothing takes the expired copies from the head.
+        if (held - deliverable > deliverable + FEW_ENDED) {
+            ready.removeEnded();
+            held = deliverable;
+        }
         if (claimKey(copy)) {
             insert(copy);
         } else {
@@ -80,6 +91,7 @@ final class ReadyCopies {
             if (copy == null) {
                 throw new IllegalStateException(deliverable + " deliverable copies are missing");
             }
+            held--;
             if (copy.state == Copy.State.READY) {
                 deliverable--;
                 return copy;
@@ -160,6 +172,7 @@ final class ReadyCopies {
     private void insert(Copy copy) {
         ready.insert(copy);
         deliverable++;
+        held++;
     }
 
     /** The copies of one ordering key. */

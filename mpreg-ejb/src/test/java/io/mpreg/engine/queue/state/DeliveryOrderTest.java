@@ -10,6 +10,7 @@ import io.mpreg.engine.queue.spi.BrowsePosition;
 import io.mpreg.engine.queue.spi.DeliveryTerms;
 import io.mpreg.engine.queue.spi.MessageContent;
 import io.mpreg.engine.queue.spi.StoredHead;
+import java.lang.ref.WeakReference;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -54,6 +55,25 @@ class DeliveryOrderTest {
             queue.insert(i == copy.order ? copy : copy(i));
         }
         return all(queue).get((int) copy.order);
+    }
+
+    @Test
+    void aQueueThatNobodyTakesFromLetsGoOfItsEndedCopies() {
+        ReadyCopies ready = new ReadyCopies(false);
+        ready.add(copy(0));
+        WeakReference<Copy> first = null;
+        for (int i = 1; i <= DEPTH; i++) {
+            Copy expired = copy(i);
+            ready.add(expired);
+            expired.state = Copy.State.DONE;
+            ready.leave(expired, true);
+            first = first == null ? new WeakReference<>(expired) : first;
+        }
+        ready.add(copy(DEPTH + 1));
+        System.gc();
+
+        assertThat(first.get()).isNull();
+        assertThat(ready.all()).extracting(copy -> copy.order).containsExactly(0L, DEPTH + 1L);
     }
 
     @Test
