@@ -114,7 +114,9 @@ final class Readiness {
      */
     record StartLog(String node, Path file, long offset) {
 
-        private static final Pattern REFUSAL = Pattern.compile("(MPREG does not start: .*)\\R");
+        /** The refusal with its list of problems, which is whole once the next entry begins. */
+        private static final Pattern REFUSAL =
+                Pattern.compile("(MPREG does not start: .*(\\R  - .*)*)\\R\\S");
 
         /** Skips the output of earlier starts. */
         static StartLog fromNow(NodeSpec spec) throws IOException {
@@ -129,7 +131,7 @@ final class Readiness {
                 Matcher refusal =
                         REFUSAL.matcher(new String(in.readAllBytes(), StandardCharsets.UTF_8));
                 if (refusal.find()) {
-                    throw new IOException(node + ": " + refusal.group(1) + "; see " + file);
+                    throw new IOException(node + ": " + refusal.group(1) + "\nsee " + file);
                 }
             }
         }

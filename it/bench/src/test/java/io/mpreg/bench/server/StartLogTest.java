@@ -13,13 +13,14 @@ class StartLogTest {
 
     @Test
     void reportsTheWholeRefusalOfThisStartOnly(@TempDir Path folder) throws Exception {
-        Path file = Files.writeString(folder.resolve("log"), "MPREG does not start: earlier\n");
+        Path file =
+                Files.writeString(folder.resolve("log"), "MPREG does not start: earlier\nnext\n");
         StartLog log = new StartLog("n1", file, Files.size(file));
-        Files.writeString(file, "[ERROR] MPREG does not start: a wrong", StandardOpenOption.APPEND);
+        Files.writeString(file, "MPREG does not start: 2:\n  - a\n", StandardOpenOption.APPEND);
         log.check();
 
-        Files.writeString(file, " key\nmore\n", StandardOpenOption.APPEND);
+        Files.writeString(file, "  - b\nnext\n", StandardOpenOption.APPEND);
         assertThatThrownBy(log::check)
-                .hasMessage("n1: MPREG does not start: a wrong key; see " + file);
+                .hasMessage("n1: MPREG does not start: 2:\n  - a\n  - b\nsee " + file);
     }
 }
