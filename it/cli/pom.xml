@@ -98,7 +98,6 @@
                   <artifact>io.mpreg:mpreg-ejb</artifact>
                   <includes>
                     <include>io/mpreg/engine/journal/**</include>
-                    <include>io/mpreg/engine/log/**</include>
                     <include>io/mpreg/engine/time/**</include>
                   </includes>
                 </filter>

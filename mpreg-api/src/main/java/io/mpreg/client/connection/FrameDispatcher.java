@@ -19,6 +19,7 @@ import io.mpreg.wire.json.Json;
 import io.mpreg.wire.json.JsonException;
 import io.mpreg.wire.json.RawPaths;
 import io.mpreg.wire.rpc.ResultForm;
+import io.mpreg.wire.text.LogText;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.RejectedExecutionException;
@@ -328,6 +329,6 @@ final class FrameDispatcher {
                 System.Logger.Level.WARNING,
                 "a message from {0} could not be handled: {1}",
                 target,
-                e.getMessage());
+                LogText.of(e).toString());
     }
 }

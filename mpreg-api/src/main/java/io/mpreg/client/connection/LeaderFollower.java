@@ -1,6 +1,7 @@
 package io.mpreg.client.connection;
 
 import io.mpreg.client.ClientThreads;
+import io.mpreg.wire.text.LogText;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.EnumSet;
@@ -124,7 +125,7 @@ final class LeaderFollower {
             try {
                 job.action().run();
             } catch (RuntimeException | AssertionError | LinkageError | StackOverflowError e) {
-                LOG.log(System.Logger.Level.WARNING, "a callback failed", e);
+                LOG.log(System.Logger.Level.WARNING, "a callback failed", LogText.of(e));
             }
             long then = threads.nanos();
             job.eligibility().took(then - now);

@@ -4,6 +4,7 @@ import io.mpreg.api.MpregException;
 import io.mpreg.client.link.Link;
 import io.mpreg.client.request.LinkTerms;
 import io.mpreg.client.request.Request;
+import io.mpreg.wire.text.LogText;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
@@ -81,7 +82,7 @@ final class UnconfirmedRequests {
                     "{0} has refused an unconfirmed publication ({1} on this connection): {2}",
                     target,
                     refused,
-                    why.toString());
+                    LogText.of(why).toString());
         }
     }
 

@@ -16,6 +16,7 @@ import io.mpreg.client.request.ClientFailures;
 import io.mpreg.client.request.Request;
 import io.mpreg.concurrent.SerialExecutor;
 import io.mpreg.wire.bin.QueueForm;
+import io.mpreg.wire.text.LogText;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -195,7 +196,7 @@ final class RemoteConsumer<T> implements Consumer, Restorable {
         LOG.log(
                 System.Logger.Level.WARNING,
                 "consumer '" + id + "' of queue '" + spec.queue() + "' rejects a message",
-                e);
+                LogText.of(e));
     }
 
     private static String reason(Throwable e) {

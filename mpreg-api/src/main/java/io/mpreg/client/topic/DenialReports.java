@@ -3,6 +3,7 @@ package io.mpreg.client.topic;
 import io.mpreg.api.Message;
 import io.mpreg.client.connection.Connection;
 import io.mpreg.client.request.Request;
+import io.mpreg.wire.text.LogText;
 import java.util.concurrent.Semaphore;
 
 /**
@@ -51,6 +52,6 @@ final class DenialReports {
                 System.Logger.Level.WARNING,
                 "a message on {0} is denied: {1}",
                 message.topic(),
-                reason);
+                LogText.message(reason));
     }
 }

@@ -21,6 +21,7 @@ import io.mpreg.concurrent.SerialExecutor;
 import io.mpreg.wire.Fields;
 import io.mpreg.wire.Millis;
 import io.mpreg.wire.rpc.CallDenial;
+import io.mpreg.wire.text.LogText;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -264,7 +265,7 @@ final class RemoteSubscription<T> implements Subscription, Restorable {
             LOG.log(
                     System.Logger.Level.WARNING,
                     "the listener of subscription '" + id + "' failed on " + message.topic(),
-                    e);
+                    LogText.of(e));
         } finally {
             TraceScope.deactivate(before);
         }

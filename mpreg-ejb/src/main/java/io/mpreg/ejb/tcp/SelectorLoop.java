@@ -1,7 +1,7 @@
 package io.mpreg.ejb.tcp;
 
-import io.mpreg.engine.log.LogText;
 import io.mpreg.wire.tcp.BufferPool;
+import io.mpreg.wire.text.LogText;
 import java.io.Closeable;
 import java.io.IOException;
 import java.lang.System.Logger;

@@ -2,9 +2,9 @@ package io.mpreg.ejb.tcp;
 
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
-import io.mpreg.engine.log.LogText;
 import io.mpreg.wire.tcp.Preface;
 import io.mpreg.wire.tcp.TlsChannel;
+import io.mpreg.wire.text.LogText;
 import io.mpreg.wire.ws.RefusalHeader;
 import java.io.EOFException;
 import java.io.IOException;

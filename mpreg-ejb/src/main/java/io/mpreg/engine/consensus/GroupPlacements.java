@@ -5,7 +5,7 @@ import io.mpreg.api.MpregException;
 import io.mpreg.api.MpregRequestException;
 import io.mpreg.engine.consensus.spi.GroupStatus;
 import io.mpreg.engine.consensus.spi.Placement;
-import io.mpreg.engine.log.LogText;
+import io.mpreg.wire.text.LogText;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;

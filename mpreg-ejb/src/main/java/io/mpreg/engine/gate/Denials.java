@@ -1,7 +1,7 @@
 package io.mpreg.engine.gate;
 
-import io.mpreg.engine.log.LogText;
 import io.mpreg.engine.time.Clock;
+import io.mpreg.wire.text.LogText;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;

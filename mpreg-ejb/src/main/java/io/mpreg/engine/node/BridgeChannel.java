@@ -1,7 +1,7 @@
 package io.mpreg.engine.node;
 
-import io.mpreg.engine.log.LogText;
 import io.mpreg.engine.transport.spi.Channel;
+import io.mpreg.wire.text.LogText;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.util.function.Consumer;

@@ -2,7 +2,7 @@ package io.mpreg.engine.issues;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.mpreg.engine.log.LogText;
+import io.mpreg.wire.text.LogText;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import org.junit.jupiter.api.Test;

@@ -1,8 +1,8 @@
 package io.mpreg.ejb.cluster.mesh;
 
-import io.mpreg.engine.log.LogText;
 import io.mpreg.engine.transport.spi.Channel;
 import io.mpreg.engine.transport.spi.FrameReceiver;
+import io.mpreg.wire.text.LogText;
 import io.mpreg.wire.ws.CloseCode;
 import java.io.IOException;
 import java.util.concurrent.atomic.AtomicBoolean;

@@ -6,7 +6,7 @@ import io.mpreg.client.link.ReadingSocket;
 import io.mpreg.ejb.cluster.seed.Seed;
 import io.mpreg.ejb.cluster.seed.SeedSource;
 import io.mpreg.engine.cluster.spi.Member;
-import io.mpreg.engine.log.LogText;
+import io.mpreg.wire.text.LogText;
 import java.io.EOFException;
 import java.io.IOException;
 import java.net.URI;

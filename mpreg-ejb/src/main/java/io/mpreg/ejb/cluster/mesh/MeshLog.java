@@ -1,7 +1,7 @@
 package io.mpreg.ejb.cluster.mesh;
 
-import io.mpreg.engine.log.LogText;
 import io.mpreg.engine.time.Clock;
+import io.mpreg.wire.text.LogText;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;

@@ -1,7 +1,7 @@
 package io.mpreg.engine.admin.inquiry;
 
 import io.mpreg.engine.gate.Caller;
-import io.mpreg.engine.log.LogText;
+import io.mpreg.wire.text.LogText;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.util.Set;

@@ -3,7 +3,7 @@ package io.mpreg.engine.cluster.link;
 import io.mpreg.engine.cluster.spi.FrameHandler;
 import io.mpreg.engine.cluster.spi.Lane;
 import io.mpreg.engine.cluster.spi.Member;
-import io.mpreg.engine.log.LogText;
+import io.mpreg.wire.text.LogText;
 import java.io.ByteArrayOutputStream;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;

@@ -3,7 +3,7 @@ package io.mpreg.engine.federation.core;
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.engine.federation.protocol.Envelope;
-import io.mpreg.engine.log.LogText;
+import io.mpreg.wire.text.LogText;
 import java.util.Locale;
 
 /**

@@ -5,7 +5,7 @@ import io.mpreg.api.MpregException;
 import io.mpreg.api.federation.FederationMode;
 import io.mpreg.engine.federation.core.FederationHost;
 import io.mpreg.engine.federation.spi.FederationSettings;
-import io.mpreg.engine.log.LogText;
+import io.mpreg.wire.text.LogText;
 
 /** The check of the name that a peer claims, against the mode, the dialled name and its user. */
 record LinkAdmission(FederationHost host) {

@@ -2,10 +2,10 @@ package io.mpreg.engine.federation.protocol;
 
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
-import io.mpreg.engine.log.LogText;
 import io.mpreg.wire.bin.BinaryException;
 import io.mpreg.wire.bin.BinaryReader;
 import io.mpreg.wire.bin.BinaryWriter;
+import io.mpreg.wire.text.LogText;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;

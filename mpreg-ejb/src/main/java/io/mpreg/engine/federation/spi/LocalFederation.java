@@ -9,7 +9,7 @@ import io.mpreg.api.federation.FederationStatus;
 import io.mpreg.api.federation.LinkStatus;
 import io.mpreg.engine.gate.Action;
 import io.mpreg.engine.gate.Permissions;
-import io.mpreg.engine.log.LogText;
+import io.mpreg.wire.text.LogText;
 import java.util.List;
 import java.util.Optional;
 

@@ -2,7 +2,6 @@ package io.mpreg.engine.pubsub.deliver;
 
 import io.mpreg.api.MpregException;
 import io.mpreg.api.topic.SlowConsumerPolicy;
-import io.mpreg.engine.log.LogText;
 import io.mpreg.engine.pubsub.backlog.BacklogReplay;
 import io.mpreg.engine.pubsub.buffer.DeliveryBatch;
 import io.mpreg.engine.pubsub.buffer.MovedMessages;
@@ -18,6 +17,7 @@ import io.mpreg.engine.pubsub.spi.SubscriptionView;
 import io.mpreg.engine.route.InterestKind;
 import io.mpreg.engine.route.RouteReceiver;
 import io.mpreg.engine.route.UnifiedMessage;
+import io.mpreg.wire.text.LogText;
 import java.lang.System.Logger;
 import java.util.ArrayList;
 import java.util.List;

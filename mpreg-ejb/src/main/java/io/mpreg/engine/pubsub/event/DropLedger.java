@@ -1,9 +1,9 @@
 package io.mpreg.engine.pubsub.event;
 
-import io.mpreg.engine.log.LogText;
 import io.mpreg.engine.pubsub.spi.Drop;
 import io.mpreg.engine.pubsub.spi.DropReason;
 import io.mpreg.engine.time.Clock;
+import io.mpreg.wire.text.LogText;
 import java.lang.System.Logger;
 import java.time.Duration;
 import java.util.ArrayDeque;

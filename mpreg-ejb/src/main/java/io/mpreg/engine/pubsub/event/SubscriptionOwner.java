@@ -1,7 +1,7 @@
 package io.mpreg.engine.pubsub.event;
 
 import io.mpreg.engine.gate.Caller;
-import io.mpreg.engine.log.LogText;
+import io.mpreg.wire.text.LogText;
 import java.util.LinkedHashMap;
 import java.util.Map;
 

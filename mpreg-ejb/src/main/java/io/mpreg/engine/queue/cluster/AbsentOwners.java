@@ -1,11 +1,11 @@
 package io.mpreg.engine.queue.cluster;
 
-import io.mpreg.engine.log.LogText;
 import io.mpreg.engine.queue.cluster.directory.OwnerContext;
 import io.mpreg.engine.queue.cluster.directory.QueueHosts;
 import io.mpreg.engine.queue.definition.KnownQueue;
 import io.mpreg.engine.queue.definition.QueueHome;
 import io.mpreg.engine.time.Deadlines;
+import io.mpreg.wire.text.LogText;
 import java.lang.System.Logger;
 import java.time.Duration;
 import java.util.List;

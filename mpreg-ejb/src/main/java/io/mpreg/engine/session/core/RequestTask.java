@@ -2,7 +2,7 @@ package io.mpreg.engine.session.core;
 
 import io.mpreg.concurrent.SerialExecutor;
 import io.mpreg.concurrent.SerialExecutor.Handler;
-import io.mpreg.engine.log.LogText;
+import io.mpreg.wire.text.LogText;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.util.concurrent.Executor;

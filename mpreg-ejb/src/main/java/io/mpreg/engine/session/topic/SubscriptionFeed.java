@@ -2,7 +2,6 @@ package io.mpreg.engine.session.topic;
 
 import io.mpreg.api.MpregException;
 import io.mpreg.api.topic.Subscription;
-import io.mpreg.engine.log.LogText;
 import io.mpreg.engine.memory.IdIndex;
 import io.mpreg.engine.pubsub.spi.BatchedListener;
 import io.mpreg.engine.pubsub.spi.LocalSubscription;
@@ -11,6 +10,7 @@ import io.mpreg.engine.route.UnifiedMessage;
 import io.mpreg.engine.session.core.SessionCore;
 import io.mpreg.engine.transport.Recipient;
 import io.mpreg.engine.transport.TimestampFormat;
+import io.mpreg.wire.text.LogText;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.util.OptionalInt;

@@ -1,4 +1,4 @@
-package io.mpreg.engine.log;
+package io.mpreg.wire.text;
 
 import java.util.Arrays;
 import java.util.Collections;
@@ -31,6 +31,11 @@ public final class LogText {
      */
     public static String of(@Nullable Object value) {
         return text(String.valueOf(value), MAX_LENGTH);
+    }
+
+    /** Works like {@link #of(Object)} for the message of a failure, with 2000 characters. */
+    public static String message(String text) {
+        return text(text, MAX_MESSAGE_LENGTH);
     }
 
     /**
