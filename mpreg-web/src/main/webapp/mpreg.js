@@ -1499,7 +1499,7 @@ export class Mpreg {
       }
     };
     if (!provided) {
-      answer({ error: { message: "the function is no longer provided" } });
+      answer({ error: { message: "the function is no longer provided", type: "MPREG-1006" } });
       return;
     }
     this.#running.set(id, controller);

@@ -22,6 +22,7 @@ import io.mpreg.wire.rpc.CallDenial;
 import io.mpreg.wire.rpc.CallScope;
 import io.mpreg.wire.rpc.ProgressForm;
 import io.mpreg.wire.rpc.ThreadUsage;
+import io.mpreg.wire.text.LogText;
 import java.lang.reflect.Type;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -165,9 +166,22 @@ final class RemoteInvocation implements RpcContext {
 
     void fail(Throwable failure) {
         String message = failure.getMessage();
-        fail(
-                message == null ? failure.toString() : message,
-                CallDenial.is(failure) ? CallDenial.TYPE : failure.getClass().getName());
+        fail(message == null ? failure.toString() : message, type(failure));
+    }
+
+    private static String type(Throwable failure) {
+        if (CallDenial.is(failure)) {
+            return CallDenial.TYPE;
+        }
+        return failure instanceof MpregException typed
+                        && typed.code() == ErrorCode.PROVIDER_UNREACHABLE
+                ? typed.code().id()
+                : failure.getClass().getName();
+    }
+
+    /** Reports that the provider, not the function, has failed: it is gone, or full. */
+    void refuse(ErrorCode code, String message) {
+        fail(message, code.id());
     }
 
     void fail(String message) {
@@ -358,7 +372,10 @@ final class RemoteInvocation implements RpcContext {
             try {
                 action.run();
             } catch (RuntimeException e) {
-                LOG.log(System.Logger.Level.WARNING, "an action on cancellation failed", e);
+                LOG.log(
+                        System.Logger.Level.WARNING,
+                        "an action on cancellation failed",
+                        LogText.of(e));
             } finally {
                 Correlation.leave(before);
             }

@@ -1,5 +1,6 @@
 package io.mpreg.client.rpc;
 
+import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.Registration;
 import io.mpreg.api.codec.ValueCodec;
@@ -12,6 +13,7 @@ import io.mpreg.client.connection.Restorable;
 import io.mpreg.client.request.Request;
 import io.mpreg.concurrent.Futures;
 import io.mpreg.wire.Fields;
+import io.mpreg.wire.text.LogText;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.RejectedExecutionException;
@@ -104,9 +106,14 @@ final class RemoteProvider implements Registration, Restorable {
 
     void invoke(RemoteInvocation invocation) {
         int limit = spec.concurrency() > 0 ? spec.concurrency() : DEFAULT_CONCURRENCY;
-        if (!open.get() || running.incrementAndGet() > limit) {
+        if (!open.get()) {
+            invocation.refuse(ErrorCode.PROVIDER_UNREACHABLE, "the function is no longer provided");
+            return;
+        }
+        if (running.incrementAndGet() > limit) {
             running.decrementAndGet();
-            invocation.fail("the provider has reached its concurrency limit");
+            invocation.refuse(
+                    ErrorCode.LIMIT_REACHED, "the provider has reached its concurrency limit");
             return;
         }
         providers.started(invocation);
@@ -114,7 +121,7 @@ final class RemoteProvider implements Registration, Restorable {
             connection.run(() -> run(invocation), eligibility);
         } catch (RejectedExecutionException e) {
             ended(invocation);
-            invocation.fail("the provider has no thread to run on");
+            invocation.refuse(ErrorCode.LIMIT_REACHED, "the provider has no thread to run on");
         }
     }
 
@@ -150,7 +157,10 @@ final class RemoteProvider implements Registration, Restorable {
     }
 
     private void failed(RemoteInvocation invocation, Throwable failure) {
-        LOG.log(System.Logger.Level.DEBUG, "function " + spec.name() + " failed", failure);
+        LOG.log(
+                System.Logger.Level.DEBUG,
+                "function " + spec.name() + " failed",
+                LogText.of(failure));
         // An ExecutionException that the function throws is its own failure, not a wrapper.
         invocation.fail(failure instanceof CompletionException ? Futures.unwrap(failure) : failure);
     }

@@ -1,5 +1,6 @@
 package io.mpreg.client.rpc;
 
+import io.mpreg.api.ErrorCode;
 import io.mpreg.api.Registration;
 import io.mpreg.api.codec.ValueCodec;
 import io.mpreg.api.rpc.FunctionHandler;
@@ -75,7 +76,7 @@ public final class RemoteProviders {
 
     private static void invoke(@Nullable RemoteProvider provider, RemoteInvocation invocation) {
         if (provider == null) {
-            invocation.fail("the function is no longer provided");
+            invocation.refuse(ErrorCode.PROVIDER_UNREACHABLE, "the function is no longer provided");
         } else {
             provider.invoke(invocation);
         }

@@ -204,6 +204,22 @@ class RpcOperationsTest {
     }
 
     @Test
+    void aProviderThatIsGoneOrFullSaysSoByTheTypeOfItsError() {
+        provider.ok("rpc.register", "function", "u.f");
+        for (String type : List.of("MPREG-1006", "MPREG-1429")) {
+            String call = caller.ask("rpc.call", "commands", List.of(command("a", "u.f")));
+            Object invocation = provider.push("rpc.invoke").get("invocation");
+            provider.ok(
+                    "rpc.return",
+                    "invocation",
+                    invocation,
+                    "error",
+                    Map.of("message", "stopping", "type", type));
+            assertThat(code(caller.replyTo(call), "a")).isEqualTo(type);
+        }
+    }
+
+    @Test
     void aProvidersErrorIsTheCommandsFailure() {
         provider.ok("rpc.register", "function", "u.f");
         String call = caller.ask("rpc.call", "commands", List.of(command("a", "u.f")));

@@ -223,7 +223,13 @@ final class FunctionRun implements Runnable {
         }
         if (cause instanceof MpregException typed) {
             // An MpregException is expected and explains itself, so it is not logged.
+            // A provider over a connection names its own trouble by the type of its error.
+            Object type = typed.details().get("type");
+            if (ErrorCode.LIMIT_REACHED.id().equals(type)) {
+                return new AttemptEnd.Refused(text(cause));
+            }
             return typed.code() == ErrorCode.PROVIDER_UNREACHABLE
+                            || ErrorCode.PROVIDER_UNREACHABLE.id().equals(type)
                     ? new AttemptEnd.Lost(text(cause), true)
                     : new AttemptEnd.Raised(text(cause));
         }
