@@ -34,9 +34,10 @@ import org.jspecify.annotations.Nullable;
  * nodes follow within milliseconds. The result of a load that began earlier reaches only the
  * callers that were already waiting for it.
  *
- * <p><b>Transactions.</b> A write or removal is visible at once and stays if the caller's
- * transaction rolls back. With {@link io.mpreg.api.jta.TransactionMode#JOIN}, an invalidation by an
- * injected client returns 0 and takes effect with the commit.
+ * <p><b>Transactions.</b> A write or removal is visible at once. An injected client stores a value
+ * that is loaded within a transaction with its commit. With {@link
+ * io.mpreg.api.jta.TransactionMode#JOIN}, a rollback invalidates the entries that were put, and an
+ * invalidation by an injected client returns 0 and takes effect with the commit.
  *
  * <p><b>Failure.</b> {@link io.mpreg.api.ErrorCode#BAD_REQUEST} for an invalid key, pattern,
  * operation or argument; {@link io.mpreg.api.ErrorCode#LIMIT_REACHED} for too many regions or a

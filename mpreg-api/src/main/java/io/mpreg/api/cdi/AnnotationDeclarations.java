@@ -3,15 +3,21 @@ package io.mpreg.api.cdi;
 import io.mpreg.api.cache.MpregCached;
 import io.mpreg.api.cache.MpregInvalidate;
 import io.mpreg.api.cache.Region;
+import io.mpreg.api.cdi.transaction.Demarcation;
 import io.mpreg.api.jta.MpregTransactions;
+import io.mpreg.api.queue.MpregConsumer;
 import io.mpreg.api.rpc.MpregService;
 import io.mpreg.api.topic.OnTopic;
 import jakarta.annotation.Priority;
+import jakarta.enterprise.inject.spi.AnnotatedMethod;
+import jakarta.enterprise.inject.spi.AnnotatedType;
 import jakarta.enterprise.inject.spi.BeforeBeanDiscovery;
+import jakarta.enterprise.inject.spi.ProcessAnnotatedType;
 import jakarta.enterprise.util.AnnotationLiteral;
 import jakarta.enterprise.util.Nonbinding;
 import jakarta.interceptor.Interceptor;
 import java.lang.annotation.Annotation;
+import java.util.function.Predicate;
 
 /**
  * Declares MPREG's annotations as qualifiers and interceptor bindings. The annotations do not refer
@@ -55,6 +61,27 @@ final class AnnotationDeclarations {
                 JoinedInvalidateInterceptor.class,
                 Literals.invalidate(""),
                 WITHIN_TRANSACTIONS);
+        interceptor(
+                discovery,
+                ObservedConsumer.class,
+                ObservedConsumerInterceptor.class,
+                new ObservedConsumer.Literal(),
+                WITHIN_TRANSACTIONS - 1);
+    }
+
+    /** Binds an interceptor to the consumer methods whose return hides the end of their work. */
+    static <T> void observeConsumers(ProcessAnnotatedType<T> discovered) {
+        AnnotatedType<T> type = discovered.getAnnotatedType();
+        Predicate<AnnotatedMethod<? super T>> hidden =
+                method ->
+                        method.isAnnotationPresent(MpregConsumer.class)
+                                && Demarcation.hidesItsEnd(type, method);
+        if (type.getMethods().stream().anyMatch(hidden)) {
+            discovered
+                    .configureAnnotatedType()
+                    .filterMethods(hidden)
+                    .forEach(method -> method.add(new ObservedConsumer.Literal()));
+        }
     }
 
     /**

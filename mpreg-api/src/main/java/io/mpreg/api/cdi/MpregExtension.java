@@ -8,6 +8,7 @@ import io.mpreg.api.cdi.client.InjectedClient;
 import io.mpreg.api.cdi.config.ApplicationSettings;
 import io.mpreg.api.cdi.config.Configuration;
 import io.mpreg.api.cdi.definition.DefinitionErrors;
+import io.mpreg.api.cdi.method.ObservedCalls;
 import io.mpreg.api.cdi.method.ServedMethods;
 import io.mpreg.api.cdi.node.Application;
 import io.mpreg.api.cdi.node.NodeTracker;
@@ -15,6 +16,7 @@ import io.mpreg.api.cdi.security.MethodGuard;
 import io.mpreg.api.cdi.transaction.ApplicationTransactions;
 import io.mpreg.api.jta.MpregTransactions;
 import io.mpreg.api.jta.TransactionMode;
+import io.mpreg.api.queue.MpregConsumer;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.context.BeforeDestroyed;
 import jakarta.enterprise.context.Dependent;
@@ -29,10 +31,12 @@ import jakarta.enterprise.inject.spi.DefinitionException;
 import jakarta.enterprise.inject.spi.Extension;
 import jakarta.enterprise.inject.spi.InjectionPoint;
 import jakarta.enterprise.inject.spi.ObserverMethod;
+import jakarta.enterprise.inject.spi.ProcessAnnotatedType;
 import jakarta.enterprise.inject.spi.ProcessInjectionPoint;
 import jakarta.enterprise.inject.spi.ProcessManagedBean;
 import jakarta.enterprise.inject.spi.ProcessObserverMethod;
 import jakarta.enterprise.inject.spi.ProcessSyntheticObserverMethod;
+import jakarta.enterprise.inject.spi.WithAnnotations;
 import java.security.CodeSource;
 import java.time.Clock;
 import java.util.List;
@@ -58,6 +62,7 @@ public class MpregExtension implements Extension {
     private final NodeTracker node;
     private final InjectedClient client;
     private final ApplicationTransactions transactions;
+    private final ObservedCalls observed;
     private final ServedMethods methods;
     private final CacheMethods cacheMethods = new CacheMethods();
     private final CacheCalls cacheCalls;
@@ -76,7 +81,8 @@ public class MpregExtension implements Extension {
         this.node = new NodeTracker(capture);
         this.transactions = new ApplicationTransactions(node, Clock.systemUTC());
         this.client = new InjectedClient(node, transactions);
-        this.methods = new ServedMethods(transactions);
+        this.observed = new ObservedCalls(transactions);
+        this.methods = new ServedMethods(transactions, observed);
         this.cacheCalls = new CacheCalls(node, cacheMethods, transactions);
         this.services = new ServiceInjectionPoints(client);
         this.regions = new RegionInjectionPoints();
@@ -84,6 +90,10 @@ public class MpregExtension implements Extension {
 
     void annotations(@Observes BeforeBeanDiscovery discovery) {
         AnnotationDeclarations.declare(discovery);
+    }
+
+    void consumers(@Observes @WithAnnotations(MpregConsumer.class) ProcessAnnotatedType<?> type) {
+        AnnotationDeclarations.observeConsumers(type);
     }
 
     void bean(@Observes ProcessManagedBean<?> bean) {
@@ -130,6 +140,12 @@ public class MpregExtension implements Extension {
                 .types(CacheCalls.class)
                 .scope(Dependent.class)
                 .createWith(context -> cacheCalls);
+        discovery
+                .<ObservedCalls>addBean()
+                .id(beanId(ObservedCalls.class.getName()))
+                .types(ObservedCalls.class)
+                .scope(Dependent.class)
+                .createWith(context -> observed);
         // If an application sees two copies of this jar, Weld takes the qualifier of only one.
         if (manager.isQualifier(MpregTransactions.class)) {
             discovery

@@ -3,17 +3,23 @@ package io.mpreg.api.cdi.cache;
 import io.mpreg.api.Correlation;
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
+import io.mpreg.api.MpregRequestException;
 import io.mpreg.api.MpregUnavailableException;
+import io.mpreg.api.Value;
 import io.mpreg.api.cache.CacheClient;
+import io.mpreg.api.cache.CacheLoader;
 import io.mpreg.api.cache.CacheLookup;
 import io.mpreg.api.cache.CacheReservation;
-import io.mpreg.api.cache.MpregCache;
+import io.mpreg.api.cache.PutOptions;
 import io.mpreg.api.cdi.node.NodeTracker;
 import io.mpreg.api.cdi.transaction.ApplicationTransactions;
+import io.mpreg.api.cdi.transaction.CacheWork;
 import io.mpreg.concurrent.Futures;
+import io.mpreg.wire.text.LogText;
 import jakarta.interceptor.InvocationContext;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -37,6 +43,8 @@ public final class CacheCalls {
     private final ApplicationTransactions transactions;
     private final CacheMethods methods;
     private final Map<LoadKey, CompletableFuture<Object>> stages = new ConcurrentHashMap<>();
+
+    private final Set<String> unreadable = ConcurrentHashMap.newKeySet();
 
     public CacheCalls(
             NodeTracker node, CacheMethods methods, ApplicationTransactions transactions) {
@@ -109,16 +117,25 @@ public final class CacheCalls {
             this.cached = cached;
         }
 
-        @Nullable Object run() throws Exception {
+        /** Returns whether the method has run, and not as a refresh that failed. */
+        boolean hasResult() {
+            return ran && failure == null && (result != null || cached.cacheNull());
+        }
+
+        @Nullable Object runUncached() throws Exception {
             ran = true;
             try {
                 Object returned = method.call();
                 result = returned instanceof Optional<?> held ? held.orElse(null) : returned;
+                return result;
             } catch (Exception e) {
                 failure = e;
                 throw e;
             }
-            if (result == null && !cached.cacheNull()) {
+        }
+
+        @Nullable Object run() throws Exception {
+            if (runUncached() == null && !cached.cacheNull()) {
                 throw new UncachedNull();
             }
             return result;
@@ -142,7 +159,7 @@ public final class CacheCalls {
         return cached.optional() ? Optional.ofNullable(value) : value;
     }
 
-    private static @Nullable Object value(
+    private @Nullable Object value(
             CacheClient cache,
             String key,
             CachedMethod cached,
@@ -150,8 +167,17 @@ public final class CacheCalls {
             Load load)
             throws Exception {
         try {
-            return MpregCache.<String, Object>of(cache, cached.type())
-                    .getOrLoad(key, name -> load.run(), cached.options(arguments));
+            Value found = getOrLoad(cache, key, cached.options(arguments), load);
+            if (found == null || load.hasResult()) {
+                return load.result;
+            }
+            try {
+                return found.as(cached.type());
+            } catch (MpregRequestException e) {
+                dropUnreadable(cache, key, e);
+            }
+            getOrLoad(cache, key, cached.options(arguments), load);
+            return load.hasResult() ? load.result : load.runUncached();
         } catch (MpregException e) {
             if (load.failure != null) {
                 throw load.failure;
@@ -164,10 +190,39 @@ public final class CacheCalls {
                 return load.result;
             }
             if (e instanceof MpregUnavailableException) {
-                return load.method.call();
+                return load.runUncached();
             }
             throw sharedFailure(e);
         }
+    }
+
+    @SuppressWarnings({"unchecked", "rawtypes"}) // the region does not cast the loaded value
+    private @Nullable Value getOrLoad(
+            CacheClient cache, String key, PutOptions options, Load load) {
+        Class<Object> type = (Class) Value.class;
+        CacheLoader<Object> loader = name -> load.run();
+        Optional<CacheWork> work = transactions.cacheWork(null);
+        Object found =
+                work.isPresent()
+                        ? work.get().getOrLoad(cache, key, type, loader, options)
+                        : cache.getOrLoad(key, type, loader, options);
+        return found instanceof Value value ? value : null;
+    }
+
+    /**
+     * Removes an entry that the method's type does not fit, as after a change of that type. Each
+     * region is logged once.
+     */
+    private void dropUnreadable(CacheClient cache, String key, MpregException failure) {
+        if (unreadable.add(cache.region())) {
+            LOG.log(
+                    System.Logger.Level.WARNING,
+                    "the entry of key ''{0}'' in region ''{1}'' cannot be read, so it counts as a miss; further ones are not logged: {2}",
+                    LogText.of(key),
+                    cache.region(),
+                    LogText.of(failure).toString());
+        }
+        cache.remove(key);
     }
 
     /** Unwraps the failure of another caller's load that this call waited for. */
@@ -182,9 +237,9 @@ public final class CacheCalls {
         LOG.log(
                 System.Logger.Level.WARNING,
                 "the result for key ''{0}'' is not cached in region ''{1}'': {2}",
-                key,
+                LogText.of(key),
                 cached.region(),
-                String.join(" ", e.toString().lines().toList()));
+                LogText.of(e).toString());
     }
 
     @SuppressWarnings("unchecked") // the stage has the method's result type
@@ -197,18 +252,25 @@ public final class CacheCalls {
             throws Exception {
         CacheLookup found;
         try {
-            found = cache.getOrReserve(key, cached.options(arguments));
+            found = getOrReserve(cache, key, cached.options(arguments));
+            if (found.value().isPresent()) {
+                try {
+                    Object value = found.value().get().as(cached.type());
+                    found.reservation().ifPresent(old -> refresh(old, key, cached, method));
+                    return CompletableFuture.completedFuture(
+                            cached.optional() ? Optional.ofNullable(value) : value);
+                } catch (MpregRequestException e) {
+                    found.reservation().ifPresent(CacheReservation::close);
+                    dropUnreadable(cache, key, e);
+                    found = getOrReserve(cache, key, cached.options(arguments));
+                }
+            }
         } catch (MpregUnavailableException e) {
             return (CompletionStage<Object>) method.call();
         }
         Optional<CacheReservation> reserved = found.reservation();
-        if (found.value().isPresent()) {
-            if (reserved.isPresent()) {
-                refresh(reserved.get(), key, cached, method);
-            }
-            Object value = found.value().get().as(cached.type());
-            return CompletableFuture.completedFuture(
-                    cached.optional() ? Optional.ofNullable(value) : value);
+        if (reserved.isEmpty()) {
+            return (CompletionStage<Object>) method.call();
         }
         CacheReservation reservation = reserved.orElseThrow();
         LoadKey shared = new LoadKey(cached.region(), key, reservation.generation());
@@ -234,6 +296,13 @@ public final class CacheCalls {
                     end(mine, value, failure);
                 });
         return mine.copy();
+    }
+
+    private CacheLookup getOrReserve(CacheClient cache, String key, PutOptions options) {
+        Optional<CacheWork> work = transactions.cacheWork(null);
+        return work.isPresent()
+                ? work.get().getOrReserve(cache, key, options)
+                : cache.getOrReserve(key, options);
     }
 
     /** Runs the method to refresh an old entry. If that fails, the next call tries again. */

@@ -20,8 +20,10 @@ import io.mpreg.api.cache.WarmOptions;
 import io.mpreg.api.cache.WarmUp;
 import io.mpreg.api.cdi.node.AttachedNode;
 import io.mpreg.api.cdi.node.NodeTracker;
+import io.mpreg.api.cdi.transaction.CacheWork;
 import io.mpreg.api.transaction.DeferredOperation.Scope;
 import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
@@ -82,12 +84,18 @@ final class InjectedCache implements CacheClient {
     @Override
     public <T> @Nullable T getOrLoad(
             String key, Class<T> type, CacheLoader<T> loader, PutOptions options) {
-        return cache().getOrLoad(key, type, loader, options);
+        Optional<CacheWork> work = joining.cacheWork();
+        return work.isPresent()
+                ? work.get().getOrLoad(cache(), key, type, loader, options)
+                : cache().getOrLoad(key, type, loader, options);
     }
 
     @Override
     public CacheLookup getOrReserve(String key, PutOptions options) {
-        return cache().getOrReserve(key, options);
+        Optional<CacheWork> work = joining.cacheWork();
+        return work.isPresent()
+                ? work.get().getOrReserve(cache(), key, options)
+                : cache().getOrReserve(key, options);
     }
 
     @Override
@@ -97,7 +105,18 @@ final class InjectedCache implements CacheClient {
 
     @Override
     public PutReceipt put(String key, @Nullable Object value, PutOptions options) {
-        return cache().put(key, value, options);
+        CacheClient cache = cache();
+        boolean stored = true;
+        try {
+            PutReceipt receipt = cache.put(key, value, options);
+            stored = receipt.stored();
+            return receipt;
+        } finally {
+            // A write that has timed out may have happened.
+            if (stored) {
+                written(cache, List.of(key));
+            }
+        }
     }
 
     @Override
@@ -107,7 +126,16 @@ final class InjectedCache implements CacheClient {
 
     @Override
     public int putAll(Map<String, ?> values, PutOptions options) {
-        return cache().putAll(values, options);
+        if (options.ifAbsent() && joining.transactions().isActive(joining.mode())) {
+            // Only single receipts tell which entries are the transaction's.
+            return CacheClient.super.putAll(values, options);
+        }
+        CacheClient cache = cache();
+        try {
+            return cache.putAll(values, options);
+        } finally {
+            written(cache, values.keySet());
+        }
     }
 
     @Override
@@ -193,6 +221,13 @@ final class InjectedCache implements CacheClient {
     @Override
     public CacheStats stats() {
         return cache().stats();
+    }
+
+    /** Has entries invalidated unless the caller's transaction commits, if it joins one. */
+    private void written(CacheClient cache, Collection<String> keys) {
+        if (joining.transactions().isActive(joining.mode())) {
+            joining.cacheWork().ifPresent(work -> keys.forEach(key -> work.written(cache, key)));
+        }
     }
 
     /** Adds an invalidation to the caller's transaction, if it joins one. */

@@ -2,6 +2,7 @@ package io.mpreg.api.cdi.client;
 
 import io.mpreg.api.MpregException;
 import io.mpreg.api.cdi.transaction.ApplicationTransactions;
+import io.mpreg.api.cdi.transaction.CacheWork;
 import io.mpreg.api.jta.TransactionMode;
 import io.mpreg.api.transaction.DeferredOperation;
 import io.mpreg.api.transaction.DeferredOperations;
@@ -23,6 +24,10 @@ record Joining(ApplicationTransactions transactions, @Nullable TransactionMode m
     /** Returns whether an operation with this option waits for a commit. */
     boolean joins(Optional<TransactionMode> option) {
         return transactions.joins(option.orElse(mode));
+    }
+
+    Optional<CacheWork> cacheWork() {
+        return transactions.cacheWork(mode);
     }
 
     <T extends DeferredOperation> T defer(Function<DeferredOperations, T> create) {

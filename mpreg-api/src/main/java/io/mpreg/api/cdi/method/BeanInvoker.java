@@ -156,7 +156,7 @@ final class BeanInvoker implements AutoCloseable {
     }
 
     /** Removes the wrappers that the EJB container puts around an exception. */
-    private static Exception unwrap(Throwable failure) {
+    static Exception unwrap(Throwable failure) {
         Throwable cause = failure;
         while (cause.getClass().getName().equals(EJB_EXCEPTION) && cause.getCause() != null) {
             cause = cause.getCause();

@@ -1,10 +1,22 @@
 package io.mpreg.api.cdi.method;
 
+import io.mpreg.api.ErrorCode;
+import io.mpreg.api.MpregException;
 import io.mpreg.wire.Millis;
 import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Counts the calls of annotated methods in flight, and refuses new ones once the application stops.
@@ -13,10 +25,18 @@ import java.util.concurrent.locks.ReentrantLock;
  */
 final class CallsInFlight {
 
+    /** The interval at which a thread that waits for a future looks for the end of the stop. */
+    private static final long POLL_MS = 500;
+
     private final AtomicInteger calls = new AtomicInteger();
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition idle = lock.newCondition();
+
+    /** The actions that fail the open stages. */
+    private final Set<Runnable> stages = ConcurrentHashMap.newKeySet();
+
     private volatile boolean stopping;
+    private volatile boolean abandoned;
 
     /** Counts a new call; returns false if the application is stopping. */
     boolean enter() {
@@ -43,6 +63,59 @@ final class CallsInFlight {
     /** Refuses all further calls. */
     void stop() {
         stopping = true;
+    }
+
+    boolean isStopping() {
+        return stopping;
+    }
+
+    /** Returns a copy of a method's stage that also fails when the calls are abandoned. */
+    CompletableFuture<@Nullable Object> untilAbandoned(CompletionStage<?> stage) {
+        CompletableFuture<@Nullable Object> copy = new CompletableFuture<>();
+        Runnable fail = () -> copy.completeExceptionally(stopped());
+        stages.add(fail);
+        stage.whenComplete(
+                (value, failure) -> {
+                    stages.remove(fail);
+                    if (failure == null) {
+                        copy.complete(value);
+                    } else {
+                        copy.completeExceptionally(failure);
+                    }
+                });
+        if (abandoned) {
+            abandon();
+        }
+        return copy;
+    }
+
+    /** Waits for a method's future until the calls are abandoned, and throws its failure. */
+    @Nullable Object valueOf(Future<?> future) throws Exception {
+        while (!abandoned || future.isDone()) {
+            try {
+                return future.get(POLL_MS, TimeUnit.MILLISECONDS);
+            } catch (TimeoutException e) {
+                // The method's own limit is the time-out of its delivery or call.
+            } catch (ExecutionException e) {
+                throw e.getCause() == null ? e : BeanInvoker.unwrap(e.getCause());
+            }
+        }
+        throw stopped();
+    }
+
+    /**
+     * Ends the calls that wait for a stage or a future, which a stopped container never completes.
+     */
+    void abandon() {
+        abandoned = true;
+        for (Runnable fail : List.copyOf(stages)) {
+            stages.remove(fail);
+            fail.run();
+        }
+    }
+
+    private static MpregException stopped() {
+        return MpregException.of(ErrorCode.PROVIDER_UNREACHABLE, "it did not end in time");
     }
 
     /** Waits for the calls in flight, and returns the number still running. */

@@ -21,6 +21,7 @@ final class ConsumerDispatch implements DeliveryListener<Object> {
     private final int concurrency;
     private final NodeTracker node;
     private final DeliveryLeases leases;
+    private final FailedDeliveries failed;
     private final BiConsumer<Delivery<Object>, Runnable> method;
 
     // Guarded by this. The prefetch bounds the calls whose leases have not ended.
@@ -39,10 +40,12 @@ final class ConsumerDispatch implements DeliveryListener<Object> {
             int concurrency,
             NodeTracker node,
             DeliveryLeases leases,
+            FailedDeliveries failed,
             BiConsumer<Delivery<Object>, Runnable> method) {
         this.concurrency = concurrency;
         this.node = node;
         this.leases = leases;
+        this.failed = failed;
         this.method = method;
     }
 
@@ -105,8 +108,8 @@ final class ConsumerDispatch implements DeliveryListener<Object> {
         }
     }
 
-    private static void refuse(Call call) {
+    private void refuse(Call call) {
         call.lease.end();
-        ConsumerMethod.logFailure(call.delivery.nack("the application has no thread for it"));
+        failed.postpone(call.delivery, "the application has no thread for it");
     }
 }

@@ -9,15 +9,22 @@ import io.mpreg.api.cdi.node.NodeTracker;
 import io.mpreg.api.cdi.node.TrackedRegistration;
 import io.mpreg.api.cdi.security.Callers;
 import io.mpreg.api.cdi.security.MethodGuard;
+import io.mpreg.api.cdi.transaction.DatabaseOutage;
+import io.mpreg.api.cdi.transaction.RootCause;
 import io.mpreg.api.rpc.FunctionSpec;
 import io.mpreg.api.rpc.MpregFunction;
 import io.mpreg.api.rpc.RpcContext;
 import io.mpreg.api.spi.Identity;
+import io.mpreg.concurrent.Futures;
 import io.mpreg.wire.DurationText;
+import io.mpreg.wire.rpc.CallDenial;
 import jakarta.enterprise.inject.spi.Bean;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Future;
 import org.jspecify.annotations.Nullable;
 
 /** A method with {@link MpregFunction}. */
@@ -99,13 +106,57 @@ record FunctionMethod(
                     guard.call(caller, callers, () -> invoker.call(arguments.bind(context)));
             if (result instanceof CompletionStage<?> stage) {
                 later = true;
-                return stage.whenComplete((value, failure) -> running.leave());
+                return running.untilAbandoned(stage)
+                        .handle((value, failure) -> ended(value, failure, running));
             }
-            return result;
+            return result instanceof Future<?> future ? running.valueOf(future) : result;
+        } catch (Exception | Error e) {
+            MpregException lost = asLost(e, running);
+            if (lost != null) {
+                throw lost;
+            }
+            throw e;
         } finally {
             if (!later) {
                 running.leave();
             }
         }
+    }
+
+    private @Nullable Object ended(
+            @Nullable Object value, @Nullable Throwable failure, CallsInFlight running) {
+        try {
+            if (failure == null) {
+                return value;
+            }
+            MpregException lost = asLost(failure, running);
+            throw failure instanceof CompletionException wrapped && lost == null
+                    ? wrapped
+                    : new CompletionException(lost == null ? failure : lost);
+        } finally {
+            running.leave();
+        }
+    }
+
+    /**
+     * Returns the loss of the provider for a failure that is not the function's, so that a stored
+     * request runs again and an idempotent call goes to another provider.
+     */
+    private @Nullable MpregException asLost(Throwable failure, CallsInFlight running) {
+        boolean stopping = running.isStopping() && !CallDenial.is(failure);
+        boolean database = DatabaseOutage.of(failure) != DatabaseOutage.NONE;
+        if (!stopping && !database && !RootCause.isUnavailable(failure)) {
+            return null;
+        }
+        return MpregException.of(
+                ErrorCode.PROVIDER_UNREACHABLE,
+                "the application that provides "
+                        + annotation.value()
+                        + (stopping
+                                ? " has stopped during the call: "
+                                : database ? " has lost its database: " : " cannot use MPREG now: ")
+                        + RootCause.describe(Futures.unwrap(failure)),
+                Map.of(),
+                failure);
     }
 }

@@ -55,6 +55,7 @@ public final class ServedMethods {
     private static final String RESERVED_PREFIX = "mpreg.";
 
     private final ApplicationTransactions transactions;
+    private final ObservedCalls observed;
     private final List<ServedMethod> found = new ArrayList<>();
     private final List<TopicObserver> observers = new ArrayList<>();
     private final DefinitionErrors problems = new DefinitionErrors();
@@ -64,7 +65,8 @@ public final class ServedMethods {
     private final List<TrackedRegistration<?>> receivers = new ArrayList<>();
     private final List<TrackedRegistration<?>> consumers = new ArrayList<>();
 
-    public ServedMethods(ApplicationTransactions transactions) {
+    public ServedMethods(ApplicationTransactions transactions, ObservedCalls observed) {
+        this.observed = observed;
         this.transactions = transactions;
     }
 
@@ -235,7 +237,8 @@ public final class ServedMethods {
                                         consumer,
                                         queues,
                                         new ConsumerTransaction(
-                                                transactions, bean, type, annotated)));
+                                                transactions, bean, type, annotated),
+                                        observed));
     }
 
     /**
@@ -318,6 +321,7 @@ public final class ServedMethods {
                     left,
                     STOP_TIMEOUT);
         }
+        running.abandon();
         consumers.forEach(end);
         invokers.forEach(BeanInvoker::close);
         receivers.clear();

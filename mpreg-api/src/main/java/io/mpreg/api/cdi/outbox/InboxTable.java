@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The table {@code MPREG_INBOX}, with the messages that each consumer group has processed.
@@ -41,7 +42,7 @@ record InboxTable(InstantSource clock, Duration retention) {
      */
     boolean insert(Connection connection, Dialect dialect, String queue, String group, Ulid id)
             throws SQLException {
-        String receiver = group.isEmpty() ? queue : queue + " " + group;
+        String receiver = receiver(queue, group);
         long expires = clock.millis() + Millis.of(retention);
         if (fits(receiver, dialect)) {
             Key key = new Key(id.toString(), receiver);
@@ -56,6 +57,22 @@ record InboxTable(InstantSource clock, Duration retention) {
             extend(connection, key, expires);
         }
         return insert(connection, dialect, new Key(id.toString(), digest(receiver)), expires);
+    }
+
+    /** Returns whether the caller's transaction has a row that {@link #insert} has written. */
+    boolean contains(Connection connection, Dialect dialect, String queue, String group, Ulid id)
+            throws SQLException {
+        String receiver = receiver(queue, group);
+        return (fits(receiver, dialect) && contains(connection, new Key(id.toString(), receiver)))
+                || contains(connection, new Key(id.toString(), digest(receiver)));
+    }
+
+    private static boolean contains(Connection connection, Key key) throws SQLException {
+        return storedReceiver(connection, key).filter(stored -> isSame(stored, key)).isPresent();
+    }
+
+    private static String receiver(String queue, String group) {
+        return group.isEmpty() ? queue : queue + " " + group;
     }
 
     private static boolean fits(String receiver, Dialect dialect) {
@@ -92,13 +109,22 @@ record InboxTable(InstantSource clock, Duration retention) {
 
     /** Returns whether the row with this key has a name that only the collation finds equal. */
     private static boolean isTakenByAnother(Connection connection, Key key) throws SQLException {
+        return storedReceiver(connection, key).filter(stored -> !isSame(stored, key)).isPresent();
+    }
+
+    /* Digests compare the names in UTF-8, as they have travelled to the database. */
+    private static boolean isSame(String stored, Key key) {
+        return stored.equals(key.receiver()) || digest(stored).equals(digest(key.receiver()));
+    }
+
+    private static Optional<String> storedReceiver(Connection connection, Key key)
+            throws SQLException {
         try (PreparedStatement query =
                 connection.prepareStatement(
                         "SELECT RECEIVER FROM MPREG_INBOX WHERE ID = ? AND RECEIVER = ?")) {
             bind(query, 1, key);
             try (ResultSet row = query.executeQuery()) {
-                // Digests compare the names in UTF-8, as they have travelled to the database.
-                return row.next() && !digest(row.getString(1)).equals(digest(key.receiver()));
+                return row.next() ? Optional.of(row.getString(1)) : Optional.empty();
             }
         }
     }

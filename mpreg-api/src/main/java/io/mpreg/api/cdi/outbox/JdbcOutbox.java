@@ -139,6 +139,16 @@ public final class JdbcOutbox {
                         inbox.insert(connection, database.dialect(), queue, group, messageId));
     }
 
+    /**
+     * Returns whether the caller's transaction still has its {@link #claim}. A database that has
+     * rolled back at a deadlock goes on in a new transaction, without it.
+     */
+    public boolean hasClaim(String queue, String group, Ulid messageId) {
+        return database.joined(
+                connection ->
+                        inbox.contains(connection, database.dialect(), queue, group, messageId));
+    }
+
     private Optional<TransactionClient> reachable(Identity caller) {
         return silent
                 ? Optional.empty()

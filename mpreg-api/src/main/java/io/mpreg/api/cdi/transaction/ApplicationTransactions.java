@@ -3,6 +3,7 @@ package io.mpreg.api.cdi.transaction;
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregConfigException;
 import io.mpreg.api.MpregException;
+import io.mpreg.api.MpregRequestException;
 import io.mpreg.api.cdi.config.TransactionSettings;
 import io.mpreg.api.cdi.node.Application;
 import io.mpreg.api.cdi.node.NodeTracker;
@@ -18,6 +19,9 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import javax.naming.InitialContext;
@@ -41,6 +45,7 @@ public final class ApplicationTransactions {
     private final OutcomeReports reports;
     private final UnsetModeWarning warning = new UnsetModeWarning();
     private final AtomicReference<@Nullable Parts> parts = new AtomicReference<>();
+    private final AtomicLong cacheWorks = new AtomicLong();
     private volatile @Nullable Jta jta;
 
     public ApplicationTransactions(NodeTracker node, Clock clock) {
@@ -193,7 +198,8 @@ public final class ApplicationTransactions {
         Jta service = Objects.requireNonNull(jta);
         T operation = create.apply(parts().operations());
         Identity caller = node.actor();
-        service.work(List.of(this, caller), () -> newWork(service, caller)).add(operation);
+        service.work(List.of(this, caller), JoinedWork.class, () -> newWork(service, caller))
+                .add(operation);
         return operation;
     }
 
@@ -203,7 +209,7 @@ public final class ApplicationTransactions {
     private JoinedWork newWork(Jta service, Identity caller) {
         Optional<JdbcOutbox> outbox = outbox();
         return outbox.isPresent()
-                ? new OutboxWork(outbox.get(), caller)
+                ? new OutboxWork(outbox.get(), caller, service::markForRollback)
                 : new PreparedWork(
                         parts().operations().nextId(),
                         caller,
@@ -219,6 +225,63 @@ public final class ApplicationTransactions {
     public void deferInvalidation(String region, DeferredOperation.Scope scope, String selector) {
         if (!Objects.requireNonNull(jta).isDoomed()) {
             defer(operations -> operations.invalidate(region, scope, selector));
+            Objects.requireNonNull(jta)
+                    .findWork(this, CacheWork.class)
+                    .ifPresent(work -> work.invalidated(region));
+        }
+    }
+
+    /**
+     * Returns the receiver of the values that the calling thread loads for the cache; empty if they
+     * may be stored at once. Only {@link TransactionMode#IGNORE} lets a transaction do that.
+     *
+     * @param chosen the mode of the injection point; null for the application's
+     */
+    public Optional<CacheWork> cacheWork(@Nullable TransactionMode chosen) {
+        TransactionMode mode = chosen != null ? chosen : mode().orElse(null);
+        // Only an application that has asked for it pays for a look-up that may fail each time.
+        Jta service = mode == TransactionMode.JOIN ? findJta() : jta;
+        if (mode == TransactionMode.IGNORE || service == null || !service.inTransaction()) {
+            return Optional.empty();
+        }
+        try {
+            return Optional.of(service.work(this, CacheWork.class, this::newCacheWork));
+        } catch (MpregRequestException ending) {
+            CacheWork none = newCacheWork();
+            none.ended(TransactionEnd.Outcome.UNKNOWN);
+            return Optional.of(none);
+        }
+    }
+
+    private CacheWork newCacheWork() {
+        return new CacheWork(node.application().codec(), cacheWorks.incrementAndGet());
+    }
+
+    /**
+     * Returns a stage that completes with the calling thread's transaction, and fails unless that
+     * commits. Without a transaction it is complete.
+     */
+    public CompletionStage<?> committed() {
+        CompletableFuture<@Nullable Void> committed = new CompletableFuture<>();
+        Jta service = findJta();
+        if (service == null || !service.inTransaction()) {
+            return CompletableFuture.completedFuture(null);
+        }
+        service.work(committed, TransactionEnd.class, () -> outcome -> end(committed, outcome));
+        return committed;
+    }
+
+    private static void end(
+            CompletableFuture<@Nullable Void> committed, TransactionEnd.Outcome outcome) {
+        if (outcome == TransactionEnd.Outcome.COMMITTED) {
+            committed.complete(null);
+        } else {
+            committed.completeExceptionally(
+                    MpregException.of(
+                            ErrorCode.CONFLICT,
+                            outcome == TransactionEnd.Outcome.UNKNOWN
+                                    ? "the server does not know whether the method's transaction has committed"
+                                    : "the method's transaction was rolled back"));
         }
     }
 

@@ -7,12 +7,14 @@ import io.mpreg.api.jta.TransactionMode;
 import io.mpreg.api.queue.Delivery;
 import io.mpreg.api.queue.DeliveryListener;
 import io.mpreg.api.queue.Refusal;
+import io.mpreg.wire.text.LogText;
 import jakarta.enterprise.inject.spi.AnnotatedMethod;
 import jakarta.enterprise.inject.spi.AnnotatedType;
 import jakarta.enterprise.inject.spi.Bean;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
  * The transaction that MPREG begins around each call of one consumer method. The inbox row, the
@@ -27,6 +29,8 @@ public final class ConsumerTransaction {
     private final ApplicationTransactions transactions;
     private final String name;
     private final Optional<TransactionMode> chosen;
+    private final boolean hidesItsEnd;
+    private final boolean leavesThread;
     private volatile Optional<String> apart;
 
     public ConsumerTransaction(
@@ -39,6 +43,8 @@ public final class ConsumerTransaction {
         this.chosen =
                 Optional.ofNullable(method.getAnnotation(MpregTransactions.class))
                         .map(MpregTransactions::value);
+        this.hidesItsEnd = Demarcation.hidesItsEnd(type, method);
+        this.leavesThread = Demarcation.leavesThread(type, method);
         this.apart =
                 chosen.filter(TransactionMode.IGNORE::equals)
                         .map(TransactionMode::name)
@@ -54,6 +60,16 @@ public final class ConsumerTransaction {
         return apart.map(reason -> name + " (" + reason + ")");
     }
 
+    /** Returns whether the method may not have begun when it returns. */
+    public boolean leavesThread() {
+        return leavesThread;
+    }
+
+    /** Returns whether only an interceptor can tell that the method's work is done. */
+    public boolean needsObserver() {
+        return leavesThread || (hidesItsEnd && isJoining());
+    }
+
     /** Returns whether the method is to be called through {@link #run}. */
     public boolean applies() {
         return isJoining() && apart.isEmpty() && transactions.findJta() != null;
@@ -64,6 +80,7 @@ public final class ConsumerTransaction {
      *
      * @return the method's own rejection, for which the transaction was rolled back; empty if the
      *     work has committed, now or earlier
+     * @throws MethodNotCalledException if the transaction or the inbox fails first
      * @throws Exception if the method or the commit fails, or the transaction is marked for
      *     rollback
      */
@@ -74,29 +91,24 @@ public final class ConsumerTransaction {
             DeliveryListener<Object> method)
             throws Exception {
         TransactedDelivery transacted = new TransactedDelivery(delivery);
+        AtomicBoolean called = new AtomicBoolean();
         try {
-            Objects.requireNonNull(transactions.findJta())
-                    .transact(
-                            timeout,
-                            () -> {
-                                Optional<JdbcOutbox> outbox = transactions.outbox();
-                                if (outbox.isPresent()
-                                        && !outbox.get()
-                                                .claim(
-                                                        delivery.queue(),
-                                                        group,
-                                                        delivery.messageId())) {
-                                    LOG.log(
-                                            System.Logger.Level.INFO,
-                                            "{0} skips message {1}, which is in the inbox",
-                                            name,
-                                            delivery.messageId());
-                                    return false;
-                                }
-                                method.onDelivery(transacted);
-                                return transacted.finish().isEmpty();
-                            });
+            Jta jta = Objects.requireNonNull(transactions.findJta());
+            jta.transact(
+                    timeout,
+                    () -> {
+                        if (!claim(delivery, group)) {
+                            return false;
+                        }
+                        called.set(true);
+                        method.onDelivery(transacted);
+                        return transacted.finish().isEmpty();
+                    },
+                    () -> hasClaim(delivery, group));
         } catch (Exception e) {
+            if (!called.get()) {
+                throw new MethodNotCalledException(e);
+            }
             if (Jta.isNesting(e)) {
                 apart = Optional.of("its own UserTransaction");
                 LOG.log(
@@ -111,8 +123,28 @@ public final class ConsumerTransaction {
             LOG.log(
                     System.Logger.Level.WARNING,
                     name + " has failed after rejecting message " + delivery.messageId(),
-                    e);
+                    LogText.of(e));
         }
         return transacted.finish();
+    }
+
+    private boolean claim(Delivery<?> delivery, String group) {
+        Optional<JdbcOutbox> outbox = transactions.outbox();
+        if (outbox.isEmpty() || outbox.get().claim(delivery.queue(), group, delivery.messageId())) {
+            return true;
+        }
+        LOG.log(
+                System.Logger.Level.INFO,
+                "{0} skips message {1}, which is in the inbox",
+                name,
+                delivery.messageId());
+        return false;
+    }
+
+    private boolean hasClaim(Delivery<?> delivery, String group) {
+        return transactions
+                .outbox()
+                .map(outbox -> outbox.hasClaim(delivery.queue(), group, delivery.messageId()))
+                .orElse(true);
     }
 }

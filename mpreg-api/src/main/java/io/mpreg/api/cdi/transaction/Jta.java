@@ -2,6 +2,7 @@ package io.mpreg.api.cdi.transaction;
 
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
+import io.mpreg.api.cdi.transaction.TransactionEnd.Outcome;
 import jakarta.transaction.NotSupportedException;
 import jakarta.transaction.RollbackException;
 import jakarta.transaction.Status;
@@ -11,7 +12,9 @@ import jakarta.transaction.TransactionSynchronizationRegistry;
 import jakarta.transaction.UserTransaction;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import javax.naming.InitialContext;
 import javax.naming.NamingException;
@@ -28,10 +31,15 @@ final class Jta {
     /** The longest timeout whose milliseconds fit into an int. */
     private static final int MAX_TIMEOUT_SECONDS = Integer.MAX_VALUE / 1000;
 
+    private static final String ABORTED =
+            "the database has aborted the transaction, because a statement failed and the application caught the error; roll back to a savepoint after such an error, or avoid it";
+
     private final TransactionSynchronizationRegistry registry;
+    private final FalseCommits falseCommits;
 
     Jta(Object registry) {
         this.registry = (TransactionSynchronizationRegistry) registry;
+        this.falseCommits = new FalseCommits(registry);
     }
 
     /** Returns whether there is a transaction that has not committed. */
@@ -56,21 +64,27 @@ final class Jta {
     }
 
     /** Returns the work that an owner has in the transaction, and registers it on first use. */
-    JoinedWork work(Object owner, Supplier<JoinedWork> create) {
+    <T extends TransactionEnd> T work(Object owner, Class<T> type, Supplier<T> create) {
         if (isDoomed()) {
             throw cannotJoin("is marked for rollback or has timed out", null);
         }
         try {
-            if (registry.getResource(owner) instanceof JoinedWork known) {
-                return known;
+            Optional<T> known = findWork(owner, type);
+            if (known.isPresent()) {
+                return known.get();
             }
-            JoinedWork work = create.get();
+            T work = create.get();
             registry.registerInterposedSynchronization(new Completion(work));
             registry.putResource(owner, work);
             return work;
         } catch (IllegalStateException e) {
             throw cannotJoin("is already ending", e);
         }
+    }
+
+    /** Returns the work that an owner has in the transaction, if it has any. */
+    <T extends TransactionEnd> Optional<T> findWork(Object owner, Class<T> type) {
+        return Optional.ofNullable(registry.getResource(owner)).map(type::cast);
     }
 
     private static MpregException cannotJoin(String state, @Nullable Throwable cause) {
@@ -88,8 +102,10 @@ final class Jta {
      *
      * @param timeout replaces the server's transaction timeout
      * @param work returns whether to commit; any exception rolls back
+     * @param intact asks the database whether it still has the work
      */
-    void transact(Duration timeout, Callable<Boolean> work) throws Exception {
+    void transact(Duration timeout, Callable<Boolean> work, BooleanSupplier intact)
+            throws Exception {
         UserTransaction transaction = userTransaction();
         transaction.setTransactionTimeout(
                 (int) Math.min(MAX_TIMEOUT_SECONDS, timeout.toSeconds() + 1));
@@ -105,6 +121,8 @@ final class Jta {
             } else if (isDoomed()) {
                 throw new RollbackException(
                         "the consumer's transaction was marked for rollback or has timed out");
+            } else if (falseCommits.isAborted(falseCommits.current()) || !intact.getAsBoolean()) {
+                throw new RollbackException(ABORTED);
             } else {
                 transaction.commit();
             }
@@ -144,27 +162,38 @@ final class Jta {
 
     /** The server's callbacks for one transaction. */
     private final class Completion implements Synchronization {
-        private final JoinedWork work;
+        private final TransactionEnd work;
+        private final @Nullable Object transaction = falseCommits.current();
+        private volatile boolean aborted;
 
-        Completion(JoinedWork work) {
+        Completion(TransactionEnd work) {
             this.work = work;
         }
 
         @Override
         public void beforeCompletion() {
-            if (!isDoomed()) {
-                work.beforeCommit();
+            if (isDoomed()) {
+                return;
+            }
+            aborted = falseCommits.isAborted(transaction);
+            if (work instanceof JoinedWork operations) {
+                if (aborted) {
+                    // The sender must learn that its commit has failed.
+                    throw MpregException.of(ErrorCode.CONFLICT, "nothing is sent: " + ABORTED);
+                }
+                operations.beforeCommit();
             }
         }
 
         @Override
         public void afterCompletion(int status) {
-            work.ended(
-                    switch (status) {
-                        case Status.STATUS_COMMITTED -> JoinedWork.Outcome.COMMITTED;
-                        case Status.STATUS_ROLLEDBACK -> JoinedWork.Outcome.ROLLED_BACK;
-                        default -> JoinedWork.Outcome.UNKNOWN;
-                    });
+            if (aborted || status == Status.STATUS_ROLLEDBACK) {
+                work.ended(Outcome.ROLLED_BACK);
+            } else if (status == Status.STATUS_COMMITTED && !falseCommits.isDoubtful(transaction)) {
+                work.ended(Outcome.COMMITTED);
+            } else {
+                work.ended(Outcome.UNKNOWN);
+            }
         }
     }
 }

@@ -1,5 +1,6 @@
 package io.mpreg.api.cdi.transaction;
 
+import io.mpreg.api.MpregException;
 import io.mpreg.api.cdi.outbox.JdbcOutbox;
 import io.mpreg.api.spi.Identity;
 import io.mpreg.api.transaction.DeferredOperation;
@@ -16,16 +17,26 @@ final class OutboxWork implements JoinedWork {
 
     private final JdbcOutbox outbox;
     private final Identity caller;
+    private final Runnable markForRollback;
     private final List<DeferredOperation> invalidations = new ArrayList<>();
 
-    OutboxWork(JdbcOutbox outbox, Identity caller) {
+    OutboxWork(JdbcOutbox outbox, Identity caller, Runnable markForRollback) {
+        this.markForRollback = markForRollback;
         this.caller = caller;
         this.outbox = outbox;
     }
 
     @Override
     public void add(DeferredOperation operation) {
-        outbox.add(caller, operation);
+        try {
+            outbox.add(caller, operation);
+        } catch (MpregException e) {
+            // A failed statement aborts the whole transaction in some databases.
+            if (DatabaseOutage.isSqlFailure(e)) {
+                markForRollback.run();
+            }
+            throw e;
+        }
         if (operation instanceof DeferredOperation.Invalidate
                 && invalidations.size() < MAX_INVALIDATIONS) {
             invalidations.add(operation);

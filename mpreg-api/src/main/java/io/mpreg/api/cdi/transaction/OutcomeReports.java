@@ -5,7 +5,7 @@ import io.mpreg.api.MpregException;
 import io.mpreg.api.MpregRequestException;
 import io.mpreg.api.Ulid;
 import io.mpreg.api.cdi.node.NodeTracker;
-import io.mpreg.api.cdi.transaction.JoinedWork.Outcome;
+import io.mpreg.api.cdi.transaction.TransactionEnd.Outcome;
 import io.mpreg.api.spi.Identity;
 import io.mpreg.api.transaction.TransactionClient;
 import java.time.Duration;

@@ -2,7 +2,7 @@ package io.mpreg.api.cdi.transaction;
 
 import io.mpreg.api.MpregException;
 import io.mpreg.api.cdi.node.Application;
-import io.mpreg.api.cdi.transaction.JoinedWork.Outcome;
+import io.mpreg.api.cdi.transaction.TransactionEnd.Outcome;
 import io.mpreg.api.transaction.TransactionClient;
 import io.mpreg.client.RemoteMpregClient;
 import io.mpreg.client.RemoteOptions;

@@ -82,7 +82,11 @@ public final class MemoryCache {
                         }
 
                         boolean keep(Object value) {
-                            return before == generation && put(key, value, how).stored();
+                            return keep(value, how);
+                        }
+
+                        boolean keep(Object value, PutOptions given) {
+                            return before == generation && put(key, value, given).stored();
                         }
 
                         void close() {}
@@ -105,6 +109,11 @@ public final class MemoryCache {
             entries.put(key, codec.encode(value));
             options.put(key, how);
             return new PutReceipt(true, 1);
+        }
+
+        int putAll(Map<String, ?> values, PutOptions how) {
+            values.forEach((key, value) -> put(key, value, how));
+            return values.size();
         }
 
         boolean remove(String key) {

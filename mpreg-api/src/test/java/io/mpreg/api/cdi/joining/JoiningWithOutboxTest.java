@@ -88,6 +88,9 @@ class JoiningWithOutboxTest extends TransactionFixture {
         server.transaction.begin();
         server.sql("INSERT INTO ORDERS VALUES (1)");
         assertSendFails(ErrorCode.BAD_CONFIGURATION, "CREATE TABLE MPREG_OUTBOX");
+        server.transaction.rollback();
+        server.transaction.begin();
+        server.sql("INSERT INTO ORDERS VALUES (2)");
         mpreg.queues().send("q", 2);
         server.transaction.rollback();
         assertThat(server.sql("SELECT ID FROM ORDERS")).isEmpty();

@@ -152,6 +152,18 @@ class TransactedConsumerTest extends TransactionFixture {
     }
 
     @Test
+    void workThatTheDatabaseHasRolledBackSilentlyBringsTheMessageBack() throws Exception {
+        startBilling();
+        DeliveryListener<Integer> work =
+                order -> {
+                    server.sql("ROLLBACK");
+                    server.sql("INSERT INTO INVOICES VALUES (2)");
+                };
+        assertThat(deliver(work)).startsWith("nack").contains("has aborted the transaction");
+        assertOnlyARedeliveryDoesTheWork();
+    }
+
+    @Test
     void aRejectionByTheMethodRollsBack() throws Exception {
         startBilling();
         assertThat(deliver(order -> order.nack("later"))).isEqualTo("nack 1 later");

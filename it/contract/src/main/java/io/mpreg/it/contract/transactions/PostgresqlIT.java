@@ -16,7 +16,7 @@ import org.junit.jupiter.api.condition.EnabledIf;
 @EnabledIf(value = "isInstalled", disabledReason = "PostgreSQL is not installed")
 public class PostgresqlIT extends TransactionContract {
 
-    private static final Optional<TestDatabase> DATABASE = TestDatabase.postgresql();
+    static final Optional<TestDatabase> DATABASE = TestDatabase.postgresql();
 
     PostgresqlIT() {
         super(Attachment.SHARED, DATABASE.orElseThrow());

@@ -13,7 +13,7 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.Optional;
 import java.util.UUID;
-import javax.sql.DataSource;
+import javax.sql.CommonDataSource;
 import org.h2.jdbcx.JdbcDataSource;
 import org.h2.tools.Server;
 import org.postgresql.ds.PGSimpleDataSource;
@@ -23,7 +23,7 @@ import org.postgresql.ds.PGSimpleDataSource;
  *
  * @param dataSource the driver's class: XA for H2, one-phase for PostgreSQL
  */
-record TestDatabase(Class<? extends DataSource> dataSource, String url, String user) {
+record TestDatabase(Class<? extends CommonDataSource> dataSource, String url, String user) {
 
     static final String PASSWORD = "only-for-tests";
 

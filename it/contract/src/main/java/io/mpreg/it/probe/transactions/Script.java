@@ -19,6 +19,9 @@ import jakarta.persistence.PersistenceContext;
 import jakarta.transaction.Synchronization;
 import jakarta.transaction.TransactionSynchronizationRegistry;
 import java.io.IOException;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.BrokenBarrierException;
@@ -26,6 +29,9 @@ import java.util.concurrent.CyclicBarrier;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.IntStream;
+import javax.naming.InitialContext;
+import javax.naming.NamingException;
+import javax.sql.DataSource;
 
 /**
  * The interpreter of a test's steps. The test's id labels the rows, and names the queues, topics
@@ -76,6 +82,12 @@ public class Script {
             case "persist-too-long" -> database.persist(new Row("x".repeat(200)));
             case "read-only" ->
                     database.createNativeQuery("SET TRANSACTION READ ONLY").executeUpdate();
+            case "flush" -> database.flush();
+            case "catch-sql-error" -> catchSqlError();
+            case "die-in-commit" -> execute("INSERT INTO probe_fatal VALUES (1)");
+            case "shut-down-three-times" ->
+                    execute(
+                            "DO $$ BEGIN IF nextval('probe_shutdowns') <= 3 THEN RAISE admin_shutdown; END IF; END $$");
             case "send" -> mpreg.queues().send(id, id);
             case "send-in-flush" ->
                     database.persist(new Row(id, () -> mpreg.queues().send(id, id)));
@@ -95,6 +107,28 @@ public class Script {
             case "throw" -> throw new IllegalStateException("cannot book", new IOException(CAUSE));
             case "throw-checked" -> throw new IOException(CAUSE);
             default -> throw new IllegalArgumentException("unknown step " + step);
+        }
+    }
+
+    @SuppressWarnings("BanJNDI") // a constant name
+    private static void execute(String sql) {
+        try (Connection connection =
+                        InitialContext.<DataSource>doLookup("java:app/jdbc/test").getConnection();
+                Statement statement = connection.createStatement()) {
+            statement.execute(sql);
+        } catch (NamingException | SQLException e) {
+            throw new IllegalStateException(sql, e);
+        }
+    }
+
+    private static void catchSqlError() {
+        try {
+            execute("SELECT 1 / 0");
+        } catch (IllegalStateException e) {
+            if (!(e.getCause() instanceof SQLException cause
+                    && "22012".equals(cause.getSQLState()))) {
+                throw e;
+            }
         }
     }
 

@@ -11,6 +11,7 @@ import jakarta.transaction.UserTransaction;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * The entry for tests. A run responds with a line of the completed steps, then a line for each
@@ -59,6 +60,8 @@ public class ScriptServlet extends HttpServlet {
         } catch (Exception e) {
             for (Throwable cause = e; cause != null; cause = cause.getCause()) {
                 causes.append(cause).append('\n');
+                // WildFly reports the cause of a failed commit as suppressed.
+                Stream.of(cause.getSuppressed()).forEach(one -> causes.append(one).append('\n'));
             }
         }
         return String.join(" ", completed) + "\n" + causes;

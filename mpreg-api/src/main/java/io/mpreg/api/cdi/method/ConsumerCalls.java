@@ -1,0 +1,180 @@
+package io.mpreg.api.cdi.method;
+
+import io.mpreg.api.ErrorCode;
+import io.mpreg.api.MpregException;
+import io.mpreg.api.cdi.node.NodeTracker;
+import io.mpreg.api.cdi.security.Callers;
+import io.mpreg.api.queue.Delivery;
+import io.mpreg.api.queue.Refusal;
+import io.mpreg.api.spi.Identity;
+import io.mpreg.concurrent.Futures;
+import io.mpreg.wire.Millis;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Future;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The calls of one consumer method. A delivery is acknowledged only when the method's work has run
+ * and committed.
+ *
+ * <p><b>Threads.</b> Thread-safe.
+ */
+record ConsumerCalls(
+        ConsumerMethod method,
+        BeanInvoker invoker,
+        CallsInFlight running,
+        NodeTracker node,
+        FailedDeliveries failed,
+        Duration maxRunTime) {
+
+    /**
+     * Calls the method and settles the delivery. A delivery that arrives while the application
+     * stops returns to its queue.
+     *
+     * @param ended runs when the call has ended
+     */
+    void process(Delivery<Object> delivery, Runnable ended) {
+        if (!running.enter()) {
+            ended.run();
+            FailedDeliveries.logFailure(delivery.nack(Refusal.release()));
+            return;
+        }
+        boolean later = false;
+        try {
+            Callers callers = node.callers();
+            Identity sender = method.guard().admit(delivery.headers(), callers);
+            if (method.transaction().applies()) {
+                method.guard().call(sender, callers, () -> callInTransaction(delivery));
+            } else if (method.guard().call(sender, callers, () -> callApart(argument(delivery)))
+                    instanceof CompletionStage<?> stage) {
+                later = true;
+                running.untilAbandoned(stage)
+                        .whenComplete((value, failure) -> settle(delivery, failure, ended));
+            } else {
+                acknowledge(delivery);
+            }
+        } catch (Exception | Error e) {
+            failed.settle(delivery, e);
+        } finally {
+            if (!later) {
+                ended.run();
+                running.leave();
+            }
+        }
+    }
+
+    /**
+     * Settles after the commit, which is within the request context for the sake of entity
+     * listeners.
+     */
+    private @Nullable Object callInTransaction(Delivery<Object> delivery) throws Exception {
+        return invoker.inContext(
+                () -> {
+                    Optional<Refusal> refusal =
+                            method.transaction()
+                                    .run(
+                                            delivery,
+                                            method.annotation().group(),
+                                            maxRunTime,
+                                            this::callAndWait);
+                    if (refusal.isPresent()) {
+                        FailedDeliveries.logFailure(delivery.nack(refusal.get()));
+                    } else {
+                        acknowledge(delivery);
+                    }
+                    return null;
+                });
+    }
+
+    private void callAndWait(Delivery<Object> delivery) throws Exception {
+        if (call(argument(delivery)) instanceof CompletionStage<?> stage) {
+            running.valueOf(running.untilAbandoned(stage));
+        }
+    }
+
+    /** Calls the method, and waits for a future that it returns unless that is a stage. */
+    private @Nullable Object call(@Nullable Object argument) throws Exception {
+        Object result = invoker.call(argument);
+        if (result instanceof Future<?> future && !(result instanceof CompletionStage)) {
+            running.valueOf(future);
+            return null;
+        }
+        return result;
+    }
+
+    /** Calls the method outside MPREG's transaction; returns a stage if its work goes on. */
+    private @Nullable Object callApart(@Nullable Object argument) throws Exception {
+        if (!method.transaction().needsObserver()) {
+            return call(argument);
+        }
+        ObservedCalls.Call call = method.observed().expect(method.signature().method(), argument);
+        Object result;
+        try {
+            result = call(argument);
+        } catch (Exception | Error e) {
+            call.withdraw();
+            throw e;
+        }
+        if (method.transaction().leavesThread()
+                && method.signature().method().getReturnType() == void.class) {
+            return untilEnded(call);
+        }
+        CompletionStage<?> returned =
+                result instanceof CompletionStage<?> stage
+                        ? stage
+                        : CompletableFuture.completedFuture(null);
+        // Another interceptor may have answered in the method's place.
+        return returned.whenComplete((value, failure) -> withdrawIfFailed(call, failure))
+                .thenCompose(
+                        value ->
+                                call.withdraw()
+                                        ? CompletableFuture.completedFuture(null)
+                                        : call.ended());
+    }
+
+    private static void withdrawIfFailed(ObservedCalls.Call call, @Nullable Throwable failure) {
+        if (failure != null) {
+            call.withdraw();
+        }
+    }
+
+    /** Returns the end of a call that the container may never begin. */
+    private CompletionStage<?> untilEnded(ObservedCalls.Call call) {
+        Runnable cancelTimer =
+                node.application()
+                        .threads()
+                        .after(Millis.bounded(maxRunTime), () -> call.failUnlessBegun(notBegun()));
+        return call.ended().whenComplete((value, failure) -> cancelTimer.run());
+    }
+
+    private MpregException notBegun() {
+        return MpregException.of(
+                ErrorCode.TIMED_OUT,
+                "the container has not begun the asynchronous method within " + maxRunTime);
+    }
+
+    private @Nullable Object argument(Delivery<Object> delivery) {
+        return method.signature().payloads().get(0).whole() ? delivery : delivery.body();
+    }
+
+    private void settle(Delivery<Object> delivery, @Nullable Throwable failure, Runnable ended) {
+        try {
+            ended.run();
+            if (failure == null) {
+                acknowledge(delivery);
+            } else {
+                failed.settle(delivery, Futures.unwrap(failure));
+            }
+        } finally {
+            running.leave();
+        }
+    }
+
+    private void acknowledge(Delivery<Object> delivery) {
+        failed.succeeded();
+        FailedDeliveries.logFailure(delivery.ack());
+    }
+}

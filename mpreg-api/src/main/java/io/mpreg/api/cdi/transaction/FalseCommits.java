@@ -1,0 +1,175 @@
+package io.mpreg.api.cdi.transaction;
+
+import io.mpreg.wire.text.LogText;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Proxy;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The detection of transactions that JTA reports as committed although they are not. The standard
+ * shows neither case, so this class reads the server's own objects:
+ *
+ * <ul>
+ *   <li>PostgreSQL aborts a transaction at its first failed statement and answers the commit with a
+ *       rollback, which its driver reports as success.
+ *   <li>WildFly passes {@code STATUS_COMMITTED} to a synchronization when the outcome is heuristic,
+ *       as it is after a connection was lost during the commit.
+ * </ul>
+ *
+ * <p>If a version of a server lacks a member, one warning says so, and JTA's word counts.
+ *
+ * <p><b>Threads.</b> Thread-safe.
+ */
+final class FalseCommits {
+
+    private static final System.Logger LOG = System.getLogger(FalseCommits.class.getName());
+
+    private static final String LIBERTY_REGISTRY =
+            "com.ibm.tx.jta.impl.TransactionSynchronizationRegistryImpl";
+    private static final String NARAYANA_TRANSACTION =
+            "com.arjuna.ats.internal.jta.transaction.arjunacore.TransactionImple";
+    private static final String POSTGRESQL_CONNECTION = "org.postgresql.jdbc.PgConnection";
+
+    /** Narayana's heuristic decisions: rollback, mixed and hazard. */
+    private static final List<Integer> NOT_COMMITTED = List.of(3, 5, 6);
+
+    /** The way from an enlisted resource to its driver's connection: a field for each class. */
+    private static final Map<String, String> TOWARDS_CONNECTION =
+            Map.of(
+                    "com.ibm.ws.Transaction.JTA.JTAResourceBase", "_resource",
+                    "com.ibm.ejs.j2c.LocalTransactionWrapper", "mcWrapper",
+                    "com.ibm.ejs.j2c.XATransactionWrapper", "mcWrapper",
+                    "com.ibm.ejs.j2c.MCWrapper", "mc",
+                    "com.ibm.ws.rsadapter.impl.WSRdbManagedConnectionImpl", "sqlConn",
+                    "org.jboss.jca.core.tx.jbossts.LocalXAResourceImpl", "cl",
+                    "org.jboss.jca.core.tx.jbossts.XAResourceWrapperImpl", "xaResource",
+                    "org.jboss.jca.core.connectionmanager.listener.AbstractConnectionListener",
+                            "managedConnection",
+                    "org.jboss.jca.adapters.jdbc.BaseWrapperManagedConnection", "con");
+
+    private final ServerInternals internals = new ServerInternals();
+    private final AtomicBoolean warned = new AtomicBoolean();
+    private final Object registry;
+    private final boolean liberty;
+    private final @Nullable Class<?> narayana;
+
+    FalseCommits(Object registry) {
+        this.registry = registry;
+        this.liberty = ServerInternals.typeOf(registry, LIBERTY_REGISTRY) != null;
+        this.narayana = liberty ? null : load(registry, NARAYANA_TRANSACTION);
+    }
+
+    private static @Nullable Class<?> load(Object neighbour, String name) {
+        try {
+            return Class.forName(name, false, neighbour.getClass().getClassLoader());
+        } catch (ClassNotFoundException | LinkageError e) {
+            return null;
+        }
+    }
+
+    /** Returns the server's object for the calling thread's transaction; null on other servers. */
+    @Nullable Object current() {
+        try {
+            Object source = liberty ? registry : narayana;
+            return source == null ? null : internals.find(source, "getTransaction()");
+        } catch (ReflectiveOperationException | RuntimeException e) {
+            warn(e);
+            return null;
+        }
+    }
+
+    /** Returns whether a database has aborted a transaction that has not ended yet. */
+    boolean isAborted(@Nullable Object transaction) {
+        try {
+            for (Object resource : transaction == null ? List.of() : resources(transaction)) {
+                Object connection = postgresqlConnection(resource);
+                if (connection != null
+                        && internals.read(connection, "getTransactionState()")
+                                instanceof Enum<?> state
+                        && state.name().equals("FAILED")) {
+                    return true;
+                }
+            }
+        } catch (ReflectiveOperationException | RuntimeException e) {
+            warn(e);
+        }
+        return false;
+    }
+
+    /** Returns whether a transaction that was reported as committed may have been rolled back. */
+    boolean isDoubtful(@Nullable Object transaction) {
+        if (narayana == null || transaction == null) {
+            return false;
+        }
+        try {
+            Object action = internals.read(transaction, "getAtomicAction()");
+            return NOT_COMMITTED.contains((Integer) internals.read(action, "heuristicDecision"));
+        } catch (ReflectiveOperationException | RuntimeException e) {
+            warn(e);
+            return false;
+        }
+    }
+
+    private Collection<?> resources(Object transaction) throws ReflectiveOperationException {
+        Object resources = internals.find(transaction, "getResources()");
+        if (resources == null) {
+            return List.of();
+        }
+        return resources instanceof Map<?, ?> enlisted
+                ? enlisted.keySet()
+                : (Collection<?>) internals.read(resources, "getResourceObjects()");
+    }
+
+    private @Nullable Object postgresqlConnection(Object resource)
+            throws ReflectiveOperationException {
+        Object inner = resource;
+        for (String field = next(inner); field != null; field = next(inner)) {
+            inner = internals.find(inner, field);
+            if (inner == null) {
+                return null;
+            }
+        }
+        // The driver's pooled and XA data sources hand out proxies.
+        if (Proxy.isProxyClass(inner.getClass())) {
+            inner = unwrap(inner);
+        }
+        return ServerInternals.typeOf(inner, POSTGRESQL_CONNECTION) == null ? null : inner;
+    }
+
+    private static @Nullable String next(Object wrapper) {
+        for (Class<?> type = wrapper.getClass(); type != null; type = type.getSuperclass()) {
+            String field = TOWARDS_CONNECTION.get(type.getName());
+            if (field != null) {
+                return field;
+            }
+        }
+        return null;
+    }
+
+    private static Object unwrap(Object proxy) throws ReflectiveOperationException {
+        for (Class<?> type : proxy.getClass().getInterfaces()) {
+            if (type.getName().equals("org.postgresql.PGConnection")) {
+                try {
+                    return proxy.getClass().getMethod("unwrap", Class.class).invoke(proxy, type);
+                } catch (InvocationTargetException closed) {
+                    // The commit fails on a closed connection.
+                    return proxy;
+                }
+            }
+        }
+        return proxy;
+    }
+
+    private void warn(Exception failure) {
+        if (warned.compareAndSet(false, true)) {
+            LOG.log(
+                    System.Logger.Level.WARNING,
+                    "this version of the server or driver does not show whether a commit has really happened; set mpreg.client.outbox, so that no message depends on that",
+                    LogText.of(failure));
+        }
+    }
+}
