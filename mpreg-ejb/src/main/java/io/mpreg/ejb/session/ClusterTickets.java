@@ -3,7 +3,7 @@ package io.mpreg.ejb.session;
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.engine.cluster.Cluster;
-import io.mpreg.engine.cluster.link.FrameBody;
+import io.mpreg.engine.cluster.spi.FrameBody;
 import io.mpreg.engine.cluster.spi.FrameType;
 import io.mpreg.engine.cluster.spi.Lane;
 import io.mpreg.engine.cluster.spi.Member;

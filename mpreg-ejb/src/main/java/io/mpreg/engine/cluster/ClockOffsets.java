@@ -1,7 +1,7 @@
 package io.mpreg.engine.cluster;
 
-import io.mpreg.engine.cluster.link.FrameBody;
 import io.mpreg.engine.cluster.link.MemberRequests;
+import io.mpreg.engine.cluster.spi.FrameBody;
 import io.mpreg.engine.cluster.spi.FrameType;
 import io.mpreg.engine.cluster.spi.Lane;
 import io.mpreg.engine.cluster.spi.Member;

@@ -9,7 +9,7 @@ import io.mpreg.api.rpc.RpcRequest;
 import io.mpreg.api.topic.SubscriptionSpec;
 import io.mpreg.engine.cluster.Cluster;
 import io.mpreg.engine.cluster.SimulatedGroup;
-import io.mpreg.engine.cluster.link.FrameBody;
+import io.mpreg.engine.cluster.spi.FrameBody;
 import io.mpreg.engine.cluster.spi.Group;
 import io.mpreg.engine.cluster.spi.Member;
 import io.mpreg.wire.bin.BinaryReader;

@@ -1,7 +1,7 @@
 package io.mpreg.engine.cluster.catalog;
 
-import io.mpreg.engine.cluster.link.FrameBody;
 import io.mpreg.engine.cluster.link.MemberLinks;
+import io.mpreg.engine.cluster.spi.FrameBody;
 import io.mpreg.engine.cluster.spi.FrameType;
 import io.mpreg.engine.cluster.spi.Lane;
 import io.mpreg.engine.cluster.spi.Member;

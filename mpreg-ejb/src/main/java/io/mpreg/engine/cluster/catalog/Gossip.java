@@ -1,8 +1,8 @@
 package io.mpreg.engine.cluster.catalog;
 
-import io.mpreg.engine.cluster.link.FrameBody;
 import io.mpreg.engine.cluster.link.MemberLinks;
 import io.mpreg.engine.cluster.spi.ClusterSettings;
+import io.mpreg.engine.cluster.spi.FrameBody;
 import io.mpreg.engine.cluster.spi.Member;
 import io.mpreg.wire.bin.BinaryReader;
 import java.util.ArrayList;

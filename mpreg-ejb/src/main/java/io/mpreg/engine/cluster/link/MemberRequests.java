@@ -3,6 +3,7 @@ package io.mpreg.engine.cluster.link;
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.concurrent.Futures;
+import io.mpreg.engine.cluster.spi.FrameBody;
 import io.mpreg.engine.cluster.spi.FrameType;
 import io.mpreg.engine.cluster.spi.Lane;
 import io.mpreg.engine.cluster.spi.Member;

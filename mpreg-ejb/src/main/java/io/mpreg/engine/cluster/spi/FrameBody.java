@@ -1,10 +1,10 @@
-package io.mpreg.engine.cluster.link;
+package io.mpreg.engine.cluster.spi;
 
 import io.mpreg.wire.bin.BinaryReader;
 import io.mpreg.wire.bin.BinaryWriter;
 import java.util.function.Consumer;
 
-/** The body of a frame of the cluster itself: one message of the binary protocol. */
+/** The body of a frame between members: one message of the binary protocol. */
 public final class FrameBody {
     private FrameBody() {}
 
