@@ -1037,6 +1037,11 @@ export class Mpreg {
   /* A node that has just started would have accepted the handshake, so only a repeated refusal counts. */
   async #explainHandshake() {
     const refusal = await refusalOf(this.#url);
+    // The node answers so to every page without credentials. A new ticket fails while its issuer cannot be asked.
+    if (this.#options.ticket && refusal?.code === NOT_AUTHENTICATED) {
+      this.#lastFailure = "it has not accepted a new ticket; the node that issued it is busy, away, or of another cluster";
+      return;
+    }
     this.#refusals = refusal ? this.#refusals + 1 : 0;
     if (this.#refusals > 1) {
       this.#denied(refusal);

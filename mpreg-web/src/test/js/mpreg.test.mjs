@@ -627,6 +627,19 @@ test("asks the node for the cause of a refused handshake", async () => {
   await assert.rejects(it.connect(), { code: "MPREG-1401", message: /the node is secured/ });
 });
 
+test("keeps trying with new tickets while a secured node cannot check them", async () => {
+  const it = node();
+  it.refuse = true;
+  globalThis.fetch = async () => Response.json({ code: "MPREG-1401", message: "the node is secured" });
+  let tickets = 0;
+  const ticket = async () => {
+    it.refuse = ++tickets < 5;
+    return "t";
+  };
+  await it.connect({ ticket });
+  assert.equal(tickets, 5);
+});
+
 test("reports a refused origin", async () => {
   const it = node({ hello: (_frame, socket) => socket.end(1008, "origin 'x' may not connect") });
   await assert.rejects(it.connect(), { code: "MPREG-1403", message: /origin 'x'/ });
