@@ -1,5 +1,5 @@
 -- MPREG's outbox and inbox for SQL Server 2016 and later. Times are milliseconds since 1970.
--- Written from Microsoft's manual, and not run by MPREG's tests.
+-- Not run by MPREG's tests.
 -- Without the database option READ_COMMITTED_SNAPSHOT, the relay waits for every open transaction that has sent.
 CREATE TABLE MPREG_OUTBOX (
     SEQ BIGINT IDENTITY(1, 1) NOT NULL PRIMARY KEY,
