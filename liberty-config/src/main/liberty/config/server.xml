@@ -40,4 +40,8 @@
   <enterpriseApplication id="mpreg" name="mpreg" location="mpreg.ear">
     <classloader commonLibraryRef="mpreg"/>
   </enterpriseApplication>
+
+  <!-- The server's /metrics is as open as the node. -->
+  <variable name="mpreg.transport.secured" defaultValue="false"/>
+  <mpMetrics authentication="${mpreg.transport.secured}"/>
 </server>

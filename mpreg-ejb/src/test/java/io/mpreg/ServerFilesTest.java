@@ -26,10 +26,11 @@ class ServerFilesTest {
     }
 
     @Test
-    void theHttpsPortAndTheLoginOfTheMetricsAreLeftAlone() throws IOException {
+    void theHttpsPortIsLeftAloneAndTheMetricsAreAsOpenAsTheNode() throws IOException {
         assertThat(LIBERTY.resolve("config/server.xml"))
                 .content()
-                .doesNotContain("httpsPort", "authentication=");
+                .doesNotContain("httpsPort")
+                .contains("authentication=\"${mpreg.transport.secured}\"");
     }
 
     private static List<String> variables(String file) throws IOException {
