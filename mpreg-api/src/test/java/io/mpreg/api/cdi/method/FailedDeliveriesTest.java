@@ -24,7 +24,7 @@ import java.util.logging.SimpleFormatter;
 import java.util.logging.StreamHandler;
 import org.junit.jupiter.api.Test;
 
-/** Which failures cost an attempt, on a clock that skips every pause. */
+/** The failures that cost an attempt, on a clock that skips every pause. */
 @SuppressWarnings("UnusedMethod") // called by reflection through Partial
 class FailedDeliveriesTest {
 
