@@ -43,7 +43,6 @@ public final class CacheCalls {
     private final ApplicationTransactions transactions;
     private final CacheMethods methods;
     private final Map<LoadKey, CompletableFuture<Object>> stages = new ConcurrentHashMap<>();
-
     private final Set<String> unreadable = ConcurrentHashMap.newKeySet();
 
     public CacheCalls(
@@ -104,10 +103,11 @@ public final class CacheCalls {
         }
     }
 
-    /** One run of a method as a cache loader. <b>Not</b> thread-safe. */
+    /** One run of a method as a cache loader. Only a run on the caller's thread is recorded. */
     private static final class Load {
         private final Callable<?> method;
         private final CachedMethod cached;
+        private final Thread caller = Thread.currentThread();
         private boolean ran;
         private @Nullable Exception failure;
         private @Nullable Object result;
@@ -115,11 +115,6 @@ public final class CacheCalls {
         Load(Callable<?> method, CachedMethod cached) {
             this.method = method;
             this.cached = cached;
-        }
-
-        /** Returns whether the method has run, and not as a refresh that failed. */
-        boolean hasResult() {
-            return ran && failure == null && (result != null || cached.cacheNull());
         }
 
         @Nullable Object runUncached() throws Exception {
@@ -135,6 +130,10 @@ public final class CacheCalls {
         }
 
         @Nullable Object run() throws Exception {
+            if (!caller.equals(Thread.currentThread())) {
+                // A refresh in the background.
+                return new Load(method, cached).run();
+            }
             if (runUncached() == null && !cached.cacheNull()) {
                 throw new UncachedNull();
             }
@@ -167,17 +166,16 @@ public final class CacheCalls {
             Load load)
             throws Exception {
         try {
-            Value found = getOrLoad(cache, key, cached.options(arguments), load);
-            if (found == null || load.hasResult()) {
-                return load.result;
-            }
+            Object found = getOrLoad(cache, key, cached.options(arguments), load);
             try {
-                return found.as(cached.type());
+                return found instanceof Value value ? value.as(cached.type()) : found;
             } catch (MpregRequestException e) {
                 dropUnreadable(cache, key, e);
             }
-            getOrLoad(cache, key, cached.options(arguments), load);
-            return load.hasResult() ? load.result : load.runUncached();
+            if (!load.ran) {
+                getOrLoad(cache, key, cached.options(arguments), load);
+            }
+            return load.ran && load.failure == null ? load.result : load.runUncached();
         } catch (MpregException e) {
             if (load.failure != null) {
                 throw load.failure;
@@ -196,17 +194,16 @@ public final class CacheCalls {
         }
     }
 
+    /** Returns the entry as a {@link Value}, or the object that this caller has loaded. */
     @SuppressWarnings({"unchecked", "rawtypes"}) // the region does not cast the loaded value
-    private @Nullable Value getOrLoad(
+    private @Nullable Object getOrLoad(
             CacheClient cache, String key, PutOptions options, Load load) {
         Class<Object> type = (Class) Value.class;
         CacheLoader<Object> loader = name -> load.run();
         Optional<CacheWork> work = transactions.cacheWork(null);
-        Object found =
-                work.isPresent()
-                        ? work.get().getOrLoad(cache, key, type, loader, options)
-                        : cache.getOrLoad(key, type, loader, options);
-        return found instanceof Value value ? value : null;
+        return work.isPresent()
+                ? work.get().getOrLoad(cache, key, type, loader, options)
+                : cache.getOrLoad(key, type, loader, options);
     }
 
     /**
@@ -268,11 +265,10 @@ public final class CacheCalls {
         } catch (MpregUnavailableException e) {
             return (CompletionStage<Object>) method.call();
         }
-        Optional<CacheReservation> reserved = found.reservation();
-        if (reserved.isEmpty()) {
+        if (found.reservation().isEmpty()) {
             return (CompletionStage<Object>) method.call();
         }
-        CacheReservation reservation = reserved.orElseThrow();
+        CacheReservation reservation = found.reservation().get();
         LoadKey shared = new LoadKey(cached.region(), key, reservation.generation());
         CompletableFuture<Object> mine = new CompletableFuture<>();
         CompletableFuture<Object> others = stages.putIfAbsent(shared, mine);

@@ -140,6 +140,9 @@ final class InjectedCache implements CacheClient {
 
     @Override
     public boolean remove(String key) {
+        if (joining.transactions().isActive(joining.mode())) {
+            joining.cacheWork().ifPresent(work -> work.removed(region, key));
+        }
         return cache().remove(key);
     }
 

@@ -136,6 +136,14 @@ public final class CacheWork implements TransactionEnd {
         invalidate(cache, Set.of(key));
     }
 
+    /** Notes that the transaction removes a key. A later entry, such as a lock, is another's. */
+    public synchronized void removed(String region, String key) {
+        Written keys = written.get(region);
+        if (keys != null && keys.keys().size() <= MAX_WRITTEN) {
+            keys.keys().remove(key);
+        }
+    }
+
     /** Drops the values loaded for a region, in which the transaction has invalidated something. */
     void invalidated(String region) {
         List<Loaded> dropped = new ArrayList<>();

@@ -132,6 +132,18 @@ class CacheInTransactionTest extends TransactionFixture {
     }
 
     @Test
+    void aRollbackSparesALockThatAnotherHasTakenSinceItsRelease() throws Exception {
+        prices(JOIN);
+        server.transaction.begin();
+        injected.prices.putIfAbsent("lock", 1);
+        injected.prices.remove("lock");
+        injected.pricesAtOnce.put("lock", 2);
+        server.transaction.rollback();
+
+        assertThat(cached()).containsOnlyKeys("lock");
+    }
+
+    @Test
     void aValueThatWasPutStaysWithTheCommit() throws Exception {
         prices(JOIN);
         committed(() -> injected.prices.put("apple", 2));
