@@ -87,8 +87,8 @@
 
     <!-- Memory of every JVM that the build forks -->
     <test.argLine>-Xmx512m</test.argLine>
-    <!-- For JVMs that end before the optimising compiler pays -->
-    <short-lived.argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:ReservedCodeCacheSize=240m</short-lived.argLine>
+    <!-- For JVMs that end before the optimising compiler pays. A full collection leaves no garbage, because tests measure the heap. -->
+    <short-lived.argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:MarkSweepDeadRatio=0 -XX:ReservedCodeCacheSize=240m</short-lived.argLine>
   </properties>
 
   <dependencyManagement>
