@@ -25,14 +25,20 @@ class OneMatcherTest {
             Pattern.compile(
                     "split\\(\"(\\\\\\\\\\.|\\[\\.])\"|indexOf\\('\\.'|StringTokenizer|splitAsStream");
 
-    /** Files that split other dotted text, or build topics without matching them. */
+    /**
+     * Files that split other dotted text, have other wildcards, or build topics without matching
+     * them.
+     */
     private static final Set<String> OTHER_DOTS =
             Set.of(
                     "RegionEventFilter.java",
                     "InvalidationTrigger.java",
                     "KeyPattern.java",
                     "EventMatcher.java",
-                    "EventPlanner.java");
+                    "EventPlanner.java",
+                    "EntityTag.java",
+                    "ServerTls.java",
+                    "PermissionKeys.java");
 
     @Test
     void nobodyElseComparesSegments() throws IOException {
