@@ -1,5 +1,6 @@
 package io.mpreg.api.cdi.transaction;
 
+import io.mpreg.api.MpregConfigException;
 import java.net.ConnectException;
 import java.net.NoRouteToHostException;
 import java.net.UnknownHostException;
@@ -46,6 +47,9 @@ public enum DatabaseOutage {
     /** Judges a failure by its causes. */
     public static DatabaseOutage of(Throwable failure) {
         List<Throwable> causes = RootCause.chain(failure);
+        if (causes.stream().anyMatch(MpregConfigException.class::isInstance)) {
+            return NONE;
+        }
         List<String> states = sqlStates(causes).toList();
         if (states.isEmpty()) {
             return has(causes, DOUBTFUL_COMMITS) ? CONNECTION_LOST : NONE;
