@@ -29,6 +29,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -246,6 +247,30 @@ class ResultThatCannotBeStoredTest {
         assertThat(node.rpc.result("r")).isEmpty();
 
         provide(node.rpc);
+        pass(node, Duration.ofSeconds(2));
+        assertThat(node.rpc.result("r").orElseThrow().successRate()).isEqualTo(100);
+    }
+
+    @Test
+    void theTimeThatALostProviderHasUsedMakesNoFinalTimeOut() {
+        CallNode node = new CallNode(new MemoryStore(), true);
+        List<CompletableFuture<Object>> runs = new ArrayList<>();
+        for (int i = 0; i < 2; i++) {
+            node.rpc.register(
+                    FunctionSpec.named("work").idempotent(true).version("1." + i),
+                    call -> {
+                        runs.add(new CompletableFuture<>());
+                        return runs.get(runs.size() - 1);
+                    });
+        }
+        node.rpc.submitAsync(request("r", 1));
+        pass(node, Duration.ofSeconds(20));
+        runs.get(0)
+                .completeExceptionally(MpregException.of(ErrorCode.PROVIDER_UNREACHABLE, "gone"));
+        pass(node, Duration.ofSeconds(15));
+        assertThat(node.rpc.result("r")).isEmpty();
+
+        runs.forEach(run -> run.complete(1));
         pass(node, Duration.ofSeconds(2));
         assertThat(node.rpc.result("r").orElseThrow().successRate()).isEqualTo(100);
     }

@@ -187,7 +187,7 @@ final class StoredCallRunner {
                             if (error != null) {
                                 failed(pending, OpenRequest.failure(error));
                             } else {
-                                ended(pending, result);
+                                ended(pending, result, execution.hasLostTime());
                             }
                         });
     }
@@ -196,11 +196,16 @@ final class StoredCallRunner {
         return host.settings().timeoutOf(call.request());
     }
 
-    private void ended(PendingCall pending, RpcResult result) {
+    /* A time-out is no result if a lost provider has used up a part of the time. */
+    private static boolean isTransient(String code, boolean lostTime) {
+        return TRANSIENT.contains(code) || (lostTime && code.equals(ErrorCode.CALL_TIMED_OUT.id()));
+    }
+
+    private void ended(PendingCall pending, RpcResult result, boolean lostTime) {
         Optional<CommandOutcome.Error> retryable =
                 result.outcomes().values().stream()
                         .flatMap(outcome -> outcome.error().stream())
-                        .filter(error -> TRANSIENT.contains(error.code()))
+                        .filter(error -> isTransient(error.code(), lostTime))
                         .findFirst();
         if (retryable.isPresent() && !isExpired(pending.call())) {
             postpone(pending, retryable.get().message());

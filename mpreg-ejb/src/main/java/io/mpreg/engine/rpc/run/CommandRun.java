@@ -208,7 +208,10 @@ final class CommandRun implements Attempt.Listener {
                             .permissions()
                             .deny(Action.CALL, invocation.function(), denied.message());
         }
-        if (end instanceof AttemptEnd.Lost) {
+        if (end instanceof AttemptEnd.Lost lost) {
+            if (lost.started()) {
+                owner.lostTime();
+            }
             last.health().failed();
         } else {
             last.health().answered();

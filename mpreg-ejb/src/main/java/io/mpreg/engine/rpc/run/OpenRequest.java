@@ -46,6 +46,7 @@ public abstract sealed class OpenRequest permits SingleCall, GraphRequest {
     private @Nullable Instant acceptedInstant;
     private final Consumer<OpenRequest> onEnd;
     private final CompletableFuture<RpcResult> result = new CompletableFuture<>();
+    private volatile boolean lostTime;
 
     OpenRequest(
             RequestServices services,
@@ -98,6 +99,15 @@ public abstract sealed class OpenRequest permits SingleCall, GraphRequest {
     /** Returns the future result; the thread that ends the request completes it. */
     public final CompletableFuture<RpcResult> result() {
         return result;
+    }
+
+    /** Returns whether a provider was lost while it ran a command, which then had less time. */
+    public final boolean hasLostTime() {
+        return lostTime;
+    }
+
+    final void lostTime() {
+        lostTime = true;
     }
 
     /** Cancels every command that has no outcome yet. */
