@@ -1,8 +1,8 @@
 package io.mpreg.api.cdi.method;
 
 import io.mpreg.api.Ulid;
-import io.mpreg.api.cdi.transaction.DatabaseOutage;
 import io.mpreg.api.cdi.transaction.MethodNotCalledException;
+import io.mpreg.api.cdi.transaction.Outage;
 import io.mpreg.api.cdi.transaction.RootCause;
 import io.mpreg.api.queue.Delivery;
 import io.mpreg.api.queue.Refusal;
@@ -104,12 +104,11 @@ final class FailedDeliveries {
     }
 
     private boolean isExcused(Ulid message, Throwable failure) {
-        DatabaseOutage outage = DatabaseOutage.of(failure);
-        if (failure instanceof MethodNotCalledException || outage == DatabaseOutage.UNREACHABLE) {
+        Outage outage = Outage.of(failure);
+        if (failure instanceof MethodNotCalledException || outage == Outage.UNREACHABLE) {
             return true;
         }
-        return (outage == DatabaseOutage.CONNECTION_LOST || RootCause.isUnavailable(failure))
-                && takeExcuse(message);
+        return outage != Outage.NONE && takeExcuse(message);
     }
 
     private synchronized boolean takeExcuse(Ulid message) {

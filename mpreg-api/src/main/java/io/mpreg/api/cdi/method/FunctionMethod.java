@@ -9,7 +9,7 @@ import io.mpreg.api.cdi.node.NodeTracker;
 import io.mpreg.api.cdi.node.TrackedRegistration;
 import io.mpreg.api.cdi.security.Callers;
 import io.mpreg.api.cdi.security.MethodGuard;
-import io.mpreg.api.cdi.transaction.DatabaseOutage;
+import io.mpreg.api.cdi.transaction.Outage;
 import io.mpreg.api.cdi.transaction.RootCause;
 import io.mpreg.api.rpc.FunctionSpec;
 import io.mpreg.api.rpc.MpregFunction;
@@ -144,17 +144,17 @@ record FunctionMethod(
      */
     private @Nullable MpregException asLost(Throwable failure, CallsInFlight running) {
         boolean stopping = running.isStopping() && !CallDenial.is(failure);
-        boolean database = DatabaseOutage.of(failure) != DatabaseOutage.NONE;
-        if (!stopping && !database && !RootCause.isUnavailable(failure)) {
+        Outage outage = Outage.of(failure);
+        if (!stopping && outage == Outage.NONE) {
             return null;
         }
         return MpregException.of(
                 ErrorCode.PROVIDER_UNREACHABLE,
                 "the application that provides "
                         + annotation.value()
-                        + (stopping
-                                ? " has stopped during the call: "
-                                : database ? " has lost its database: " : " cannot use MPREG now: ")
+                        + " "
+                        + (stopping ? "has stopped during the call" : outage.predicate())
+                        + ": "
                         + RootCause.describe(Futures.unwrap(failure)),
                 Map.of(),
                 failure);

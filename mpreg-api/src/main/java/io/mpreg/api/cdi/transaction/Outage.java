@@ -1,6 +1,7 @@
 package io.mpreg.api.cdi.transaction;
 
 import io.mpreg.api.MpregConfigException;
+import io.mpreg.api.MpregUnavailableException;
 import java.net.ConnectException;
 import java.net.NoRouteToHostException;
 import java.net.UnknownHostException;
@@ -10,18 +11,30 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * The share of a database's availability in a failure of the application. JDBC and JTA are matched
- * by name, because they may be absent.
+ * The absence of something that a method needs, as the causes of its failure show it. JDBC, JTA and
+ * EJB are matched by name, because they may be absent.
  */
-public enum DatabaseOutage {
+public enum Outage {
     /** The failure has another cause. */
-    NONE,
-
-    /** A connection broke while it was in use. A statement can cause that too. */
-    CONNECTION_LOST,
+    NONE(""),
 
     /** The database accepts no connection. */
-    UNREACHABLE;
+    UNREACHABLE("has lost its database"),
+
+    /** A connection to the database broke while it was in use. A statement can cause that too. */
+    CONNECTION_LOST("has lost its database"),
+
+    /** An operation of MPREG found a node out of reach. */
+    NODE_UNAVAILABLE("cannot use MPREG now"),
+
+    /** An EJB has stopped. A server may stop them before it tells their application. */
+    BEAN_STOPPED("has lost an EJB");
+
+    private static final List<String> STOPPED_BEANS =
+            List.of(
+                    "com.ibm.websphere.ejbcontainer.EJBStoppedException",
+                    "org.jboss.as.ee.component.ComponentIsStoppedException",
+                    "org.jboss.as.ejb3.component.EJBComponentUnavailableException");
 
     private static final String SQL_EXCEPTION = "java.sql.SQLException";
     private static final String POOL_EXCEPTION = "jakarta.resource.ResourceException";
@@ -44,18 +57,39 @@ public enum DatabaseOutage {
                     "jakarta.transaction.HeuristicMixedException",
                     "jakarta.transaction.SystemException");
 
+    private final String predicate;
+
+    Outage(String predicate) {
+        this.predicate = predicate;
+    }
+
+    /** Returns the words that follow "the application" in a message. */
+    public String predicate() {
+        return predicate;
+    }
+
     /** Judges a failure by its causes. */
-    public static DatabaseOutage of(Throwable failure) {
+    public static Outage of(Throwable failure) {
         List<Throwable> causes = RootCause.chain(failure);
         if (causes.stream().anyMatch(MpregConfigException.class::isInstance)) {
             return NONE;
         }
+        if (has(causes, STOPPED_BEANS)) {
+            return BEAN_STOPPED;
+        }
+        if (causes.stream().anyMatch(MpregUnavailableException.class::isInstance)) {
+            return NODE_UNAVAILABLE;
+        }
+        return ofDatabase(causes);
+    }
+
+    private static Outage ofDatabase(List<Throwable> causes) {
         List<String> states = sqlStates(causes).toList();
         if (states.isEmpty()) {
             return has(causes, DOUBTFUL_COMMITS) ? CONNECTION_LOST : NONE;
         }
         if (states.stream().anyMatch(REFUSED::contains)
-                || causes.stream().anyMatch(DatabaseOutage::isFailedConnect)) {
+                || causes.stream().anyMatch(Outage::isFailedConnect)) {
             return UNREACHABLE;
         }
         // WildFly's pool gives no state when it is exhausted, or cannot enlist a broken connection.

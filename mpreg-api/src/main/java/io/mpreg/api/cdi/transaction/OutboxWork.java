@@ -32,7 +32,7 @@ final class OutboxWork implements JoinedWork {
             outbox.add(caller, operation);
         } catch (MpregException e) {
             // A failed statement aborts the whole transaction in some databases.
-            if (DatabaseOutage.isSqlFailure(e)) {
+            if (Outage.isSqlFailure(e)) {
                 markForRollback.run();
             }
             throw e;

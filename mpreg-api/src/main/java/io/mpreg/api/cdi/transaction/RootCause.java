@@ -1,7 +1,6 @@
 package io.mpreg.api.cdi.transaction;
 
 import io.mpreg.api.MpregConfigException;
-import io.mpreg.api.MpregUnavailableException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -42,11 +41,6 @@ public final class RootCause {
             return root;
         }
         return outer.contains(root) ? outer : outer + ": " + root;
-    }
-
-    /** Returns whether a failure stems from an operation for which a node was out of reach. */
-    public static boolean isUnavailable(Throwable failure) {
-        return chain(failure).stream().anyMatch(MpregUnavailableException.class::isInstance);
     }
 
     /**

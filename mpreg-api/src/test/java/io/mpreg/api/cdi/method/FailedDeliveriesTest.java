@@ -2,6 +2,7 @@ package io.mpreg.api.cdi.method;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.ibm.websphere.ejbcontainer.EJBStoppedException;
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.Ulid;
@@ -9,6 +10,7 @@ import io.mpreg.api.cdi.fake.Partial;
 import io.mpreg.api.queue.Delivery;
 import io.mpreg.api.queue.Refusal;
 import io.mpreg.client.ClientThreads;
+import jakarta.ejb.NoSuchEJBException;
 import jakarta.resource.ResourceException;
 import java.net.ConnectException;
 import java.sql.SQLException;
@@ -104,6 +106,14 @@ class FailedDeliveriesTest {
     void aPoolThatHasNoConnectionIsExcusedButNoConstraintThatFailsInTheCommit() {
         fail(1, new SQLException(new ResourceException("IJ000461: could not enlist")));
         fail(1, new ResourceException(new SQLException("duplicate", "23505")));
+
+        assertThat(settled).containsExactly("RELEASE", "REQUEUE");
+    }
+
+    @Test
+    void anEjbThatStopsBeforeItsApplicationIsExcused() {
+        fail(1, new NoSuchEJBException("gone", new EJBStoppedException()));
+        fail(1, new NoSuchEJBException("removed"));
 
         assertThat(settled).containsExactly("RELEASE", "REQUEUE");
     }
