@@ -8,7 +8,7 @@ import java.lang.annotation.Target;
 
 /**
  * Makes a method of a CDI bean a queue consumer. Returning acknowledges the message. If the method
- * returns a {@link java.util.concurrent.CompletionStage}, the outcome of the stage counts instead.
+ * returns a stage or a future, or is {@code @Asynchronous}, the end of that work counts instead.
  *
  * <p>The method has one parameter: the type to convert payloads to, or a {@link Delivery} of that
  * type. A settlement by the method itself takes precedence.
@@ -25,7 +25,8 @@ import java.lang.annotation.Target;
  * transaction that MPREG begins, and the acknowledgement follows the commit. A crash between the
  * two causes a redelivery, which the inbox skips if {@code mpreg.client.outbox} is set.
  *
- * <p><b>Failure.</b> An exception rejects the message for redelivery. An invalid annotation keeps
+ * <p><b>Failure.</b> An exception rejects the message for redelivery; that costs no attempt if its
+ * cause is an outage of the database or the stop of the application. An invalid annotation keeps
  * the application from starting.
  *
  * @since 0.1
