@@ -61,6 +61,11 @@ final class AnnotationDeclarations {
                 JoinedInvalidateInterceptor.class,
                 Literals.invalidate(""),
                 WITHIN_TRANSACTIONS);
+        bind(
+                discovery,
+                JoinedCachedInterceptor.class,
+                Literals.cached("", ""),
+                WITHIN_TRANSACTIONS + 1);
         interceptor(
                 discovery,
                 ObservedConsumer.class,

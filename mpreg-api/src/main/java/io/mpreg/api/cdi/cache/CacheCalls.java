@@ -4,6 +4,7 @@ import io.mpreg.api.Correlation;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.cdi.node.NodeTracker;
 import io.mpreg.api.cdi.transaction.ApplicationTransactions;
+import io.mpreg.api.cdi.transaction.CacheWork;
 import jakarta.interceptor.InvocationContext;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -19,6 +20,9 @@ public final class CacheCalls {
 
     /** The key of the context data that says that a call's invalidations are in its transaction. */
     private static final String JOINED = CacheCalls.class.getName() + ".joined";
+
+    /** The key of the context data with the cache work of a cached method's transaction. */
+    private static final String WORK = CacheCalls.class.getName() + ".work";
 
     private final NodeTracker node;
     private final ApplicationTransactions transactions;
@@ -37,8 +41,21 @@ public final class CacheCalls {
     public @Nullable Object interceptCached(InvocationContext call) throws Exception {
         Optional<CachedMethod> cached = methods.cached(call.getMethod());
         return cached.isPresent()
-                ? cachedCalls.call(cached.get(), call.getParameters(), call::proceed)
+                ? cachedCalls.call(
+                        cached.get(),
+                        call.getParameters(),
+                        new CachedCalls.Target(call::proceed, () -> hasRolledBack(call)))
                 : call.proceed();
+    }
+
+    /** Intercepts such a call within the method's transaction, which may roll back silently. */
+    public @Nullable Object watchTransaction(InvocationContext call) throws Exception {
+        transactions.cacheWork(null).ifPresent(work -> call.getContextData().put(WORK, work));
+        return call.proceed();
+    }
+
+    private static boolean hasRolledBack(InvocationContext call) {
+        return call.getContextData().get(WORK) instanceof CacheWork work && work.hasFailed();
     }
 
     /** Intercepts a call of a method that invalidates entries. */

@@ -16,12 +16,14 @@ import io.mpreg.api.cdi.transaction.CacheWork;
 import io.mpreg.concurrent.Futures;
 import io.mpreg.wire.text.LogText;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -46,6 +48,27 @@ final class CachedCalls {
         this.transactions = transactions;
     }
 
+    /**
+     * The method behind the interceptor.
+     *
+     * @param rolledBack tells after a call whether the method's own transaction has not committed
+     */
+    record Target(Callable<?> body, BooleanSupplier rolledBack) {
+        @Nullable Object call() throws Exception {
+            return body.call();
+        }
+    }
+
+    /** Signal for a result whose transaction has not committed. It never reaches the caller. */
+    private static final class RolledBack extends RuntimeException {
+
+        private static final long serialVersionUID = 1L;
+
+        RolledBack() {
+            super("the method's transaction has not committed", null, false, false);
+        }
+    }
+
     /** The key under which concurrent calls share one stage. */
     private record LoadKey(String region, String key, String generation) {}
 
@@ -64,14 +87,14 @@ final class CachedCalls {
 
     /** One run of a method as a cache loader. Only a run on the caller's thread is recorded. */
     private static final class Load {
-        private final Callable<?> method;
+        private final Target method;
         private final CachedMethod cached;
         private final Thread caller = Thread.currentThread();
         private boolean ran;
         private @Nullable Exception failure;
         private @Nullable Object result;
 
-        Load(Callable<?> method, CachedMethod cached) {
+        Load(Target method, CachedMethod cached) {
             this.method = method;
             this.cached = cached;
         }
@@ -93,7 +116,11 @@ final class CachedCalls {
                 // A refresh in the background.
                 return new Load(method, cached).run();
             }
-            if (runUncached() == null && !cached.cacheNull()) {
+            runUncached();
+            if (method.rolledBack().getAsBoolean()) {
+                throw new RolledBack();
+            }
+            if (result == null && !cached.cacheNull()) {
                 throw new UncachedNull();
             }
             return result;
@@ -101,7 +128,7 @@ final class CachedCalls {
     }
 
     /** Returns the cached result, or runs the method and caches its result. */
-    @Nullable Object call(CachedMethod cached, @Nullable Object[] arguments, Callable<?> method)
+    @Nullable Object call(CachedMethod cached, @Nullable Object[] arguments, Target method)
             throws Exception {
         Optional<CacheClient> cache =
                 node.connectedClient().map(client -> client.cache(cached.region()));
@@ -137,6 +164,9 @@ final class CachedCalls {
         } catch (MpregException e) {
             if (load.failure != null) {
                 throw load.failure;
+            }
+            if (e.getCause() instanceof RolledBack) {
+                return load.ran ? load.result : load.runUncached();
             }
             if (e.getCause() instanceof UncachedNull) {
                 return null;
@@ -203,7 +233,7 @@ final class CachedCalls {
             String key,
             CachedMethod cached,
             @Nullable Object[] arguments,
-            Callable<?> method)
+            Target method)
             throws Exception {
         CacheLookup found;
         try {
@@ -221,10 +251,10 @@ final class CachedCalls {
                 }
             }
         } catch (MpregUnavailableException e) {
-            return (CompletionStage<Object>) method.call();
+            return (CompletionStage<Object>) Objects.requireNonNull(method.call());
         }
         if (found.reservation().isEmpty()) {
-            return (CompletionStage<Object>) method.call();
+            return (CompletionStage<Object>) Objects.requireNonNull(method.call());
         }
         CacheReservation reservation = found.reservation().get();
         LoadKey shared = new LoadKey(cached.region(), key, reservation.generation());
@@ -236,7 +266,7 @@ final class CachedCalls {
         }
         CompletionStage<?> stage;
         try {
-            stage = (CompletionStage<?>) method.call();
+            stage = (CompletionStage<?>) Objects.requireNonNull(method.call());
         } catch (Exception | Error e) {
             stages.remove(shared, mine);
             reservation.close();
@@ -245,7 +275,7 @@ final class CachedCalls {
         }
         stage.whenComplete(
                 (value, failure) -> {
-                    keep(reservation, key, cached, value, failure);
+                    keep(reservation, key, cached, method, value, failure);
                     stages.remove(shared, mine);
                     end(mine, value, failure);
                 });
@@ -261,11 +291,12 @@ final class CachedCalls {
 
     /** Runs the method to refresh an old entry. If that fails, the next call tries again. */
     private static void refresh(
-            CacheReservation reservation, String key, CachedMethod cached, Callable<?> method) {
+            CacheReservation reservation, String key, CachedMethod cached, Target method) {
         try {
-            ((CompletionStage<?>) method.call())
+            ((CompletionStage<?>) Objects.requireNonNull(method.call()))
                     .whenComplete(
-                            (value, failure) -> keep(reservation, key, cached, value, failure));
+                            (value, failure) ->
+                                    keep(reservation, key, cached, method, value, failure));
         } catch (Exception e) {
             reservation.close();
             logNotCached(cached, key, e);
@@ -276,11 +307,14 @@ final class CachedCalls {
             CacheReservation reservation,
             String key,
             CachedMethod cached,
+            Target method,
             @Nullable Object value,
             @Nullable Throwable failure) {
         Object held = value instanceof Optional<?> optional ? optional.orElse(null) : value;
         try (reservation) {
-            if (failure == null && (held != null || cached.cacheNull())) {
+            if (failure == null
+                    && !method.rolledBack().getAsBoolean()
+                    && (held != null || cached.cacheNull())) {
                 reservation.keep(held);
             }
         } catch (MpregException e) {

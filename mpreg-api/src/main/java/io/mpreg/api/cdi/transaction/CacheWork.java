@@ -144,6 +144,11 @@ public final class CacheWork implements TransactionEnd {
         }
     }
 
+    /** Returns whether the transaction has ended without a certain commit. */
+    public synchronized boolean hasFailed() {
+        return outcome != null && outcome != Outcome.COMMITTED;
+    }
+
     /** Drops the values loaded for a region, in which the transaction has invalidated something. */
     void invalidated(String region) {
         List<Loaded> dropped = new ArrayList<>();

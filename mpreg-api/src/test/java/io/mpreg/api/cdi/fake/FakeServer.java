@@ -186,7 +186,7 @@ public final class FakeServer implements AutoCloseable {
         }
     }
 
-    void setRollbackOnly() {
+    public void setRollbackOnly() {
         current.get().status = Status.STATUS_MARKED_ROLLBACK;
     }
 
@@ -251,7 +251,11 @@ public final class FakeServer implements AutoCloseable {
             try {
                 return call.proceed();
             } finally {
-                own.commit();
+                if (own.getStatus() == Status.STATUS_MARKED_ROLLBACK) {
+                    own.rollback();
+                } else {
+                    own.commit();
+                }
             }
         }
     }

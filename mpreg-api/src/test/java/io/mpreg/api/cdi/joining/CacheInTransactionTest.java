@@ -7,6 +7,7 @@ import io.mpreg.api.cache.MpregCached;
 import io.mpreg.api.cache.MpregInvalidate;
 import jakarta.inject.Singleton;
 import jakarta.transaction.Status;
+import jakarta.transaction.Transactional;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -39,6 +40,13 @@ class CacheInTransactionTest extends TransactionFixture {
         @MpregCached(region = "prices", key = "history")
         public List<Integer> history() {
             return new ArrayList<>(List.of(price));
+        }
+
+        @Transactional
+        @MpregCached(region = "prices", key = "quote")
+        public int quote(Runnable work) {
+            work.run();
+            return price;
         }
 
         @MpregInvalidate(region = "prices", key = "{article}")
@@ -101,6 +109,16 @@ class CacheInTransactionTest extends TransactionFixture {
                 });
 
         assertThat(cached()).isEmpty();
+    }
+
+    @Test
+    void aMethodWhoseOwnTransactionRollsBackSilentlyCachesNothing() {
+        Prices prices = prices(JOIN);
+        assertThat(prices.quote(server::setRollbackOnly)).isEqualTo(10);
+        assertThat(cached()).isEmpty();
+
+        prices.quote(() -> {});
+        assertThat(cached()).containsOnlyKeys("quote");
     }
 
     @Test
