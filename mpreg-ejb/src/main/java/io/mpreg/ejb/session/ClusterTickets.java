@@ -34,7 +34,6 @@ import java.util.regex.Pattern;
  */
 public final class ClusterTickets {
 
-    private static final FrameType REDEEM = new FrameType(50, "redeem a ticket");
     private static final Duration TIMEOUT = Duration.ofSeconds(2);
     private static final Pattern OF_A_MEMBER =
             Pattern.compile("(?<secret>[\\w-]{1,64})\\.(?<node>[\\w-]{1,64})");
@@ -56,7 +55,7 @@ public final class ClusterTickets {
         this.cluster = cluster;
         this.suffix = cluster.map(members -> "." + members.self().node()).orElse("");
         this.waiting = new Semaphore(maxWaiting);
-        cluster.ifPresent(members -> members.onRequest(REDEEM, (from, body) -> answer(own, body)));
+        cluster.ifPresent(members -> members.onRequest(FrameType.TICKET_REDEEM, (from, body) -> answer(own, body)));
     }
 
     String issue(User user) {
@@ -96,7 +95,7 @@ public final class ClusterTickets {
         try {
             byte[] question = FrameBody.write(out -> out.text(secret));
             byte[] answer =
-                    members.await(members.ask(issuer, Lane.CONTROL, REDEEM, question, TIMEOUT));
+                    members.await(members.ask(issuer, Lane.CONTROL, FrameType.TICKET_REDEEM, question, TIMEOUT));
             BinaryReader in = FrameBody.read(answer);
             return in.octet() == 0 ? Optional.empty() : Optional.of(read(in));
         } catch (CompletionException e) {

@@ -23,7 +23,6 @@ import java.util.concurrent.ConcurrentHashMap;
  */
 final class ClockOffsets {
     private static final Logger LOG = System.getLogger(ClockOffsets.class.getName());
-    private static final FrameType TIME = new FrameType(12, "time");
     private static final Duration MAX_ROUND_TRIP = Duration.ofSeconds(1);
     private static final long WARN_MILLIS = 5_000;
 
@@ -35,7 +34,7 @@ final class ClockOffsets {
         this.requests = requests;
         this.clock = clock;
         requests.onRequest(
-                TIME,
+                FrameType.CLOCK_TIME,
                 (from, request) ->
                         CompletableFuture.completedFuture(
                                 FrameBody.write(out -> out.number(clock.millis()))));
@@ -66,7 +65,7 @@ final class ClockOffsets {
     private void measure(Member member) {
         long start = clock.nanos();
         var unused =
-                requests.ask(member, Lane.CONTROL, TIME, new byte[0], MAX_ROUND_TRIP)
+                requests.ask(member, Lane.CONTROL, FrameType.CLOCK_TIME, new byte[0], MAX_ROUND_TRIP)
                         .thenAccept(
                                 reply ->
                                         measured(

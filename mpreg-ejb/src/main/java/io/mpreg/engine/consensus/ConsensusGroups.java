@@ -90,19 +90,19 @@ public final class ConsensusGroups implements AutoCloseable {
                 (from, request) ->
                         replicas.join(ReplicaIdentity.of(request)).thenApply(any -> DONE));
         onRequest(
-                ConsensusFrames.FOUND,
+                FrameType.REPLICA_FOUND,
                 (from, request) -> {
                     BinaryReader in = ReplicaCodec.read(request);
                     return foundOnce(in.text(), (int) in.number());
                 });
         onRequest(
-                ConsensusFrames.PLACE,
+                FrameType.REPLICA_PLACE,
                 (from, request) -> {
                     BinaryReader in = ReplicaCodec.read(request);
                     return placeHere(in.text(), Placement.read(in));
                 });
-        onRequest(ConsensusFrames.SURVEY, (from, request) -> recovery().survey(request));
-        onRequest(ConsensusFrames.SECEDE, (from, request) -> recovery().secede(request));
+        onRequest(FrameType.REPLICA_SURVEY, (from, request) -> recovery().survey(request));
+        onRequest(FrameType.REPLICA_SECEDE, (from, request) -> recovery().secede(request));
         replicas.start();
         directory.announceHost(true);
     }
@@ -147,7 +147,7 @@ public final class ConsensusGroups implements AutoCloseable {
                                         MpregException.of(
                                                 ErrorCode.TIMED_OUT,
                                                 "request '"
-                                                        + type.name()
+                                                        + type
                                                         + "' took too long; try again")));
         return reply;
     }
@@ -193,7 +193,7 @@ public final class ConsensusGroups implements AutoCloseable {
     public CompletableFuture<?> found(String name, int size) {
         return ask(
                 directory.hosts().stream().findFirst().orElse(cluster.self()),
-                ConsensusFrames.FOUND,
+                FrameType.REPLICA_FOUND,
                 ReplicaCodec.write(out -> out.text(slot(name, size)).number(size)));
     }
 
@@ -256,7 +256,7 @@ public final class ConsensusGroups implements AutoCloseable {
         await(
                 ask(
                         directory.leader(group).orElseThrow(() -> leaderless(group)),
-                        ConsensusFrames.PLACE,
+                        FrameType.REPLICA_PLACE,
                         ReplicaCodec.write(out -> placement.write(out.text(group)))));
     }
 

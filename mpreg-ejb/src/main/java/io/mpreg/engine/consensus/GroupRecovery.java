@@ -1,5 +1,6 @@
 package io.mpreg.engine.consensus;
 
+import io.mpreg.engine.cluster.spi.FrameType;
 import io.mpreg.engine.cluster.spi.Member;
 import io.mpreg.engine.consensus.raft.ConsensusFrames;
 import io.mpreg.engine.consensus.raft.RaftReplica;
@@ -40,7 +41,7 @@ public final class GroupRecovery {
                             groups.await(
                                     groups.ask(
                                             holder,
-                                            ConsensusFrames.SURVEY,
+                                            FrameType.REPLICA_SURVEY,
                                             ReplicaCodec.write(out -> out.text(group)))));
             ends.put(holder, new RaftReplica.LogEnd((int) in.number(), in.number()));
         }
@@ -59,7 +60,7 @@ public final class GroupRecovery {
         groups.await(
                 groups.ask(
                         survivor,
-                        ConsensusFrames.SECEDE,
+                        FrameType.REPLICA_SECEDE,
                         ReplicaCodec.write(out -> out.text(group).text(successor))));
         return successor;
     }

@@ -33,7 +33,6 @@ final class MemberPoll {
 
     static final Duration TIMEOUT = Duration.ofSeconds(2);
 
-    private static final FrameType QUERY = new FrameType(100, "monitor.query");
 
     /** The answers of members, and the ids of those that gave none. */
     record Answers(List<Fields> given, List<String> unanswered) {
@@ -54,7 +53,7 @@ final class MemberPoll {
         cluster.ifPresent(
                 members ->
                         members.onRequest(
-                                QUERY,
+                                FrameType.MONITOR_QUERY,
                                 (from, question) ->
                                         CompletableFuture.completedFuture(read(question))
                                                 .thenComposeAsync(this::answer, members.workers())
@@ -93,7 +92,7 @@ final class MemberPoll {
                                                         members.ask(
                                                                         member,
                                                                         Lane.BULK,
-                                                                        QUERY,
+                                                                        FrameType.MONITOR_QUERY,
                                                                         write(question),
                                                                         timeout)
                                                                 .thenApplyAsync(

@@ -1,5 +1,6 @@
 package io.mpreg.engine.registry;
 
+import io.mpreg.engine.cluster.spi.FrameType;
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.NodeInfo;
@@ -27,7 +28,6 @@ import io.mpreg.engine.registry.state.Definitions;
 import io.mpreg.engine.registry.state.Lineage;
 import io.mpreg.engine.registry.state.NodeRecord;
 import io.mpreg.engine.registry.state.Proposal;
-import io.mpreg.engine.registry.state.RegistryFrames;
 import io.mpreg.engine.registry.state.Renewal;
 import io.mpreg.engine.registry.voter.RegistryLeader;
 import io.mpreg.engine.registry.voter.RegistryMachine;
@@ -117,20 +117,20 @@ public final class ClusterRegistry implements SharedRegistry, AutoCloseable {
 
     private void answerAsLeader() {
         context.onRequest(
-                RegistryFrames.RENEW, (from, request) -> leader().renew(from, Renewal.of(request)));
+                FrameType.REGISTRY_RENEW, (from, request) -> leader().renew(from, Renewal.of(request)));
         context.onRequest(
-                RegistryFrames.PROPOSE,
+                FrameType.REGISTRY_PROPOSE,
                 (from, request) -> {
                     BinaryReader in = ReplicaCodec.read(request);
                     return leader().propose(in.number(), Proposal.read(in), request.length);
                 });
         context.onRequest(
-                RegistryFrames.RETIRE,
+                FrameType.REGISTRY_RETIRE,
                 (from, request) ->
                         CompletableFuture.completedFuture(
                                 new byte[] {(byte) (leader().canSpare(from) ? 1 : 0)}));
         context.onRequest(
-                RegistryFrames.NODES,
+                FrameType.REGISTRY_NODES,
                 (from, request) ->
                         CompletableFuture.completedFuture(
                                 ReplicaCodec.write(
@@ -280,7 +280,7 @@ public final class ClusterRegistry implements SharedRegistry, AutoCloseable {
         return member.leader()
                 .map(
                         leader ->
-                                context.ask(leader, RegistryFrames.NODES, new byte[0], ANSWER)
+                                context.ask(leader, FrameType.REGISTRY_NODES, new byte[0], ANSWER)
                                         .handle(
                                                 (reply, failure) -> {
                                                     Map<String, Long> leased = new HashMap<>();

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 
 /** Frames, requests and the catalog among three members. */
 class ClusterTest {
-    private static final FrameType DATA = new FrameType(200, "data");
+    private static final FrameType DATA = FrameType.TOPIC_BACKLOG;
 
     private final SimulatedMembers members = new SimulatedMembers(1, 3);
     private final Incarnation a = members.get(0);

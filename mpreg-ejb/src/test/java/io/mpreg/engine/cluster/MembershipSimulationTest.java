@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 
 /** Links and catalog under random faults. The invariants are checked at every frame and step. */
 class MembershipSimulationTest {
-    private static final FrameType NUMBERED = new FrameType(200, "numbered");
+    private static final FrameType NUMBERED = FrameType.TOPIC_BACKLOG;
 
     @Test
     void framesKeepTheirOrderLossesAreReportedAndCatalogsConverge() {

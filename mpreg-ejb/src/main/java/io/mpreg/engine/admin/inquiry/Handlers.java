@@ -34,7 +34,6 @@ import java.util.stream.Stream;
  * <p><b>Threads.</b> Thread-safe once {@link #serve} was called. Handlers may block.
  */
 public final class Handlers {
-    private static final FrameType INQUIRY = new FrameType(74, "admin.inquiry");
     private static final Duration GATHER_TIMEOUT = Duration.ofSeconds(3);
     private static final Duration FORWARD_TIMEOUT = Duration.ofSeconds(30);
 
@@ -97,7 +96,7 @@ public final class Handlers {
                 .ifPresent(
                         cluster ->
                                 cluster.onRequest(
-                                        INQUIRY,
+                                        FrameType.ADMIN_INQUIRY,
                                         (from, body) ->
                                                 CompletableFuture.supplyAsync(
                                                         () -> write(answer(read(body))), workers)));
@@ -163,7 +162,7 @@ public final class Handlers {
                         .with("fields", in.given());
         return node.cluster()
                 .orElseThrow()
-                .ask(member, Lane.BULK, INQUIRY, write(question), timeout);
+                .ask(member, Lane.BULK, FrameType.ADMIN_INQUIRY, write(question), timeout);
     }
 
     /* Errors travel in the answer, because the cluster's own refusals have no details. */

@@ -14,15 +14,6 @@ import java.util.Map;
 
 /** The frames between the caches of two members, and the encoding of requests. */
 final class CacheFrames {
-    static final FrameType MESSAGES = new FrameType(92, "cache messages");
-    static final FrameType BARRIER = new FrameType(93, "cache barrier");
-    static final FrameType LEASE = new FrameType(94, "cache lease");
-    static final FrameType FETCH = new FrameType(95, "cache fetch");
-    static final FrameType PREPARE = new FrameType(96, "cache prepare");
-    static final FrameType CONFIRM = new FrameType(97, "cache confirm");
-    static final FrameType VOTER = new FrameType(98, "cache voter");
-    static final FrameType SHARE = new FrameType(130, "cache share");
-    static final FrameType GREET = new FrameType(131, "cache greet");
 
     static final byte[] EMPTY = {};
 

@@ -1,5 +1,6 @@
 package io.mpreg.engine.cache.member;
 
+import io.mpreg.engine.cluster.spi.FrameType;
 import io.mpreg.api.MpregTimeoutException;
 import io.mpreg.engine.cache.region.KeyLeases;
 import io.mpreg.engine.cluster.spi.Member;
@@ -38,7 +39,7 @@ final class ClusterLeases {
     ClusterLeases(ClusterPeers peers) {
         this.peers = peers;
         peers.onRequest(
-                CacheFrames.LEASE, (from, body) -> CacheFrames.read(body, in -> answer(from, in)));
+                FrameType.CACHE_LEASE, (from, body) -> CacheFrames.read(body, in -> answer(from, in)));
     }
 
     Lease acquire(String name, Duration patience) {
@@ -46,7 +47,7 @@ final class ClusterLeases {
                 Collections.max(peers.all(), Comparator.comparingLong(id -> weight(id, name)));
         long ticket = tickets.incrementAndGet();
         CompletableFuture<String> granted =
-                peers.ask(home, CacheFrames.LEASE, request(ACQUIRE, name, ticket), patience)
+                peers.ask(home, FrameType.CACHE_LEASE, request(ACQUIRE, name, ticket), patience)
                         .whenComplete(
                                 (reply, failure) -> {
                                     if (failure instanceof MpregTimeoutException) {
@@ -63,7 +64,7 @@ final class ClusterLeases {
 
     private void tell(String home, byte[] request) {
         // A home that loses this node releases its tickets.
-        var unused = peers.ask(home, CacheFrames.LEASE, request, RELEASE_TIMEOUT);
+        var unused = peers.ask(home, FrameType.CACHE_LEASE, request, RELEASE_TIMEOUT);
     }
 
     private static long weight(String id, String name) {

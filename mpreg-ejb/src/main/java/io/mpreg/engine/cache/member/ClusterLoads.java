@@ -1,5 +1,6 @@
 package io.mpreg.engine.cache.member;
 
+import io.mpreg.engine.cluster.spi.FrameType;
 import io.mpreg.api.Payload;
 import io.mpreg.engine.cache.cluster.PeerCluster;
 import io.mpreg.engine.cache.cluster.protocol.WriteContent;
@@ -50,7 +51,7 @@ final class ClusterLoads {
 
         this.workers = peers.cluster().workers();
         peers.onRequest(
-                CacheFrames.FETCH,
+                FrameType.CACHE_FETCH,
                 (from, body) ->
                         CacheFrames.read(
                                 body,
@@ -82,7 +83,7 @@ final class ClusterLoads {
                                 CacheFrames.write(
                                         load.id(), out -> WriteRecordCodec.write(out, begun)))
                 .thenCompose(
-                        request -> peers.ask(source, CacheFrames.FETCH, request, FETCH_TIMEOUT))
+                        request -> peers.ask(source, FrameType.CACHE_FETCH, request, FETCH_TIMEOUT))
                 .thenApply(reply -> CacheFrames.read(reply, in -> fetched(in, region, load)));
     }
 

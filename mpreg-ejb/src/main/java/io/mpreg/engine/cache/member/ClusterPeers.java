@@ -85,7 +85,7 @@ public final class ClusterPeers implements CachePeers {
             transfers = new RegionTransfers(cluster, member);
             barrier =
                     new DeliveryBarrier(
-                            () -> ask(id, CacheFrames.BARRIER, CacheFrames.EMPTY, BARRIER_TIMEOUT),
+                            () -> ask(id, FrameType.CACHE_BARRIER, CacheFrames.EMPTY, BARRIER_TIMEOUT),
                             timers);
         }
 
@@ -136,7 +136,7 @@ public final class ClusterPeers implements CachePeers {
     /** Registers with the cluster, which must not have started. */
     void open(Listener listener) {
         cluster.onFrame(
-                CacheFrames.MESSAGES,
+                FrameType.CACHE_MESSAGES,
                 (from, bytes, at, length) -> {
                     Peer peer = peer(from, listener);
                     BinaryReader in = new BinaryReader(bytes, at, at + length, null);
@@ -145,10 +145,10 @@ public final class ClusterPeers implements CachePeers {
                     }
                 });
         onRequest(
-                CacheFrames.BARRIER,
+                FrameType.CACHE_BARRIER,
                 (from, body) -> CompletableFuture.completedFuture(CacheFrames.EMPTY));
         onRequest(
-                CacheFrames.GREET,
+                FrameType.CACHE_GREET,
                 (from, body) -> {
                     peer(from, listener).greet();
                     return CompletableFuture.completedFuture(CacheFrames.EMPTY);
@@ -293,7 +293,7 @@ public final class ClusterPeers implements CachePeers {
     /** Asks all peers for a greeting. A peer that has excluded this node greets at its return. */
     void askForGreetings() {
         for (String id : peers.keySet()) {
-            var unused = ask(id, CacheFrames.GREET, CacheFrames.EMPTY, BARRIER_TIMEOUT);
+            var unused = ask(id, FrameType.CACHE_GREET, CacheFrames.EMPTY, BARRIER_TIMEOUT);
         }
     }
 

@@ -1,5 +1,6 @@
 package io.mpreg.engine.cache.member;
 
+import io.mpreg.engine.cluster.spi.FrameType;
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.engine.cache.cluster.PeerCluster;
@@ -62,17 +63,17 @@ final class KeyPromises {
         this.electorate = electorate;
         this.clock = clock;
         peers.onRequest(
-                CacheFrames.PREPARE,
+                FrameType.CACHE_PREPARE,
                 (from, body) ->
                         CompletableFuture.completedFuture(
                                 CacheFrames.read(body, this::answerPrepare)));
         peers.onRequest(
-                CacheFrames.CONFIRM,
+                FrameType.CACHE_CONFIRM,
                 (from, body) ->
                         CompletableFuture.completedFuture(
                                 CacheFrames.read(body, this::answerConfirm)));
         peers.onRequest(
-                CacheFrames.SHARE, (from, body) -> CacheFrames.read(body, this::answerShare));
+                FrameType.CACHE_SHARE, (from, body) -> CacheFrames.read(body, this::answerShare));
     }
 
     /** Asks nodes for their promises; fails unless all give one. */
@@ -92,7 +93,7 @@ final class KeyPromises {
         return each(
                 nodes,
                 node ->
-                        peers.ask(node, CacheFrames.PREPARE, request, timeout)
+                        peers.ask(node, FrameType.CACHE_PREPARE, request, timeout)
                                 .thenApply(reply -> readPromise(node, reply)));
     }
 
@@ -120,7 +121,7 @@ final class KeyPromises {
                                 .collect(Collectors.toMap(Promise::node, Promise::broadcasts)));
         return peers.ask(
                         node,
-                        CacheFrames.SHARE,
+                        FrameType.CACHE_SHARE,
                         CacheFrames.write(id, out -> WriteRecordCodec.write(out, sent)),
                         timeout)
                 .thenApply(
@@ -167,7 +168,7 @@ final class KeyPromises {
         return each(
                         nodes,
                         node ->
-                                peers.ask(node, CacheFrames.CONFIRM, request, timeout)
+                                peers.ask(node, FrameType.CACHE_CONFIRM, request, timeout)
                                         .handle((reply, failure) -> failure == null ? node : ""))
                 .thenAccept(electorate::requireMajority);
     }

@@ -1,5 +1,6 @@
 package io.mpreg.engine.cache.member;
 
+import io.mpreg.engine.cluster.spi.FrameType;
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.Payload;
@@ -80,7 +81,7 @@ public final class MemberCache implements KeyCoordination {
                         settings.checkTimeout().multipliedBy(2));
         timers.schedule(STARTING, () -> joined.complete(false));
         peers.onRequest(
-                CacheFrames.VOTER,
+                FrameType.CACHE_VOTER,
                 (from, body) -> {
                     if (body[0] == 0) {
                         electorate.resigned(from.toString());
@@ -233,7 +234,7 @@ public final class MemberCache implements KeyCoordination {
         byte[] body = {(byte) (votes ? 1 : 0)};
         return CompletableFuture.allOf(
                         peers.all().stream()
-                                .map(node -> peers.ask(node, CacheFrames.VOTER, body, GOODBYE_TIME))
+                                .map(node -> peers.ask(node, FrameType.CACHE_VOTER, body, GOODBYE_TIME))
                                 .toArray(CompletableFuture<?>[]::new))
                 .exceptionally(silent -> null);
     }

@@ -207,7 +207,7 @@ final class PeerLink {
             if (cluster.send(
                             member,
                             Lane.INVALIDATION,
-                            CacheFrames.MESSAGES,
+                            FrameType.CACHE_MESSAGES,
                             out.array(),
                             0,
                             out.size())

@@ -14,29 +14,28 @@ import java.util.function.BiConsumer;
  */
 enum CatalogFrame {
     /** The changes that lead to a version of the sender's entries from the one before. */
-    DELTA(3),
+    DELTA(FrameType.CATALOG_DELTA),
     /** All entries of the sender. */
-    SNAPSHOT(4),
+    SNAPSHOT(FrameType.CATALOG_SNAPSHOT),
     /** A request for a snapshot, with the version that the sender has. */
-    FETCH(5),
+    FETCH(FrameType.CATALOG_FETCH),
     /** The version of the sender's entries. */
-    VERSION(6),
+    VERSION(FrameType.CATALOG_VERSION),
     /** The same, with a request for the receiver's. */
-    PROBE(7),
+    PROBE(FrameType.CATALOG_PROBE),
     /** The same, with a request for {@link #CONFIRMED} once the receiver has that version. */
-    CONFIRM(8),
+    CONFIRM(FrameType.CATALOG_CONFIRM),
     /** The version of the receiver's entries that the sender has. */
-    CONFIRMED(9),
+    CONFIRMED(FrameType.CATALOG_CONFIRMED),
     /** Hashes of all versions that the sender has. */
-    DIGEST(10),
+    DIGEST(FrameType.CATALOG_DIGEST),
     /** Members, each with the version that the sender has. */
-    VERSIONS(11);
+    VERSIONS(FrameType.CATALOG_VERSIONS);
 
-    @SuppressWarnings("ImmutableEnumChecker") // A record of a number and a string.
     private final FrameType type;
 
-    CatalogFrame(int code) {
-        type = new FrameType(code, name());
+    CatalogFrame(FrameType type) {
+        this.type = type;
     }
 
     void send(MemberLinks links, Member to, byte[] body) {

@@ -28,8 +28,6 @@ import java.util.concurrent.atomic.AtomicLong;
  * the timer's thread.
  */
 public final class MemberRequests {
-    private static final FrameType REQUEST = new FrameType(1, "request");
-    private static final FrameType REPLY = new FrameType(2, "reply");
     private static final List<Lane> LANES = List.of(Lane.values());
     private static final int MAX_OPEN = 65_536;
 
@@ -47,10 +45,10 @@ public final class MemberRequests {
         this.timers = timers;
         this.waitingReplies = memory.account("cluster replies");
         links.onFrame(
-                REQUEST,
+                FrameType.REQUEST,
                 (from, bytes, at, length) -> requested(from, FrameBody.read(bytes, at, length)));
         links.onFrame(
-                REPLY,
+                FrameType.REPLY,
                 (from, bytes, at, length) -> replied(from, FrameBody.read(bytes, at, length)));
     }
 
@@ -94,7 +92,7 @@ public final class MemberRequests {
                                         .octet(type.code())
                                         .number(body.length)
                                         .rest(body));
-        SendResult result = links.send(to, lane, REQUEST, frame);
+        SendResult result = links.send(to, lane, FrameType.REQUEST, frame);
         if (result == SendResult.FULL) {
             fail(request, ErrorCode.LIMIT_REACHED, "its link is full; try again later");
         } else if (result == SendResult.NO_MEMBER) {
@@ -117,7 +115,7 @@ public final class MemberRequests {
                 MpregException.of(
                         code,
                         "request '"
-                                + request.type.name()
+                                + request.type
                                 + "' to node '"
                                 + request.to.node()
                                 + "' failed: "
@@ -175,7 +173,7 @@ public final class MemberRequests {
 
     /* A reply waits for a full lane while the memory budget allows; otherwise the request times out. */
     private void reply(Member to, Lane lane, byte[] frame) {
-        if (links.send(to, lane, REPLY, frame) == SendResult.FULL
+        if (links.send(to, lane, FrameType.REPLY, frame) == SendResult.FULL
                 && waitingReplies.reserve(frame.length)) {
             links.whenWritable(
                     to,

@@ -1,17 +1,122 @@
 package io.mpreg.engine.cluster.spi;
 
+import java.util.Locale;
+
 /**
- * A type of frame between members. A member skips types that it does not know, and ignores bytes
- * after the last field that it knows.
- *
- * @param code its number in the protocol: 1-15 cluster, 16-31 pub/sub, 32-47 RPC, 48-55 sessions,
- *     up to 255
- * @param name its name in log lines
+ * The types of all frames and requests between members, with their numbers in the protocol. A
+ * member skips types that it does not know, and ignores bytes after the last field that it knows.
+ * A number is from 1 to 255, and a released number never gets another meaning.
  */
-public record FrameType(int code, String name) {
-    public FrameType {
-        if (code < 1 || code > 255) {
-            throw new IllegalArgumentException("code must be 1 to 255, was " + code);
-        }
+public enum FrameType {
+    // The cluster itself.
+    REQUEST(1),
+    REPLY(2),
+    CATALOG_DELTA(3),
+    CATALOG_SNAPSHOT(4),
+    CATALOG_FETCH(5),
+    CATALOG_VERSION(6),
+    CATALOG_PROBE(7),
+    CATALOG_CONFIRM(8),
+    CATALOG_CONFIRMED(9),
+    CATALOG_DIGEST(10),
+    CATALOG_VERSIONS(11),
+    CLOCK_TIME(12),
+
+    // Topics.
+    TOPIC_BATCH(16),
+    TOPIC_STORED_BATCH(17),
+    TOPIC_CREDIT(18),
+    TOPIC_BACKLOG(19),
+    TOPIC_LATEST(20),
+    TOPIC_EXPLAIN(21),
+    TOPIC_WAITS(22),
+    TOPIC_DRAIN(23),
+    NAME_OFFER(106),
+    NAME_PAGE(107),
+    NAME_TAKEN(108),
+    NAME_ADOPT(109),
+
+    // Calls.
+    CALL_INVOKE(32),
+    CALL_END(33),
+    CALL_CANCEL(34),
+    CALL_PROGRESS(35),
+    CALL_QUERY(36),
+    REPLICATED_CALL_STORE(110),
+    REPLICATED_CALL_QUERY(111),
+
+    // Sessions, administration and monitoring.
+    SESSION_LIST(48),
+    SESSION_END(49),
+    TICKET_REDEEM(50),
+    ADMIN_INQUIRY(74),
+    MONITOR_QUERY(100),
+
+    // Queues.
+    QUEUE_OPERATION(59),
+    QUEUE_SENDS(60),
+    QUEUE_TO_OWNER(61),
+    QUEUE_TO_CONSUMERS(62),
+    QUEUE_TRANSFER(63),
+    QUEUE_ROLL_CALL(129),
+
+    // The replicas of queues.
+    REPLICA_RAFT(80),
+    REPLICA_UNKNOWN(81),
+    REPLICA_FETCH(82),
+    REPLICA_JOIN(83),
+    REPLICA_FOUND(84),
+    REPLICA_PLACE(85),
+    REPLICA_SURVEY(86),
+    REPLICA_SECEDE(87),
+
+    // The cache.
+    CACHE_MESSAGES(92),
+    CACHE_BARRIER(93),
+    CACHE_LEASE(94),
+    CACHE_FETCH(95),
+    CACHE_PREPARE(96),
+    CACHE_CONFIRM(97),
+    CACHE_VOTER(98),
+    CACHE_SHARE(130),
+    CACHE_GREET(131),
+
+    // Between the gateway of a federation and the other members of its cluster.
+    FEDERATION_OUTBOUND(116),
+    FEDERATION_ANSWER(117),
+    FEDERATION_ARRIVED(118),
+    FEDERATION_STATUS(119),
+    FEDERATION_PLAN(120),
+    FEDERATION_CHECK(121),
+    FEDERATION_BREAKER(122),
+    FEDERATION_CHANGED(123),
+    FEDERATION_ANNOUNCE(124),
+
+    // The registry and its voters.
+    VOTER_RAFT(140),
+    VOTER_UNKNOWN(141),
+    VOTER_FETCH(142),
+    VOTER_JOIN(143),
+    REGISTRY_RENEW(144),
+    REGISTRY_PROPOSE(145),
+    REGISTRY_RETIRE(146),
+    REGISTRY_NODES(147),
+    REGISTRY_RECOVER(148);
+
+    private final int code;
+
+    FrameType(int code) {
+        this.code = code;
+    }
+
+    /** Returns the number in the protocol. */
+    public int code() {
+        return code;
+    }
+
+    /** Returns the name in errors and log lines, such as {@code queue operation}. */
+    @Override
+    public String toString() {
+        return name().toLowerCase(Locale.ROOT).replace('_', ' ');
     }
 }

@@ -32,7 +32,6 @@ import java.util.function.Consumer;
 public final class Announcer implements Router.OtherClusters {
     static final Duration MAX_WAIT = Duration.ofSeconds(2);
 
-    private static final FrameType ANNOUNCE = new FrameType(124, "federation.announce");
     private static final long ALLOWANCE_NANOS = Duration.ofSeconds(10).toNanos();
     private static final int REFILL_DIVISOR = 10;
 
@@ -63,7 +62,7 @@ public final class Announcer implements Router.OtherClusters {
         directory.onChange(host.linkLoop.coalescing(this::checkOffers));
         host.node
                 .cluster()
-                .ifPresent(cluster -> cluster.onRequest(ANNOUNCE, (from, body) -> answer(body)));
+                .ifPresent(cluster -> cluster.onRequest(FrameType.FEDERATION_ANNOUNCE, (from, body) -> answer(body)));
     }
 
     /** Sets the way in which a thread blocks. */
@@ -99,7 +98,7 @@ public final class Announcer implements Router.OtherClusters {
         return host.node
                 .cluster()
                 .orElseThrow()
-                .ask(gateway, Lane.CALLS, ANNOUNCE, request, MAX_WAIT);
+                .ask(gateway, Lane.CALLS, FrameType.FEDERATION_ANNOUNCE, request, MAX_WAIT);
     }
 
     private CompletableFuture<byte[]> answer(byte[] request) {

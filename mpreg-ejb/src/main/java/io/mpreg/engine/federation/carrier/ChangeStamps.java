@@ -18,7 +18,6 @@ import java.util.concurrent.atomic.AtomicLongArray;
  */
 final class ChangeStamps {
 
-    private static final FrameType CHANGED = new FrameType(123, "federation.changed");
     private static final int SLOTS = 1 << 14;
 
     private final FederationHost host;
@@ -33,7 +32,7 @@ final class ChangeStamps {
                 .ifPresent(
                         cluster ->
                                 cluster.onFrame(
-                                        CHANGED,
+                                        FrameType.FEDERATION_CHANGED,
                                         (from, bytes, offset, length) -> {
                                             BinaryReader in = Records.read(bytes, offset, length);
                                             stamps.accumulateAndGet(
@@ -55,7 +54,7 @@ final class ChangeStamps {
                                         .send(
                                                 gateway,
                                                 Lane.INVALIDATION,
-                                                CHANGED,
+                                                FrameType.FEDERATION_CHANGED,
                                                 Records.write(
                                                         out -> out.number(slot).number(stamp))));
         return stamp;

@@ -30,7 +30,6 @@ final class ArrivedIds {
     /** The limit of sending nodes; the one that has been silent longest is forgotten. */
     static final int MAX_SENDERS = 1_000;
 
-    private static final FrameType ARRIVED = new FrameType(118, "federation.arrived");
     private static final int KEYS_PER_SENDER = 2 * StreamSender.WINDOW;
     private static final int KEY_BYTES = 80;
 
@@ -49,7 +48,7 @@ final class ArrivedIds {
 
     private void join(Cluster cluster) {
         cluster.onFrame(
-                ARRIVED,
+                FrameType.FEDERATION_ARRIVED,
                 (from, bytes, offset, length) -> {
                     byte[] record = Arrays.copyOfRange(bytes, offset, offset + length);
                     host.storeLoop.execute(
@@ -70,7 +69,7 @@ final class ArrivedIds {
                                                     && relay.gateways().indexOf(cluster.self())
                                                             == 0) {
                                                 cluster.send(
-                                                        gateway, Lane.BULK, ARRIVED, encode(keys));
+                                                        gateway, Lane.BULK, FrameType.FEDERATION_ARRIVED, encode(keys));
                                             }
                                         }));
     }
@@ -92,7 +91,7 @@ final class ArrivedIds {
                                         .forEach(
                                                 gateway ->
                                                         cluster.send(
-                                                                gateway, Lane.BULK, ARRIVED,
+                                                                gateway, Lane.BULK, FrameType.FEDERATION_ARRIVED,
                                                                 record)));
         return log.append(record);
     }

@@ -36,10 +36,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class GatewayDesk {
 
-    private static final FrameType STATUS = new FrameType(119, "federation.status");
-    private static final FrameType PLAN = new FrameType(120, "federation.plan");
-    private static final FrameType CHECK = new FrameType(121, "federation.check");
-    private static final FrameType BREAKER = new FrameType(122, "federation.breaker");
 
     private record Report(Member from, List<LinkStatus> links) {}
 
@@ -47,7 +43,7 @@ public final class GatewayDesk {
     private final Relay relay;
     private final Gateway gateway;
     private final Map<FrameType, UnaryOperator<byte[]>> requests =
-            Map.of(PLAN, request -> planHere(), CHECK, this::checkHere, BREAKER, this::breakerHere);
+            Map.of(FrameType.FEDERATION_PLAN, request -> planHere(), FrameType.FEDERATION_CHECK, this::checkHere, FrameType.FEDERATION_BREAKER, this::breakerHere);
     private volatile @Nullable Report report;
 
     public GatewayDesk(FederationHost host, Relay relay) {
@@ -79,7 +75,7 @@ public final class GatewayDesk {
                                         CompletableFuture.supplyAsync(
                                                 () -> handler.apply(body), cluster.workers())));
         cluster.onFrame(
-                STATUS,
+                FrameType.FEDERATION_STATUS,
                 (from, bytes, offset, length) ->
                         report =
                                 new Report(
@@ -100,7 +96,7 @@ public final class GatewayDesk {
                                                         link -> write(out, link)));
                         cluster.members().stream()
                                 .filter(member -> !member.equals(cluster.self()))
-                                .forEach(member -> cluster.send(member, Lane.BULK, STATUS, links));
+                                .forEach(member -> cluster.send(member, Lane.BULK, FrameType.FEDERATION_STATUS, links));
                     }
                 });
     }
@@ -140,12 +136,12 @@ public final class GatewayDesk {
 
     public FederationPlan plan() {
         return PlanForm.read(
-                Fields.of(Json.parse(ask(relay.election.other(), PLAN, Records.EMPTY))));
+                Fields.of(Json.parse(ask(relay.election.other(), FrameType.FEDERATION_PLAN, Records.EMPTY))));
     }
 
     /** Throws if a rule could circle. */
     public void check(FederationRule rule) {
-        ask(relay.election.other(), CHECK, Records.write(out -> RuleFormat.write(out, rule)));
+        ask(relay.election.other(), FrameType.FEDERATION_CHECK, Records.write(out -> RuleFormat.write(out, rule)));
     }
 
     /** Opens or resets a link's breaker on all gateways, so that it holds after a take-over. */
@@ -154,7 +150,7 @@ public final class GatewayDesk {
             throw MpregRequestException.notFound("link", cluster);
         }
         byte[] request = Records.write(out -> out.text(cluster).octet(open ? 1 : 0));
-        relay.gateways().forEach(member -> ask(member, BREAKER, request));
+        relay.gateways().forEach(member -> ask(member, FrameType.FEDERATION_BREAKER, request));
     }
 
     private byte[] ask(@Nullable Member member, FrameType type, byte[] request) {

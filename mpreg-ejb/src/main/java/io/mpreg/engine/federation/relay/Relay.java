@@ -36,8 +36,6 @@ public final class Relay {
     /** The kind of the catalog entry of each gateway. */
     public static final String GATEWAYS = "federation-gateway";
 
-    private static final FrameType OUTBOUND = new FrameType(116, "federation.outbound");
-    private static final FrameType ANSWER = new FrameType(117, "federation.answer");
 
     final Gateway gateway;
     final GatewayElection election;
@@ -68,7 +66,7 @@ public final class Relay {
 
     private void join(Cluster cluster) {
         cluster.onFrame(
-                OUTBOUND,
+                FrameType.FEDERATION_OUTBOUND,
                 (from, bytes, offset, length) -> {
                     BinaryReader in = Records.read(bytes, offset, length);
                     Envelope envelope = Envelope.read(in, () -> in.bytes(in.number()));
@@ -76,7 +74,7 @@ public final class Relay {
                     enqueue(envelope, () -> gateway.send(envelope, strategy));
                 });
         cluster.onFrame(
-                ANSWER,
+                FrameType.FEDERATION_ANSWER,
                 (from, bytes, offset, length) -> {
                     BinaryReader in = Records.read(bytes, offset, length);
                     Envelope envelope = Envelope.read(in, () -> in.bytes(in.number()));
@@ -132,7 +130,7 @@ public final class Relay {
                     if (other == null) {
                         gateway.send(envelope, strategy);
                     } else {
-                        SendResult result = pass(other, OUTBOUND, envelope, strategy);
+                        SendResult result = pass(other, FrameType.FEDERATION_OUTBOUND, envelope, strategy);
                         if (result != SendResult.QUEUED) {
                             gateway.stop(
                                     envelope.target(),
@@ -182,7 +180,7 @@ public final class Relay {
             host.node
                     .cluster()
                     .flatMap(cluster -> cluster.member(node))
-                    .ifPresent(member -> pass(member, ANSWER, envelope, HopStrategy.SHORTEST_PATH));
+                    .ifPresent(member -> pass(member, FrameType.FEDERATION_ANSWER, envelope, HopStrategy.SHORTEST_PATH));
             return;
         }
         try {

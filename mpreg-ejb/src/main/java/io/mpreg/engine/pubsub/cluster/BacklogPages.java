@@ -36,9 +36,9 @@ final class BacklogPages {
         this.peers = peers;
         this.backlog = backlog;
         peers.cluster.onRequest(
-                TopicFrames.BACKLOG, (from, body) -> serveBacklog(from, BacklogQuery.of(body)));
+                FrameType.TOPIC_BACKLOG, (from, body) -> serveBacklog(from, BacklogQuery.of(body)));
         peers.cluster.onRequest(
-                TopicFrames.LATEST,
+                FrameType.TOPIC_LATEST,
                 (from, body) -> {
                     BacklogQuery query = BacklogQuery.of(body);
                     long end = Math.min(query.end(), backlog.end());

@@ -1,5 +1,6 @@
 package io.mpreg.engine.pubsub.cluster;
 
+import io.mpreg.engine.cluster.spi.FrameType;
 import io.mpreg.api.MpregSystem;
 import io.mpreg.api.route.Explanation;
 import io.mpreg.engine.cluster.spi.Member;
@@ -31,7 +32,7 @@ final class ClusterExplainer {
         this.router = router;
         this.interests = interests;
         peers.cluster.onRequest(
-                TopicFrames.EXPLAIN,
+                FrameType.TOPIC_EXPLAIN,
                 (from, body) ->
                         CompletableFuture.supplyAsync(
                                 () ->
@@ -83,7 +84,7 @@ final class ClusterExplainer {
                         member ->
                                 answers.put(
                                         member,
-                                        peers.ask(member, TopicFrames.EXPLAIN, query.toBytes())
+                                        peers.ask(member, FrameType.TOPIC_EXPLAIN, query.toBytes())
                                                 .thenApply(ExplainQuery::lines)));
         answers.values().forEach(peers::await);
         Explanation here = local(query);

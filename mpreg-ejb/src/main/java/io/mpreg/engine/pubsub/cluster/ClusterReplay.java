@@ -1,5 +1,6 @@
 package io.mpreg.engine.pubsub.cluster;
 
+import io.mpreg.engine.cluster.spi.FrameType;
 import io.mpreg.api.topic.SubscriptionSpec;
 import io.mpreg.engine.cluster.spi.Member;
 import io.mpreg.engine.pubsub.backlog.BacklogReplay;
@@ -103,7 +104,7 @@ final class ClusterReplay {
                         done ->
                                 pages.fetch(
                                         members,
-                                        TopicFrames.BACKLOG,
+                                        FrameType.TOPIC_BACKLOG,
                                         query,
                                         peer -> peer.replaying.remove(id)))
                 .thenAcceptAsync(

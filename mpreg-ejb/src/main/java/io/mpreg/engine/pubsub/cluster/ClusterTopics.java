@@ -1,5 +1,6 @@
 package io.mpreg.engine.pubsub.cluster;
 
+import io.mpreg.engine.cluster.spi.FrameType;
 import io.mpreg.api.Guarantee;
 import io.mpreg.api.route.Explanation;
 import io.mpreg.api.topic.SubscriptionSpec;
@@ -82,7 +83,7 @@ public final class ClusterTopics implements ClusterRouting, OtherNodes, AutoClos
         early = new EarlyReplays(peers);
         explainer = new ClusterExplainer(peers, router, interests);
         cluster.onRequest(
-                TopicFrames.DRAIN,
+                FrameType.TOPIC_DRAIN,
                 (from, body) -> {
                     // Lets a publication that has begun reach the links of all its nodes.
                     local.shared().sequencer.exclusively(() -> {});
@@ -126,7 +127,7 @@ public final class ClusterTopics implements ClusterRouting, OtherNodes, AutoClos
         BacklogQuery query =
                 BacklogQuery.first(new PatternSet(List.of(pattern)), Map.of(), limit, 0);
         CompletableFuture<List<RetainedMessage>> fetched =
-                pages.fetch(peers.others(), TopicFrames.LATEST, query, silent -> {});
+                pages.fetch(peers.others(), FrameType.TOPIC_LATEST, query, silent -> {});
         peers.await(fetched);
         List<RetainedMessage> all = new ArrayList<>(fetched.join());
         pages.latest(query, Long.MAX_VALUE)

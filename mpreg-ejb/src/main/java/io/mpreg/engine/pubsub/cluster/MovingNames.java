@@ -1,5 +1,6 @@
 package io.mpreg.engine.pubsub.cluster;
 
+import io.mpreg.engine.cluster.spi.FrameType;
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.concurrent.Futures;
@@ -79,7 +80,7 @@ public final class MovingNames implements NameWatcher {
         this.persistent = new PersistentNames(peers, registry, new CatalogCopies());
         names.watch(this);
         peers.cluster.catalog().watch(NameClaim.KIND, this::claimed);
-        peers.answer(TopicFrames.NAME_ADOPT, this::adopt);
+        peers.answer(FrameType.NAME_ADOPT, this::adopt);
         persistent.start();
     }
 
@@ -288,7 +289,7 @@ public final class MovingNames implements NameWatcher {
                                             peers.cluster.ask(
                                                     heir,
                                                     Lane.BULK,
-                                                    TopicFrames.NAME_ADOPT,
+                                                    FrameType.NAME_ADOPT,
                                                     request,
                                                     HAND_OVER_TIME)));
         }

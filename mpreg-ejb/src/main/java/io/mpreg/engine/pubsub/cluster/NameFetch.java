@@ -65,7 +65,7 @@ final class NameFetch {
                                 peers.cluster.ask(
                                         source,
                                         Lane.BULK,
-                                        TopicFrames.NAME_OFFER,
+                                        FrameType.NAME_OFFER,
                                         request,
                                         OFFER_TIME))
                 .thenCompose(
@@ -81,7 +81,7 @@ final class NameFetch {
                         peers::execute)
                 .whenComplete((replayed, failure) -> discard())
                 .thenCompose(
-                        replayed -> ask(TopicFrames.NAME_TAKEN, 0).thenApply(gone -> replayed));
+                        replayed -> ask(FrameType.NAME_TAKEN, 0).thenApply(gone -> replayed));
     }
 
     private CompletableFuture<byte[]> ask(FrameType type, long position) {
@@ -92,7 +92,7 @@ final class NameFetch {
     }
 
     private CompletableFuture<Void> pages(long first) {
-        return ask(TopicFrames.NAME_PAGE, first).thenComposeAsync(this::received, peers::execute);
+        return ask(FrameType.NAME_PAGE, first).thenComposeAsync(this::received, peers::execute);
     }
 
     private CompletableFuture<Void> received(byte[] page) {

@@ -1,5 +1,6 @@
 package io.mpreg.engine.pubsub.cluster;
 
+import io.mpreg.engine.cluster.spi.FrameType;
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.engine.pubsub.buffer.PersistentMessages;
@@ -50,13 +51,13 @@ final class NameOffers {
         this.names = names;
         this.claims = claims;
         this.announce = announce;
-        peers.answer(TopicFrames.NAME_OFFER, in -> offer(in.text(), NameClaim.read(in)));
+        peers.answer(FrameType.NAME_OFFER, in -> offer(in.text(), NameClaim.read(in)));
         peers.answer(
-                TopicFrames.NAME_PAGE,
+                FrameType.NAME_PAGE,
                 in ->
                         CompletableFuture.completedFuture(
                                 page(find(in.text(), in.number()), (int) in.number())));
-        peers.answer(TopicFrames.NAME_TAKEN, in -> taken(in.text(), in.number()));
+        peers.answer(FrameType.NAME_TAKEN, in -> taken(in.text(), in.number()));
     }
 
     /** Withdraws the offer of a name that has a new listener or other messages. */

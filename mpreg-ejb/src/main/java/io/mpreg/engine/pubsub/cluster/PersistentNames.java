@@ -1,5 +1,6 @@
 package io.mpreg.engine.pubsub.cluster;
 
+import io.mpreg.engine.cluster.spi.FrameType;
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.concurrent.Futures;
@@ -399,7 +400,7 @@ final class PersistentNames {
                 heir.equals(peers.self)
                         ? CompletableFuture.completedFuture(TopicFrames.fields(name.holder.terms()))
                                 .thenComposeAsync(copies::adopt, peers::execute)
-                        : peers.ask(heir, TopicFrames.NAME_ADOPT, name.holder.terms());
+                        : peers.ask(heir, FrameType.NAME_ADOPT, name.holder.terms());
         return heirs.hasNext()
                 ? adopted.exceptionallyCompose(refused -> adopt(name, heirs))
                 : adopted;

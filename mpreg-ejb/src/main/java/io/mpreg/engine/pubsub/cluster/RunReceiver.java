@@ -1,5 +1,6 @@
 package io.mpreg.engine.pubsub.cluster;
 
+import io.mpreg.engine.cluster.spi.FrameType;
 import io.mpreg.api.Guarantee;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.MpregSystem;
@@ -62,15 +63,15 @@ final class RunReceiver {
         this.relay = relay;
         this.interests = interests;
         peers.cluster.onFrame(
-                TopicFrames.RUN,
+                FrameType.TOPIC_BATCH,
                 (from, bytes, offset, length) ->
                         receive(peers.of(from), bytes, offset, length, false));
         peers.cluster.onFrame(
-                TopicFrames.STORED_RUN,
+                FrameType.TOPIC_STORED_BATCH,
                 (from, bytes, offset, length) ->
                         receive(peers.of(from), bytes, offset, length, true));
         peers.cluster.onFrame(
-                TopicFrames.CREDIT,
+                FrameType.TOPIC_CREDIT,
                 (from, bytes, offset, length) ->
                         peers.of(from)
                                 .link
@@ -135,7 +136,7 @@ final class RunReceiver {
                     peers.cluster.send(
                             from.member,
                             Lane.CONTROL,
-                            TopicFrames.CREDIT,
+                            FrameType.TOPIC_CREDIT,
                             TopicFrames.body(out -> out.number(run.position())));
                 }
             }

@@ -144,7 +144,7 @@ final class TopicLink {
     private void finishRun() {
         Run run =
                 new Run(
-                        stored ? TopicFrames.STORED_RUN : TopicFrames.RUN,
+                        stored ? FrameType.TOPIC_STORED_BATCH : FrameType.TOPIC_BATCH,
                         writer.finish(),
                         messages);
         messages = 0;
@@ -256,7 +256,7 @@ final class TopicLink {
             peers.cluster.send(
                     to,
                     Lane.MESSAGES,
-                    TopicFrames.RUN,
+                    FrameType.TOPIC_BATCH,
                     RunWriter.stamp(new RunWriter().finish(), peers.clock.millis(), asked));
         }
     }

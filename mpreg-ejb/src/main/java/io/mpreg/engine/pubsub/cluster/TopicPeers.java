@@ -104,7 +104,7 @@ final class TopicPeers {
                                         cluster.ask(
                                                         member,
                                                         Lane.MESSAGES,
-                                                        TopicFrames.DRAIN,
+                                                        FrameType.TOPIC_DRAIN,
                                                         new byte[0],
                                                         patience)
                                                 .thenCompose(drained -> of(member).handled())

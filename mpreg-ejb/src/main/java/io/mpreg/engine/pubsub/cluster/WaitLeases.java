@@ -1,5 +1,6 @@
 package io.mpreg.engine.pubsub.cluster;
 
+import io.mpreg.engine.cluster.spi.FrameType;
 import io.mpreg.api.MpregSystem;
 import io.mpreg.engine.cluster.spi.Lane;
 import io.mpreg.engine.cluster.spi.Member;
@@ -48,7 +49,7 @@ final class WaitLeases {
     WaitLeases(TopicPeers peers) {
         this.peers = peers;
         peers.cluster.onRequest(
-                TopicFrames.WAITS,
+                FrameType.TOPIC_WAITS,
                 (from, body) -> {
                     apply(from, WaitList.of(body));
                     return CompletableFuture.completedFuture(new byte[0]);
@@ -106,7 +107,7 @@ final class WaitLeases {
                                                 peers.cluster.ask(
                                                         member,
                                                         Lane.CONTROL,
-                                                        TopicFrames.WAITS,
+                                                        FrameType.TOPIC_WAITS,
                                                         body,
                                                         RENEWAL))
                                 .toArray(CompletableFuture[]::new))

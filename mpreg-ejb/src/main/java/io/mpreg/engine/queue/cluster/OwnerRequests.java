@@ -1,5 +1,6 @@
 package io.mpreg.engine.queue.cluster;
 
+import io.mpreg.engine.cluster.spi.FrameType;
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.codec.Codecs;
@@ -62,7 +63,7 @@ public final class OwnerRequests {
         this.handler = handler;
         context.cluster()
                 .onRequest(
-                        OwnerFrames.OPERATION,
+                        FrameType.QUEUE_OPERATION,
                         (from, request) ->
                                 CompletableFuture.completedFuture(request)
                                         .thenComposeAsync(this::answer, context::execute)
@@ -155,7 +156,7 @@ public final class OwnerRequests {
         Duration limit =
                 call.argument instanceof RedriveSpec ? Duration.ofDays(1) : Duration.ofMinutes(1);
         return context.cluster()
-                .ask(owner, Lane.MESSAGES, OwnerFrames.OPERATION, request, limit)
+                .ask(owner, Lane.MESSAGES, FrameType.QUEUE_OPERATION, request, limit)
                 .thenApply(
                         reply -> {
                             BinaryReader in = OwnerFrames.read(reply);

@@ -1,10 +1,10 @@
 package io.mpreg.engine.registry.member;
 
+import io.mpreg.engine.cluster.spi.FrameType;
 import io.mpreg.engine.cluster.spi.Member;
 import io.mpreg.engine.consensus.spi.ReplicaCodec;
 import io.mpreg.engine.registry.state.Delta;
 import io.mpreg.engine.registry.state.Lineage;
-import io.mpreg.engine.registry.state.RegistryFrames;
 import io.mpreg.engine.registry.state.Renewal;
 import java.lang.System.Logger;
 import java.time.Duration;
@@ -161,7 +161,7 @@ final class LeaderFollower {
         asking = renewal;
         context.ask(
                         to.member,
-                        RegistryFrames.RENEW,
+                        FrameType.REGISTRY_RENEW,
                         renewal.toBytes(),
                         synced ? ANSWER : FIRST_ANSWER)
                 .whenComplete(

@@ -177,7 +177,7 @@ public final class RegistryContext {
                                                     MpregException.of(
                                                             ErrorCode.TIMED_OUT,
                                                             "request '"
-                                                                    + type.name()
+                                                                    + type
                                                                     + "' took too long; try again")));
             reply.whenComplete((body, failure) -> timer.cancel());
         } else {

@@ -1,5 +1,6 @@
 package io.mpreg.engine.registry.member;
 
+import io.mpreg.engine.cluster.spi.FrameType;
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.concurrent.Futures;
@@ -12,7 +13,6 @@ import io.mpreg.engine.registry.spi.Registry;
 import io.mpreg.engine.registry.state.DefinitionKey;
 import io.mpreg.engine.registry.state.Lineage;
 import io.mpreg.engine.registry.state.Proposal;
-import io.mpreg.engine.registry.state.RegistryFrames;
 import io.mpreg.engine.registry.state.Renewal;
 import io.mpreg.engine.time.Timers.Timer;
 import io.mpreg.wire.text.LogText;
@@ -202,7 +202,7 @@ public final class RegistryMember {
     CompletableFuture<Proposal.Outcome> propose(Member leader, Proposal proposal) {
         return context.ask(
                         leader,
-                        RegistryFrames.PROPOSE,
+                        FrameType.REGISTRY_PROPOSE,
                         ReplicaCodec.write(
                                 out ->
                                         proposal.write(

@@ -1,7 +1,7 @@
 package io.mpreg.engine.registry.member;
 
+import io.mpreg.engine.cluster.spi.FrameType;
 import io.mpreg.engine.cluster.spi.Member;
-import io.mpreg.engine.registry.state.RegistryFrames;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -22,7 +22,7 @@ public final class RegistryRepair {
         this.member = member;
         this.context = member.context;
         context.onRequest(
-                RegistryFrames.RECOVER,
+                FrameType.REGISTRY_RECOVER,
                 (from, request) -> {
                     CompletableFuture<Boolean> turn = new CompletableFuture<>();
                     CompletableFuture<byte[]> reply =
@@ -58,7 +58,7 @@ public final class RegistryRepair {
      * current.
      */
     public CompletableFuture<?> recover() {
-        return source().map(best -> context.ask(best, RegistryFrames.RECOVER, new byte[0], ANSWER))
+        return source().map(best -> context.ask(best, FrameType.REGISTRY_RECOVER, new byte[0], ANSWER))
                 .orElseGet(() -> CompletableFuture.completedFuture(new byte[0]))
                 .thenCompose(
                         begun ->

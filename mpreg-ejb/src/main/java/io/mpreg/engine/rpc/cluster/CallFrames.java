@@ -22,10 +22,6 @@ import org.jspecify.annotations.Nullable;
  * the attempt. A later version may append fields.
  */
 final class CallFrames {
-    static final FrameType INVOKE = new FrameType(32, "rpc.invoke");
-    static final FrameType END = new FrameType(33, "rpc.end");
-    static final FrameType CANCEL = new FrameType(34, "rpc.cancel");
-    static final FrameType PROGRESS = new FrameType(35, "rpc.progress");
 
     private static final int REPEATABLE = 1;
     private static final int ACCEPTS_CACHED = 2;

@@ -1,5 +1,6 @@
 package io.mpreg.engine.rpc.cluster;
 
+import io.mpreg.engine.cluster.spi.FrameType;
 import io.mpreg.engine.cluster.Cluster;
 import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.queue.QueueLeaders;
@@ -51,7 +52,7 @@ public final class ClusterRpc {
         requests = new RemoteRequests(host, cluster, durable, replicated);
         triggers.yieldTo(functions::isProvidedElsewhere);
         open.nameNodeInIds();
-        cluster.onRequest(RequestQuery.TYPE, new QueryAnswers(open, durable::own, answering));
+        cluster.onRequest(FrameType.CALL_QUERY, new QueryAnswers(open, durable::own, answering));
     }
 
     public FunctionCatalog functions() {

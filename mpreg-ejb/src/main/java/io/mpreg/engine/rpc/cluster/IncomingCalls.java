@@ -62,8 +62,8 @@ final class IncomingCalls {
         this.sender = sender;
         this.providers = providers;
         this.cache = cache;
-        cluster.onFrame(CallFrames.INVOKE, this::invoked);
-        cluster.onFrame(CallFrames.CANCEL, this::cancelled);
+        cluster.onFrame(FrameType.CALL_INVOKE, this::invoked);
+        cluster.onFrame(FrameType.CALL_CANCEL, this::cancelled);
         cluster.onLost(this::lost);
     }
 
@@ -113,7 +113,7 @@ final class IncomingCalls {
     private void refuse(Key key, AttemptEnd end) {
         refused.increment();
         sender.trySend(
-                key.caller(), CallFrames.END, new CallFrames.End(key.number(), 0, end).write());
+                key.caller(), FrameType.CALL_END, new CallFrames.End(key.number(), 0, end).write());
     }
 
     /* The caller's node records the rest of the call. */
@@ -153,7 +153,7 @@ final class IncomingCalls {
                 // The member may still be there, unaware of the loss.
                 sender.trySend(
                         member,
-                        CallFrames.END,
+                        FrameType.CALL_END,
                         new CallFrames.End(
                                         call.key.number(),
                                         0,
@@ -228,7 +228,7 @@ final class IncomingCalls {
         public void progressed(double percent, String step) {
             sender.trySend(
                     key.caller(),
-                    CallFrames.PROGRESS,
+                    FrameType.CALL_PROGRESS,
                     new CallFrames.Progress(key.number(), percent, step).write());
         }
 
@@ -249,7 +249,7 @@ final class IncomingCalls {
 
         @Override
         public FrameType type() {
-            return CallFrames.END;
+            return FrameType.CALL_END;
         }
 
         @Override

@@ -31,8 +31,8 @@ final class OutgoingCalls {
     OutgoingCalls(Cluster cluster, CallSender sender, Clock clock) {
         this.sender = sender;
         this.clock = clock;
-        cluster.onFrame(CallFrames.END, this::ended);
-        cluster.onFrame(CallFrames.PROGRESS, this::progressed);
+        cluster.onFrame(FrameType.CALL_END, this::ended);
+        cluster.onFrame(FrameType.CALL_PROGRESS, this::progressed);
         cluster.onLost(this::lost);
     }
 
@@ -94,7 +94,7 @@ final class OutgoingCalls {
 
         @Override
         public FrameType type() {
-            return CallFrames.INVOKE;
+            return FrameType.CALL_INVOKE;
         }
 
         @Override
@@ -164,7 +164,7 @@ final class OutgoingCalls {
     private record Cancel(long number) implements CallSender.Frame {
         @Override
         public FrameType type() {
-            return CallFrames.CANCEL;
+            return FrameType.CALL_CANCEL;
         }
 
         @Override

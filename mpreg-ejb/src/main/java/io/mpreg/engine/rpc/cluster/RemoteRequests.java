@@ -1,5 +1,6 @@
 package io.mpreg.engine.rpc.cluster;
 
+import io.mpreg.engine.cluster.spi.FrameType;
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.rpc.CommandProgress;
@@ -270,7 +271,7 @@ public final class RemoteRequests {
     }
 
     private CompletableFuture<Fields> ask(Member member, RequestQuery query, Duration time) {
-        return cluster.ask(member, Lane.CALLS, RequestQuery.TYPE, query.write(), time)
+        return cluster.ask(member, Lane.CALLS, FrameType.CALL_QUERY, query.write(), time)
                 .thenApply(RequestQuery::object);
     }
 

@@ -39,8 +39,6 @@ import java.util.concurrent.Executor;
  * <p><b>Threads.</b> Thread-safe; no method blocks.
  */
 final class ReplicatedCalls implements CallStore {
-    private static final FrameType STORE = new FrameType(110, "replicated request");
-    private static final FrameType QUERY = new FrameType(111, "query of a replicated request");
     private static final Duration PATIENCE = Duration.ofSeconds(15);
     private static final Duration PAUSE = Duration.ofMillis(100);
 
@@ -72,9 +70,9 @@ final class ReplicatedCalls implements CallStore {
         keeper = new CallKeeper(cluster, leaders, kept.services());
         handlers =
                 Map.of(
-                        STORE,
+                        FrameType.REPLICATED_CALL_STORE,
                         (from, body) -> store(body),
-                        QUERY,
+                        FrameType.REPLICATED_CALL_QUERY,
                         new QueryAnswers(kept.services().requests(), () -> keeper.calls(1), own));
         handlers.forEach(cluster::onRequest);
         if (replicas > 1) {
@@ -99,7 +97,7 @@ final class ReplicatedCalls implements CallStore {
             throw host.memory().refusal("request '" + id + "'");
         }
         return ask(
-                        STORE,
+                        FrameType.REPLICATED_CALL_STORE,
                         new BinaryWriter()
                                 .begin(0)
                                 .octet(replicas)
@@ -120,7 +118,7 @@ final class ReplicatedCalls implements CallStore {
 
     private CompletableFuture<RpcResult> result(
             String id, ClientContext caller, Duration timeout, Duration patience) {
-        return ask(QUERY, new RequestQuery(RequestQuery.Kind.AWAIT, id, caller).write(), patience)
+        return ask(FrameType.REPLICATED_CALL_QUERY, new RequestQuery(RequestQuery.Kind.AWAIT, id, caller).write(), patience)
                 .handle(
                         (answer, failure) -> {
                             if (failure == null) {
@@ -135,7 +133,7 @@ final class ReplicatedCalls implements CallStore {
     /** Yields the keeper's answer; an empty one if the cluster has no replicated requests. */
     CompletableFuture<Fields> query(RequestQuery query) {
         return leaders.isReplicated(CallQueues.REPLICATED)
-                ? ask(QUERY, query.write(), PATIENCE)
+                ? ask(FrameType.REPLICATED_CALL_QUERY, query.write(), PATIENCE)
                 : CompletableFuture.completedFuture(new Fields(Map.of()));
     }
 

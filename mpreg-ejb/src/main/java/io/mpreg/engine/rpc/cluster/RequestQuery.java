@@ -23,7 +23,6 @@ import java.util.Map;
  * @param digest the digest of a durable request that is repeated; otherwise empty
  */
 record RequestQuery(Kind kind, String id, Caller caller, String digest) {
-    static final FrameType TYPE = new FrameType(36, "rpc.query");
 
     /** The questions; their names are part of the protocol. */
     enum Kind {

@@ -35,8 +35,6 @@ import java.util.function.Function;
  * <p><b>Threads.</b> Stateless. It runs on workers, because closing a channel may block.
  */
 public final class SessionDirectory {
-    private static final FrameType LIST = new FrameType(48, "session.list");
-    private static final FrameType END = new FrameType(49, "session.end");
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
     private static final int DEFAULT_LIMIT = 1000;
 
@@ -51,8 +49,8 @@ public final class SessionDirectory {
 
     /** Answers the queries of other nodes from now on. */
     public static void serve(SessionHost host, Cluster cluster) {
-        serve(host, cluster, LIST, query -> listHere(host, query));
-        serve(host, cluster, END, query -> endHere(host, query));
+        serve(host, cluster, FrameType.SESSION_LIST, query -> listHere(host, query));
+        serve(host, cluster, FrameType.SESSION_END, query -> endHere(host, query));
     }
 
     private static void serve(
@@ -72,7 +70,7 @@ public final class SessionDirectory {
                         fields.has("user")
                                 ? Map.of("limit", limit, "user", fields.text("user", ""))
                                 : Map.of("limit", limit));
-        Answers answers = withOthers(listHere(session.host(), query), session, LIST, query);
+        Answers answers = withOthers(listHere(session.host(), query), session, FrameType.SESSION_LIST, query);
         List<?> oldest =
                 answers.given().stream()
                         .flatMap(answer -> answer.objects("sessions").stream())
@@ -108,7 +106,7 @@ public final class SessionDirectory {
         Answers answers =
                 single && here.whole("total") > 0
                         ? new Answers(List.of(here), List.of())
-                        : withOthers(here, session, END, query);
+                        : withOthers(here, session, FrameType.SESSION_END, query);
         if (single && answers.total() == 0) {
             throw answers.unanswered().isEmpty()
                     ? MpregRequestException.notFound("session", id)

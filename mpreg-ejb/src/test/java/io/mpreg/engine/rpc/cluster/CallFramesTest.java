@@ -87,11 +87,11 @@ class CallFramesTest {
                 .isEqualTo(new AttemptEnd.Raised("m"));
         assertThat(
                         List.of(
-                                CallFrames.INVOKE,
-                                CallFrames.END,
-                                CallFrames.CANCEL,
-                                CallFrames.PROGRESS,
-                                RequestQuery.TYPE))
+                                FrameType.CALL_INVOKE,
+                                FrameType.CALL_END,
+                                FrameType.CALL_CANCEL,
+                                FrameType.CALL_PROGRESS,
+                                FrameType.CALL_QUERY))
                 .extracting(FrameType::code)
                 .containsExactly(32, 33, 34, 35, 36);
     }

@@ -16,28 +16,11 @@ import java.util.function.Consumer;
  * list of several records has an end mark.
  */
 public final class TopicFrames {
-    /** A run of records that can be handled without waiting. */
-    public static final FrameType RUN = new FrameType(16, "topic run");
 
-    /** A run with guaranteed messages, which may wait for a store. */
-    public static final FrameType STORED_RUN = new FrameType(17, "stored topic run");
 
-    /** The position up to which runs have been handled. */
-    public static final FrameType CREDIT = new FrameType(18, "topic credit");
 
-    public static final FrameType BACKLOG = new FrameType(19, "backlog");
-    public static final FrameType LATEST = new FrameType(20, "latest");
-    public static final FrameType EXPLAIN = new FrameType(21, "explain");
-    public static final FrameType WAITS = new FrameType(22, "event waits");
 
-    /** The request of a stopping node, answered behind the messages that wait for it. */
-    public static final FrameType DRAIN = new FrameType(23, "topic drain");
 
-    // The steps by which a durable name moves.
-    public static final FrameType NAME_OFFER = new FrameType(106, "offer of a durable name");
-    public static final FrameType NAME_PAGE = new FrameType(107, "page of a durable name");
-    public static final FrameType NAME_TAKEN = new FrameType(108, "taken durable name");
-    public static final FrameType NAME_ADOPT = new FrameType(109, "adoption of a durable name");
 
     /** The time that a node has to answer a question. */
     public static final Duration ANSWER_TIME = Duration.ofSeconds(5);

@@ -1,5 +1,6 @@
 package io.mpreg.engine.queue.cluster.consume;
 
+import io.mpreg.engine.cluster.spi.FrameType;
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.engine.cluster.spi.Member;
@@ -31,7 +32,7 @@ final class OwnerLink {
     OwnerLink(OwnerContext context, Member owner, AtomicLong numbers) {
         this.owner = owner;
         this.numbers = numbers;
-        this.channel = new ConsumerChannel(context, owner, OwnerFrames.TO_OWNER);
+        this.channel = new ConsumerChannel(context, owner, FrameType.QUEUE_TO_OWNER);
     }
 
     /** Sends an entry that needs no answer. */

@@ -1,5 +1,6 @@
 package io.mpreg.engine.queue.cluster.consume;
 
+import io.mpreg.engine.cluster.spi.FrameType;
 import io.mpreg.api.MpregException;
 import io.mpreg.engine.cluster.Cluster;
 import io.mpreg.engine.cluster.spi.Member;
@@ -50,11 +51,11 @@ public final class RoamingConsumers {
         this.numbers = new AtomicLong(cluster.self().incarnation() >>> 24);
         this.rollCalls = new RollCalls(context, directory, this::seats);
         cluster.onFrame(
-                OwnerFrames.TO_OWNER,
+                FrameType.QUEUE_TO_OWNER,
                 (from, bytes, at, length) ->
                         served(from).received(Arrays.copyOfRange(bytes, at, at + length)));
         cluster.onFrame(
-                OwnerFrames.TO_CONSUMERS,
+                FrameType.QUEUE_TO_CONSUMERS,
                 (from, bytes, at, length) ->
                         context.shared()
                                 .batches

@@ -1,5 +1,6 @@
 package io.mpreg.engine.queue.cluster.consume;
 
+import io.mpreg.engine.cluster.spi.FrameType;
 import io.mpreg.engine.cluster.Cluster;
 import io.mpreg.engine.cluster.spi.Lane;
 import io.mpreg.engine.cluster.spi.Member;
@@ -89,7 +90,7 @@ final class RollCalls {
         this.loop = new StepLoop(context, this::step);
         this.recovered = new ConcurrentLinkedQueue<>(context.host().allOwn());
         met.add(cluster.self().node());
-        cluster.onRequest(OwnerFrames.ROLL_CALL, this::answer);
+        cluster.onRequest(FrameType.QUEUE_ROLL_CALL, this::answer);
         cluster.onFirstPeers(this::meet);
         cluster.onJoined(member -> meet());
         context.shared().watchTakeOvers(this::begin);
@@ -201,7 +202,7 @@ final class RollCalls {
         Duration limit = context.settings().ownerWait();
         // A failure needs no handling, because the question is repeated.
         var unused =
-                cluster.ask(member, Lane.MESSAGES, OwnerFrames.ROLL_CALL, question, limit)
+                cluster.ask(member, Lane.MESSAGES, FrameType.QUEUE_ROLL_CALL, question, limit)
                         .thenAccept(
                                 answer -> {
                                     BinaryReader in = OwnerFrames.read(answer);

@@ -1,5 +1,6 @@
 package io.mpreg.engine.queue.cluster.consume;
 
+import io.mpreg.engine.cluster.spi.FrameType;
 import io.mpreg.api.codec.Codecs;
 import io.mpreg.api.queue.ConsumerSpec;
 import io.mpreg.api.queue.Refusal;
@@ -52,7 +53,7 @@ final class ServedMember {
         this.context = context;
         this.directory = directory;
         this.dropped = dropped;
-        this.channel = new ConsumerChannel(context, member, OwnerFrames.TO_CONSUMERS);
+        this.channel = new ConsumerChannel(context, member, FrameType.QUEUE_TO_CONSUMERS);
         this.serial = context.serial();
     }
 

@@ -1,5 +1,6 @@
 package io.mpreg.engine.queue.cluster.move;
 
+import io.mpreg.engine.cluster.spi.FrameType;
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.Ulid;
@@ -45,7 +46,7 @@ final class QueueArrivals {
         this.keeper = keeper;
         this.context = context;
         this.directory = directory;
-        context.cluster().onRequest(OwnerFrames.TRANSFER, this::receive);
+        context.cluster().onRequest(FrameType.QUEUE_TRANSFER, this::receive);
         context.cluster().onLost(member -> context.execute(this::tidy));
     }
 

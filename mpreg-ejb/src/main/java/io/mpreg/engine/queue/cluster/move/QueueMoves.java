@@ -1,5 +1,6 @@
 package io.mpreg.engine.queue.cluster.move;
 
+import io.mpreg.engine.cluster.spi.FrameType;
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.engine.cluster.spi.Lane;
@@ -214,7 +215,7 @@ public final class QueueMoves {
             return arrivals.receive(to, batch);
         }
         CompletableFuture<byte[]> answer =
-                context.cluster().ask(to, Lane.BULK, OwnerFrames.TRANSFER, batch, ANSWER);
+                context.cluster().ask(to, Lane.BULK, FrameType.QUEUE_TRANSFER, batch, ANSWER);
         MpregException unsent = OwnerFrames.failureOf(answer);
         boolean full =
                 unsent != null

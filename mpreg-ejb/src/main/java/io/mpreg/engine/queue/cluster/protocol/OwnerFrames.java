@@ -19,12 +19,6 @@ import org.jspecify.annotations.Nullable;
 /** The types of the frames about queues, and their common fields. */
 public final class OwnerFrames {
 
-    public static final FrameType OPERATION = new FrameType(59, "queue operation");
-    public static final FrameType SENDS = new FrameType(60, "send to a queue");
-    public static final FrameType TO_OWNER = new FrameType(61, "requests of consumers");
-    public static final FrameType TO_CONSUMERS = new FrameType(62, "deliveries");
-    public static final FrameType TRANSFER = new FrameType(63, "move a queue");
-    public static final FrameType ROLL_CALL = new FrameType(129, "consumers of queues");
 
     private OwnerFrames() {}
 

@@ -1,5 +1,6 @@
 package io.mpreg.engine.queue.cluster.send;
 
+import io.mpreg.engine.cluster.spi.FrameType;
 import io.mpreg.api.ErrorCode;
 import io.mpreg.concurrent.SerialExecutor;
 import io.mpreg.engine.cluster.spi.Lane;
@@ -30,7 +31,7 @@ final class SendCarrier {
     SendCarrier(OwnerContext context, QueueDirectory directory) {
         this.context = context;
         this.directory = directory;
-        context.cluster().onRequest(OwnerFrames.SENDS, this::received);
+        context.cluster().onRequest(FrameType.QUEUE_SENDS, this::received);
         context.cluster().onLost(senders::remove);
     }
 
@@ -43,7 +44,7 @@ final class SendCarrier {
                 .ask(
                         owner,
                         Lane.MESSAGES,
-                        OwnerFrames.SENDS,
+                        FrameType.QUEUE_SENDS,
                         run.toBytes(context.shared().millis()),
                         ANSWER)
                 .thenApply(

@@ -139,14 +139,14 @@ class TopicFramesTest {
     void framesAndCatalogKindsKeepTheirNames() {
         assertThat(
                         List.of(
-                                TopicFrames.RUN,
-                                TopicFrames.STORED_RUN,
-                                TopicFrames.CREDIT,
-                                TopicFrames.BACKLOG,
-                                TopicFrames.LATEST,
-                                TopicFrames.EXPLAIN,
-                                TopicFrames.WAITS,
-                                TopicFrames.DRAIN))
+                                FrameType.TOPIC_BATCH,
+                                FrameType.TOPIC_STORED_BATCH,
+                                FrameType.TOPIC_CREDIT,
+                                FrameType.TOPIC_BACKLOG,
+                                FrameType.TOPIC_LATEST,
+                                FrameType.TOPIC_EXPLAIN,
+                                FrameType.TOPIC_WAITS,
+                                FrameType.TOPIC_DRAIN))
                 .extracting(FrameType::code)
                 .containsExactly(16, 17, 18, 19, 20, 21, 22, 23);
         assertThat(Demand.values())
