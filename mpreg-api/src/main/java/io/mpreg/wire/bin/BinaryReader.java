@@ -9,9 +9,12 @@ import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -57,6 +60,18 @@ public final class BinaryReader {
         if (from >= to || array[from] != MessageType.VERSION) {
             throw new BinaryException("the first byte of a frame must be " + MessageType.VERSION);
         }
+    }
+
+    /** Returns a reader at the first field of a {@link BinaryWriter#record}. */
+    public static BinaryReader record(byte[] bytes) {
+        return record(bytes, 0, bytes.length);
+    }
+
+    /** Returns a reader at the first field of a record in a range of an array. */
+    public static BinaryReader record(byte[] array, int offset, int length) {
+        BinaryReader in = new BinaryReader(array, offset, offset + length, null);
+        in.next();
+        return in;
     }
 
     /** Reads bytes that have no framing. */
@@ -237,6 +252,20 @@ public final class BinaryReader {
         byte[] bytes = Arrays.copyOfRange(in, at, at + length);
         at += length;
         return bytes;
+    }
+
+    /** Reads a length, and that many bytes. */
+    public byte[] sized() {
+        return bytes(number());
+    }
+
+    /** Reads a number, and that many items. */
+    public <T> List<T> list(Function<BinaryReader, T> each) {
+        List<T> items = new ArrayList<>();
+        for (long left = number(); left > 0; left--) {
+            items.add(each.apply(this));
+        }
+        return items;
     }
 
     /** Reads the rest of the message into a new array. */

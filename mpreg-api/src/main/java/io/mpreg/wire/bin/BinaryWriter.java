@@ -8,7 +8,9 @@ import io.mpreg.wire.json.JsonWriter;
 import io.mpreg.wire.json.Utf8;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.Map;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -46,6 +48,20 @@ public final class BinaryWriter {
         from = room;
         out = new byte[256 + room];
         clear();
+    }
+
+    /**
+     * Returns a frame of one message, which is the layout of a record in a store or between nodes.
+     */
+    public static byte[] record(Consumer<BinaryWriter> fields) {
+        return record(0, fields);
+    }
+
+    /** Returns a frame of one message of a type. */
+    public static byte[] record(int type, Consumer<BinaryWriter> fields) {
+        BinaryWriter out = new BinaryWriter().begin(type);
+        fields.accept(out);
+        return out.end().toBytes();
     }
 
     /** Begins another frame. */
@@ -228,6 +244,25 @@ public final class BinaryWriter {
             text(header.getKey()).text(header.getValue());
         }
         return this;
+    }
+
+    /** Writes bytes behind their length. */
+    public BinaryWriter sized(byte[] bytes) {
+        return number(bytes.length).rest(bytes);
+    }
+
+    /** Writes items behind their number. */
+    public <T> BinaryWriter list(Collection<T> items, BiConsumer<T, BinaryWriter> each) {
+        number(items.size());
+        for (T item : items) {
+            each.accept(item, this);
+        }
+        return this;
+    }
+
+    /** Writes a list of strings. */
+    public BinaryWriter texts(Collection<String> texts) {
+        return list(texts, (text, out) -> out.text(text));
     }
 
     /** Writes the last bytes of a message, without a length. */

@@ -3,7 +3,6 @@ package io.mpreg.ejb.session;
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.engine.cluster.Cluster;
-import io.mpreg.engine.cluster.spi.FrameBody;
 import io.mpreg.engine.cluster.spi.FrameType;
 import io.mpreg.engine.cluster.spi.Lane;
 import io.mpreg.engine.cluster.spi.Member;
@@ -55,7 +54,10 @@ public final class ClusterTickets {
         this.cluster = cluster;
         this.suffix = cluster.map(members -> "." + members.self().node()).orElse("");
         this.waiting = new Semaphore(maxWaiting);
-        cluster.ifPresent(members -> members.onRequest(FrameType.TICKET_REDEEM, (from, body) -> answer(own, body)));
+        cluster.ifPresent(
+                members ->
+                        members.onRequest(
+                                FrameType.TICKET_REDEEM, (from, body) -> answer(own, body)));
     }
 
     String issue(User user) {
@@ -93,10 +95,16 @@ public final class ClusterTickets {
             throw notChecked("too many handshakes wait for other nodes");
         }
         try {
-            byte[] question = FrameBody.write(out -> out.text(secret));
+            byte[] question = BinaryWriter.record(out -> out.text(secret));
             byte[] answer =
-                    members.await(members.ask(issuer, Lane.CONTROL, FrameType.TICKET_REDEEM, question, TIMEOUT));
-            BinaryReader in = FrameBody.read(answer);
+                    members.await(
+                            members.ask(
+                                    issuer,
+                                    Lane.CONTROL,
+                                    FrameType.TICKET_REDEEM,
+                                    question,
+                                    TIMEOUT));
+            BinaryReader in = BinaryReader.record(answer);
             return in.octet() == 0 ? Optional.empty() : Optional.of(read(in));
         } catch (CompletionException e) {
             throw notChecked("node " + issuer.node() + ", which issued it, did not answer");
@@ -113,9 +121,9 @@ public final class ClusterTickets {
     }
 
     private static CompletableFuture<byte[]> answer(Tickets<User> own, byte[] question) {
-        Optional<User> holder = own.redeem(FrameBody.read(question).text());
+        Optional<User> holder = own.redeem(BinaryReader.record(question).text());
         return CompletableFuture.completedFuture(
-                FrameBody.write(
+                BinaryWriter.record(
                         out -> {
                             out.octet(holder.isPresent() ? 1 : 0);
                             holder.ifPresent(user -> write(user, out));

@@ -1,11 +1,12 @@
 package io.mpreg.engine.cluster;
 
 import io.mpreg.engine.cluster.link.MemberRequests;
-import io.mpreg.engine.cluster.spi.FrameBody;
 import io.mpreg.engine.cluster.spi.FrameType;
 import io.mpreg.engine.cluster.spi.Lane;
 import io.mpreg.engine.cluster.spi.Member;
 import io.mpreg.engine.time.Clock;
+import io.mpreg.wire.bin.BinaryReader;
+import io.mpreg.wire.bin.BinaryWriter;
 import io.mpreg.wire.text.LogText;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -37,7 +38,7 @@ final class ClockOffsets {
                 FrameType.CLOCK_TIME,
                 (from, request) ->
                         CompletableFuture.completedFuture(
-                                FrameBody.write(out -> out.number(clock.millis()))));
+                                BinaryWriter.record(out -> out.number(clock.millis()))));
     }
 
     void add(Member member) {
@@ -65,12 +66,17 @@ final class ClockOffsets {
     private void measure(Member member) {
         long start = clock.nanos();
         var unused =
-                requests.ask(member, Lane.CONTROL, FrameType.CLOCK_TIME, new byte[0], MAX_ROUND_TRIP)
+                requests.ask(
+                                member,
+                                Lane.CONTROL,
+                                FrameType.CLOCK_TIME,
+                                new byte[0],
+                                MAX_ROUND_TRIP)
                         .thenAccept(
                                 reply ->
                                         measured(
                                                 member,
-                                                FrameBody.read(reply).number(),
+                                                BinaryReader.record(reply).number(),
                                                 Duration.ofNanos(clock.nanos() - start)));
     }
 

@@ -10,7 +10,6 @@ import io.mpreg.engine.cluster.spi.RequestHandler;
 import io.mpreg.engine.consensus.raft.ConsensusFrames;
 import io.mpreg.engine.consensus.raft.ReplicaHost;
 import io.mpreg.engine.consensus.spi.Placement;
-import io.mpreg.engine.consensus.spi.ReplicaCodec;
 import io.mpreg.engine.consensus.spi.ReplicaDisk;
 import io.mpreg.engine.consensus.spi.ReplicaId;
 import io.mpreg.engine.consensus.spi.ReplicaIdentity;
@@ -18,6 +17,7 @@ import io.mpreg.engine.consensus.spi.ReplicatedMachine;
 import io.mpreg.engine.memory.MemoryAccount;
 import io.mpreg.engine.time.Platform;
 import io.mpreg.wire.bin.BinaryReader;
+import io.mpreg.wire.bin.BinaryWriter;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -92,13 +92,13 @@ public final class ConsensusGroups implements AutoCloseable {
         onRequest(
                 FrameType.REPLICA_FOUND,
                 (from, request) -> {
-                    BinaryReader in = ReplicaCodec.read(request);
+                    BinaryReader in = BinaryReader.record(request);
                     return foundOnce(in.text(), (int) in.number());
                 });
         onRequest(
                 FrameType.REPLICA_PLACE,
                 (from, request) -> {
-                    BinaryReader in = ReplicaCodec.read(request);
+                    BinaryReader in = BinaryReader.record(request);
                     return placeHere(in.text(), Placement.read(in));
                 });
         onRequest(FrameType.REPLICA_SURVEY, (from, request) -> recovery().survey(request));
@@ -194,7 +194,7 @@ public final class ConsensusGroups implements AutoCloseable {
         return ask(
                 directory.hosts().stream().findFirst().orElse(cluster.self()),
                 FrameType.REPLICA_FOUND,
-                ReplicaCodec.write(out -> out.text(slot(name, size)).number(size)));
+                BinaryWriter.record(out -> out.text(slot(name, size)).number(size)));
     }
 
     private CompletableFuture<byte[]> foundOnce(String slot, int size) {
@@ -257,7 +257,7 @@ public final class ConsensusGroups implements AutoCloseable {
                 ask(
                         directory.leader(group).orElseThrow(() -> leaderless(group)),
                         FrameType.REPLICA_PLACE,
-                        ReplicaCodec.write(out -> placement.write(out.text(group)))));
+                        BinaryWriter.record(out -> placement.write(out.text(group)))));
     }
 
     private CompletableFuture<byte[]> placeHere(String group, Placement placement) {

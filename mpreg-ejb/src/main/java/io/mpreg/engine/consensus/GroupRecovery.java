@@ -2,10 +2,9 @@ package io.mpreg.engine.consensus;
 
 import io.mpreg.engine.cluster.spi.FrameType;
 import io.mpreg.engine.cluster.spi.Member;
-import io.mpreg.engine.consensus.raft.ConsensusFrames;
 import io.mpreg.engine.consensus.raft.RaftReplica;
-import io.mpreg.engine.consensus.spi.ReplicaCodec;
 import io.mpreg.wire.bin.BinaryReader;
+import io.mpreg.wire.bin.BinaryWriter;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -37,12 +36,12 @@ public final class GroupRecovery {
         Map<Member, RaftReplica.LogEnd> ends = new LinkedHashMap<>();
         for (Member holder : groups.directory().holders(group)) {
             BinaryReader in =
-                    ReplicaCodec.read(
+                    BinaryReader.record(
                             groups.await(
                                     groups.ask(
                                             holder,
                                             FrameType.REPLICA_SURVEY,
-                                            ReplicaCodec.write(out -> out.text(group)))));
+                                            BinaryWriter.record(out -> out.text(group)))));
             ends.put(holder, new RaftReplica.LogEnd((int) in.number(), in.number()));
         }
         return ends.entrySet().stream()
@@ -61,22 +60,22 @@ public final class GroupRecovery {
                 groups.ask(
                         survivor,
                         FrameType.REPLICA_SECEDE,
-                        ReplicaCodec.write(out -> out.text(group).text(successor))));
+                        BinaryWriter.record(out -> out.text(group).text(successor))));
         return successor;
     }
 
     CompletableFuture<byte[]> survey(byte[] request) {
-        return replicas.of(ReplicaCodec.read(request).text())
+        return replicas.of(BinaryReader.record(request).text())
                 .map(RaftReplica::end)
                 .orElseGet(() -> CompletableFuture.completedFuture(new RaftReplica.LogEnd(0, 0)))
                 .thenApply(
                         end ->
-                                ReplicaCodec.write(
+                                BinaryWriter.record(
                                         out -> out.number(end.term()).number(end.index())));
     }
 
     CompletableFuture<byte[]> secede(byte[] request) {
-        BinaryReader in = ReplicaCodec.read(request);
+        BinaryReader in = BinaryReader.record(request);
         return replicas.secede(in.text(), in.text()).thenApply(done -> new byte[0]);
     }
 }

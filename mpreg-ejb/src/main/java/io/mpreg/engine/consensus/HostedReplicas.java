@@ -14,13 +14,13 @@ import io.mpreg.engine.consensus.raft.ReplicaHost;
 import io.mpreg.engine.consensus.raft.SoleVoter;
 import io.mpreg.engine.consensus.spi.GroupStatus;
 import io.mpreg.engine.consensus.spi.MachineImage;
-import io.mpreg.engine.consensus.spi.ReplicaCodec;
 import io.mpreg.engine.consensus.spi.ReplicaDisk;
 import io.mpreg.engine.consensus.spi.ReplicaId;
 import io.mpreg.engine.consensus.spi.ReplicaIdentity;
 import io.mpreg.engine.consensus.spi.ReplicatedMachine;
 import io.mpreg.engine.time.Timers;
 import io.mpreg.wire.bin.BinaryReader;
+import io.mpreg.wire.bin.BinaryWriter;
 import java.lang.System.Logger;
 import java.time.Duration;
 import java.util.List;
@@ -72,7 +72,7 @@ final class HostedReplicas {
         cluster.onFrame(
                 host.frames().unknown(),
                 (from, bytes, offset, length) -> {
-                    BinaryReader in = ReplicaCodec.read(bytes, offset, length);
+                    BinaryReader in = BinaryReader.record(bytes, offset, length);
                     RaftReplica replica = byToken.get(in.number());
                     if (replica != null) {
                         replica.unknown(new ReplicaId(from.node(), in.number()));
@@ -81,7 +81,7 @@ final class HostedReplicas {
         cluster.onRequest(
                 host.frames().fetch(),
                 (from, request) -> {
-                    BinaryReader in = ReplicaCodec.read(request);
+                    BinaryReader in = BinaryReader.record(request);
                     RaftReplica replica =
                             Objects.requireNonNull(byToken.get(in.number()), "the replica is gone");
                     return CompletableFuture.supplyAsync(
@@ -117,7 +117,7 @@ final class HostedReplicas {
     }
 
     private void receive(Member from, byte[] bytes, int offset, int length) {
-        BinaryReader in = ReplicaCodec.read(bytes, offset, length);
+        BinaryReader in = BinaryReader.record(bytes, offset, length);
         long token = in.number();
         long sender = in.number();
         long group = in.number();
@@ -129,7 +129,7 @@ final class HostedReplicas {
                     from,
                     Lane.REPLICATION,
                     host.frames().unknown(),
-                    ReplicaCodec.write(out -> out.number(sender).number(token)));
+                    BinaryWriter.record(out -> out.number(sender).number(token)));
         }
     }
 

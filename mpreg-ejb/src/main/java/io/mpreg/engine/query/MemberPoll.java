@@ -33,7 +33,6 @@ final class MemberPoll {
 
     static final Duration TIMEOUT = Duration.ofSeconds(2);
 
-
     /** The answers of members, and the ids of those that gave none. */
     record Answers(List<Fields> given, List<String> unanswered) {
 
@@ -147,12 +146,12 @@ final class MemberPoll {
 
     static byte[] write(Fields object) {
         byte[] json = Json.write(object.fields());
-        return new BinaryWriter().begin(0).number(json.length).rest(json).end().toBytes();
+        return new BinaryWriter().begin(0).sized(json).end().toBytes();
     }
 
     static Fields read(byte[] frame) {
         BinaryReader in = new BinaryReader(frame, 0, frame.length, null);
         in.next();
-        return Fields.of(Json.parse(in.bytes(in.number())));
+        return Fields.of(Json.parse(in.sized()));
     }
 }

@@ -1,13 +1,12 @@
 package io.mpreg.engine.registry;
 
-import io.mpreg.engine.cluster.spi.FrameType;
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.NodeInfo;
 import io.mpreg.engine.cluster.Cluster;
+import io.mpreg.engine.cluster.spi.FrameType;
 import io.mpreg.engine.cluster.spi.Member;
 import io.mpreg.engine.consensus.VotingGroups;
-import io.mpreg.engine.consensus.spi.ReplicaCodec;
 import io.mpreg.engine.consensus.spi.ReplicaDisk;
 import io.mpreg.engine.journal.spi.JournalStatus;
 import io.mpreg.engine.memory.MemoryAccount;
@@ -34,6 +33,7 @@ import io.mpreg.engine.registry.voter.RegistryMachine;
 import io.mpreg.engine.time.Platform;
 import io.mpreg.engine.time.UlidSource;
 import io.mpreg.wire.bin.BinaryReader;
+import io.mpreg.wire.bin.BinaryWriter;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -117,11 +117,12 @@ public final class ClusterRegistry implements SharedRegistry, AutoCloseable {
 
     private void answerAsLeader() {
         context.onRequest(
-                FrameType.REGISTRY_RENEW, (from, request) -> leader().renew(from, Renewal.of(request)));
+                FrameType.REGISTRY_RENEW,
+                (from, request) -> leader().renew(from, Renewal.of(request)));
         context.onRequest(
                 FrameType.REGISTRY_PROPOSE,
                 (from, request) -> {
-                    BinaryReader in = ReplicaCodec.read(request);
+                    BinaryReader in = BinaryReader.record(request);
                     return leader().propose(in.number(), Proposal.read(in), request.length);
                 });
         context.onRequest(
@@ -133,10 +134,9 @@ public final class ClusterRegistry implements SharedRegistry, AutoCloseable {
                 FrameType.REGISTRY_NODES,
                 (from, request) ->
                         CompletableFuture.completedFuture(
-                                ReplicaCodec.write(
+                                BinaryWriter.record(
                                         out ->
-                                                ReplicaCodec.putList(
-                                                        out,
+                                                out.list(
                                                         leader().leased().entrySet(),
                                                         (one, to) ->
                                                                 to.text(one.getKey())
@@ -285,12 +285,13 @@ public final class ClusterRegistry implements SharedRegistry, AutoCloseable {
                                                 (reply, failure) -> {
                                                     Map<String, Long> leased = new HashMap<>();
                                                     if (failure == null) {
-                                                        ReplicaCodec.list(
-                                                                ReplicaCodec.read(reply),
-                                                                in ->
-                                                                        leased.put(
-                                                                                in.text(),
-                                                                                in.number()));
+                                                        BinaryReader.record(reply)
+                                                                .list(
+                                                                        in ->
+                                                                                leased.put(
+                                                                                        in.text(),
+                                                                                        in
+                                                                                                .number()));
                                                     }
                                                     return status(
                                                             Optional.of(leased)

@@ -9,10 +9,10 @@ import io.mpreg.api.rpc.RpcRequest;
 import io.mpreg.api.topic.SubscriptionSpec;
 import io.mpreg.engine.cluster.Cluster;
 import io.mpreg.engine.cluster.SimulatedGroup;
-import io.mpreg.engine.cluster.spi.FrameBody;
 import io.mpreg.engine.cluster.spi.Group;
 import io.mpreg.engine.cluster.spi.Member;
 import io.mpreg.wire.bin.BinaryReader;
+import io.mpreg.wire.bin.BinaryWriter;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -169,8 +169,8 @@ class RollingUpgradeTest {
     }
 
     private static byte[] withLongerRequest(byte[] frame) {
-        BinaryReader in = FrameBody.read(frame);
-        return FrameBody.write(
+        BinaryReader in = BinaryReader.record(frame);
+        return BinaryWriter.record(
                 out -> {
                     out.number(in.number()).octet(in.octet()).octet(in.octet());
                     byte[] request = withField(in.bytes(in.number()));

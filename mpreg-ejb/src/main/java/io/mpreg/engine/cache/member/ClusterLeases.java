@@ -1,8 +1,8 @@
 package io.mpreg.engine.cache.member;
 
-import io.mpreg.engine.cluster.spi.FrameType;
 import io.mpreg.api.MpregTimeoutException;
 import io.mpreg.engine.cache.region.KeyLeases;
+import io.mpreg.engine.cluster.spi.FrameType;
 import io.mpreg.engine.cluster.spi.Member;
 import java.io.DataInputStream;
 import java.io.IOException;
@@ -39,7 +39,8 @@ final class ClusterLeases {
     ClusterLeases(ClusterPeers peers) {
         this.peers = peers;
         peers.onRequest(
-                FrameType.CACHE_LEASE, (from, body) -> CacheFrames.read(body, in -> answer(from, in)));
+                FrameType.CACHE_LEASE,
+                (from, body) -> CacheFrames.read(body, in -> answer(from, in)));
     }
 
     Lease acquire(String name, Duration patience) {

@@ -1,6 +1,5 @@
 package io.mpreg.engine.cache.member;
 
-import io.mpreg.engine.cluster.spi.FrameType;
 import io.mpreg.api.Payload;
 import io.mpreg.engine.cache.cluster.PeerCluster;
 import io.mpreg.engine.cache.cluster.protocol.WriteContent;
@@ -13,6 +12,7 @@ import io.mpreg.engine.cache.region.SharedRegionState;
 import io.mpreg.engine.cache.spi.KeyRef;
 import io.mpreg.engine.cache.store.EntryAttributes;
 import io.mpreg.engine.cache.store.RegionEntry;
+import io.mpreg.engine.cluster.spi.FrameType;
 import io.mpreg.engine.time.VectorClock;
 import java.io.DataInputStream;
 import java.io.IOException;

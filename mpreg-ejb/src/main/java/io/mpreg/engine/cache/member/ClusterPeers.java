@@ -85,7 +85,12 @@ public final class ClusterPeers implements CachePeers {
             transfers = new RegionTransfers(cluster, member);
             barrier =
                     new DeliveryBarrier(
-                            () -> ask(id, FrameType.CACHE_BARRIER, CacheFrames.EMPTY, BARRIER_TIMEOUT),
+                            () ->
+                                    ask(
+                                            id,
+                                            FrameType.CACHE_BARRIER,
+                                            CacheFrames.EMPTY,
+                                            BARRIER_TIMEOUT),
                             timers);
         }
 

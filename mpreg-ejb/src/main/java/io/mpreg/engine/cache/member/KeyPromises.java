@@ -1,6 +1,5 @@
 package io.mpreg.engine.cache.member;
 
-import io.mpreg.engine.cluster.spi.FrameType;
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.engine.cache.cluster.PeerCluster;
@@ -11,6 +10,7 @@ import io.mpreg.engine.cache.region.Region;
 import io.mpreg.engine.cache.region.Regions;
 import io.mpreg.engine.cache.spi.CachePeers;
 import io.mpreg.engine.cache.spi.KeyRef;
+import io.mpreg.engine.cluster.spi.FrameType;
 import io.mpreg.engine.time.Clock;
 import io.mpreg.engine.time.VectorClock;
 import java.io.DataInputStream;

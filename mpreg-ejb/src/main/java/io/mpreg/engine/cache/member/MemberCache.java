@@ -1,6 +1,5 @@
 package io.mpreg.engine.cache.member;
 
-import io.mpreg.engine.cluster.spi.FrameType;
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.Payload;
@@ -14,6 +13,7 @@ import io.mpreg.engine.cache.region.SharedRegionState;
 import io.mpreg.engine.cache.spi.CoordinationSettings;
 import io.mpreg.engine.cache.spi.KeyRef;
 import io.mpreg.engine.cache.store.RegionEntry;
+import io.mpreg.engine.cluster.spi.FrameType;
 import io.mpreg.engine.cluster.spi.Standing;
 import io.mpreg.engine.time.Platform;
 import io.mpreg.engine.time.Timers;
@@ -234,7 +234,13 @@ public final class MemberCache implements KeyCoordination {
         byte[] body = {(byte) (votes ? 1 : 0)};
         return CompletableFuture.allOf(
                         peers.all().stream()
-                                .map(node -> peers.ask(node, FrameType.CACHE_VOTER, body, GOODBYE_TIME))
+                                .map(
+                                        node ->
+                                                peers.ask(
+                                                        node,
+                                                        FrameType.CACHE_VOTER,
+                                                        body,
+                                                        GOODBYE_TIME))
                                 .toArray(CompletableFuture<?>[]::new))
                 .exceptionally(silent -> null);
     }

@@ -1,8 +1,8 @@
 package io.mpreg.engine.cache.member;
 
-import io.mpreg.engine.cluster.spi.FrameType;
 import io.mpreg.api.Payload;
 import io.mpreg.engine.cluster.Cluster;
+import io.mpreg.engine.cluster.spi.FrameType;
 import io.mpreg.engine.cluster.spi.Lane;
 import io.mpreg.engine.cluster.spi.Member;
 import io.mpreg.engine.cluster.spi.SendResult;
@@ -55,7 +55,12 @@ final class RegionTransfers {
                             List.of(PeerPacket.of(PeerPacket.DIRECT, 0, nextPart().get())));
             result =
                     cluster.send(
-                            member, Lane.BULK, FrameType.CACHE_MESSAGES, out.array(), 0, out.size());
+                            member,
+                            Lane.BULK,
+                            FrameType.CACHE_MESSAGES,
+                            out.array(),
+                            0,
+                            out.size());
             if (result == SendResult.FULL) {
                 cluster.whenWritable(member, Lane.BULK, this::drain);
                 return;

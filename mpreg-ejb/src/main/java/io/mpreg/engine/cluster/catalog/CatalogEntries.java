@@ -60,7 +60,7 @@ final class CatalogEntries {
         kinds.forEach(
                 (kind, entries) -> {
                     out.text(kind).number(entries.size());
-                    entries.forEach((key, value) -> out.text(key).number(value.length).rest(value));
+                    entries.forEach((key, value) -> out.text(key).sized(value));
                 });
         return out;
     }
@@ -70,7 +70,7 @@ final class CatalogEntries {
         for (long kinds = in.number(); kinds > 0; kinds--) {
             String kind = in.text();
             for (long entries = in.number(); entries > 0; entries--) {
-                read.put(kind, in.text(), in.bytes(in.number()));
+                read.put(kind, in.text(), in.sized());
             }
         }
         return read;

@@ -1,11 +1,11 @@
 package io.mpreg.engine.cluster.catalog;
 
 import io.mpreg.engine.cluster.link.MemberLinks;
-import io.mpreg.engine.cluster.spi.FrameBody;
 import io.mpreg.engine.cluster.spi.FrameType;
 import io.mpreg.engine.cluster.spi.Lane;
 import io.mpreg.engine.cluster.spi.Member;
 import io.mpreg.wire.bin.BinaryReader;
+import io.mpreg.wire.bin.BinaryWriter;
 import java.util.function.BiConsumer;
 
 /**
@@ -43,13 +43,13 @@ enum CatalogFrame {
     }
 
     void send(MemberLinks links, Member to, long version) {
-        send(links, to, FrameBody.write(out -> out.number(version)));
+        send(links, to, BinaryWriter.record(out -> out.number(version)));
     }
 
     void handle(MemberLinks links, BiConsumer<Member, BinaryReader> handler) {
         links.onFrame(
                 type,
                 (from, bytes, at, length) ->
-                        handler.accept(from, FrameBody.read(bytes, at, length)));
+                        handler.accept(from, BinaryReader.record(bytes, at, length)));
     }
 }

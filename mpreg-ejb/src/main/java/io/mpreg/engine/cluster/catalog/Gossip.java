@@ -2,9 +2,9 @@ package io.mpreg.engine.cluster.catalog;
 
 import io.mpreg.engine.cluster.link.MemberLinks;
 import io.mpreg.engine.cluster.spi.ClusterSettings;
-import io.mpreg.engine.cluster.spi.FrameBody;
 import io.mpreg.engine.cluster.spi.Member;
 import io.mpreg.wire.bin.BinaryReader;
+import io.mpreg.wire.bin.BinaryWriter;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -81,7 +81,7 @@ final class Gossip {
         if (deltaLost.getAndSet(false)) {
             others.forEach(member -> own.sendVersion(CatalogFrame.VERSION, member));
         }
-        byte[] digest = FrameBody.write(out -> Arrays.stream(digest()).forEach(out::number));
+        byte[] digest = BinaryWriter.record(out -> Arrays.stream(digest()).forEach(out::number));
         random.ints(0, others.size())
                 .distinct()
                 .limit(Math.min(fanOut, others.size()))
@@ -145,7 +145,7 @@ final class Gossip {
         CatalogFrame.VERSIONS.send(
                 links,
                 to,
-                FrameBody.write(
+                BinaryWriter.record(
                         out -> {
                             out.number(owners.size());
                             owners.forEach(

@@ -1,9 +1,9 @@
 package io.mpreg.engine.cluster.catalog;
 
 import io.mpreg.engine.cluster.link.MemberLinks;
-import io.mpreg.engine.cluster.spi.FrameBody;
 import io.mpreg.engine.cluster.spi.Member;
 import io.mpreg.engine.time.Timers;
+import io.mpreg.wire.bin.BinaryWriter;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -85,7 +85,7 @@ final class OwnEntries {
             return version;
         }
         long next = ++version;
-        byte[] delta = FrameBody.write(out -> removals.write(puts.write(out.number(next))));
+        byte[] delta = BinaryWriter.record(out -> removals.write(puts.write(out.number(next))));
         puts.forEach(published::put);
         removals.forEach((kind, key, value) -> published.remove(kind, key));
         puts.clear();
@@ -96,7 +96,7 @@ final class OwnEntries {
 
     synchronized void sendSnapshot(Member to) {
         CatalogFrame.SNAPSHOT.send(
-                links, to, FrameBody.write(out -> published.write(out.number(version))));
+                links, to, BinaryWriter.record(out -> published.write(out.number(version))));
     }
 
     synchronized void sendVersion(CatalogFrame frame, Member to) {

@@ -3,7 +3,6 @@ package io.mpreg.engine.cluster.link;
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.concurrent.Futures;
-import io.mpreg.engine.cluster.spi.FrameBody;
 import io.mpreg.engine.cluster.spi.FrameType;
 import io.mpreg.engine.cluster.spi.Lane;
 import io.mpreg.engine.cluster.spi.Member;
@@ -13,6 +12,7 @@ import io.mpreg.engine.memory.MemoryAccount;
 import io.mpreg.engine.memory.MemoryBudget;
 import io.mpreg.engine.time.Timers;
 import io.mpreg.wire.bin.BinaryReader;
+import io.mpreg.wire.bin.BinaryWriter;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -46,10 +46,11 @@ public final class MemberRequests {
         this.waitingReplies = memory.account("cluster replies");
         links.onFrame(
                 FrameType.REQUEST,
-                (from, bytes, at, length) -> requested(from, FrameBody.read(bytes, at, length)));
+                (from, bytes, at, length) ->
+                        requested(from, BinaryReader.record(bytes, at, length)));
         links.onFrame(
                 FrameType.REPLY,
-                (from, bytes, at, length) -> replied(from, FrameBody.read(bytes, at, length)));
+                (from, bytes, at, length) -> replied(from, BinaryReader.record(bytes, at, length)));
     }
 
     public void onRequest(FrameType type, RequestHandler handler) {
@@ -85,13 +86,8 @@ public final class MemberRequests {
                             timer.cancel();
                         });
         byte[] frame =
-                FrameBody.write(
-                        out ->
-                                out.number(id)
-                                        .octet(lane.ordinal())
-                                        .octet(type.code())
-                                        .number(body.length)
-                                        .rest(body));
+                BinaryWriter.record(
+                        out -> out.number(id).octet(lane.ordinal()).octet(type.code()).sized(body));
         SendResult result = links.send(to, lane, FrameType.REQUEST, frame);
         if (result == SendResult.FULL) {
             fail(request, ErrorCode.LIMIT_REACHED, "its link is full; try again later");
@@ -127,19 +123,18 @@ public final class MemberRequests {
         Lane lane = LANES.get(Math.min(in.octet(), LANES.size() - 1));
         int type = in.octet();
         var unused =
-                answer(from, type, in.bytes(in.number()))
+                answer(from, type, in.sized())
                         .whenComplete(
                                 (body, failure) ->
                                         reply(
                                                 from,
                                                 lane,
                                                 failure == null
-                                                        ? FrameBody.write(
+                                                        ? BinaryWriter.record(
                                                                 out ->
                                                                         out.number(id)
                                                                                 .text("")
-                                                                                .number(body.length)
-                                                                                .rest(body))
+                                                                                .sized(body))
                                                         : refusal(id, failure)));
     }
 
@@ -168,7 +163,7 @@ public final class MemberRequests {
                 cause instanceof MpregException typed
                         ? String.valueOf(typed.getMessage())
                         : cause.toString();
-        return FrameBody.write(out -> out.number(id).text(code).text(text));
+        return BinaryWriter.record(out -> out.number(id).text(code).text(text));
     }
 
     /* A reply waits for a full lane while the memory budget allows; otherwise the request times out. */
@@ -192,7 +187,7 @@ public final class MemberRequests {
         }
         String code = in.text();
         if (code.isEmpty()) {
-            request.reply.complete(in.bytes(in.number()));
+            request.reply.complete(in.sized());
         } else {
             request.reply.completeExceptionally(
                     MpregException.of(ErrorCode.of(code).orElse(ErrorCode.INTERNAL), in.text()));

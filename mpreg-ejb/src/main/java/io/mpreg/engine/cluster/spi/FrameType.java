@@ -4,8 +4,8 @@ import java.util.Locale;
 
 /**
  * The types of all frames and requests between members, with their numbers in the protocol. A
- * member skips types that it does not know, and ignores bytes after the last field that it knows.
- * A number is from 1 to 255, and a released number never gets another meaning.
+ * member skips types that it does not know, and ignores bytes after the last field that it knows. A
+ * number is from 1 to 255, and a released number never gets another meaning.
  */
 public enum FrameType {
     // The cluster itself.

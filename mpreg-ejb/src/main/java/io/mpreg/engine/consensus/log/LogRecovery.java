@@ -5,11 +5,12 @@ import io.mpreg.api.MpregException;
 import io.mpreg.engine.consensus.spi.Attachment;
 import io.mpreg.engine.consensus.spi.EntryContent;
 import io.mpreg.engine.consensus.spi.MachineImage;
-import io.mpreg.engine.consensus.spi.ReplicaCodec;
 import io.mpreg.engine.consensus.spi.ReplicaDisk;
 import io.mpreg.engine.consensus.spi.ReplicaId;
 import io.mpreg.engine.consensus.spi.ReplicaIdentity;
+import io.mpreg.engine.consensus.spi.UnknownFormat;
 import io.mpreg.engine.journal.spi.JournalRecord;
+import io.mpreg.wire.bin.BinaryReader;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -46,7 +47,7 @@ public final class LogRecovery {
             ByteBuffer header = record.header().duplicate();
             type = record.type();
             if (type < RecordHead.IDENTITY || type > RecordHead.SNAPSHOT) {
-                throw ReplicaCodec.unknown("record type", type);
+                throw UnknownFormat.of("record type", type);
             }
             sequence = record.sequence();
             position = record.position();
@@ -104,8 +105,7 @@ public final class LogRecovery {
                             log.vote =
                                     new ReplicaLog.Vote(
                                             vote.head.number(),
-                                            ReplicaCodec.list(
-                                                    ReplicaCodec.read(body(vote)), ReplicaId::read),
+                                            BinaryReader.record(body(vote)).list(ReplicaId::read),
                                             vote.head.key());
                         });
         Optional<Found> snapshot = last(RecordHead.SNAPSHOT);
@@ -131,7 +131,7 @@ public final class LogRecovery {
                         .mapToLong(Found::keep)
                         .toArray();
         check(log, log.snapshotPositions.length == end.head.number() + 1, "a part of its snapshot");
-        log.snapshotRefs = MachineImage.read(ReplicaCodec.read(log.snapshotBytes())).refs();
+        log.snapshotRefs = MachineImage.read(BinaryReader.record(log.snapshotBytes())).refs();
     }
 
     private static void entry(ReplicaLog log, Found found) {

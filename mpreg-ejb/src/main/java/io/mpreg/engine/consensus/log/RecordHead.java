@@ -1,7 +1,7 @@
 package io.mpreg.engine.consensus.log;
 
 import io.mpreg.engine.consensus.spi.Attachment;
-import io.mpreg.engine.consensus.spi.ReplicaCodec;
+import io.mpreg.engine.consensus.spi.UnknownFormat;
 import io.mpreg.engine.journal.spi.JournalRecord;
 import java.nio.ByteBuffer;
 
@@ -44,7 +44,7 @@ record RecordHead(long token, long key, int number, int detail) {
     static RecordHead read(ByteBuffer header) {
         byte version = header.get();
         if (version != VERSION) {
-            throw ReplicaCodec.unknown("record version", version);
+            throw UnknownFormat.of("record version", version);
         }
         return new RecordHead(header.getLong(), header.getLong(), header.getInt(), header.getInt());
     }

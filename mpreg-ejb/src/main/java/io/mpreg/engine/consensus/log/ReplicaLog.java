@@ -2,10 +2,10 @@ package io.mpreg.engine.consensus.log;
 
 import io.mpreg.engine.consensus.spi.Attachment;
 import io.mpreg.engine.consensus.spi.EntryContent;
-import io.mpreg.engine.consensus.spi.ReplicaCodec;
 import io.mpreg.engine.consensus.spi.ReplicaDisk;
 import io.mpreg.engine.consensus.spi.ReplicaId;
 import io.mpreg.engine.consensus.spi.ReplicaIdentity;
+import io.mpreg.wire.bin.BinaryWriter;
 import java.io.ByteArrayOutputStream;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -166,10 +166,7 @@ public final class ReplicaLog {
                         next.clockOffset,
                         next.term,
                         0,
-                        ReplicaCodec.write(
-                                out ->
-                                        ReplicaCodec.putList(
-                                                out, next.candidate, ReplicaId::write)));
+                        BinaryWriter.record(out -> out.list(next.candidate, ReplicaId::write)));
         vote = next;
         if (before != 0) {
             discard(before);

@@ -14,11 +14,22 @@ import java.time.Duration;
 public record ConsensusFrames(
         String catalogKind, FrameType raft, FrameType unknown, FrameType fetch, FrameType join) {
     /** The groups of replicated queues. */
-    public static final ConsensusFrames QUEUES = new ConsensusFrames("replica-group", FrameType.REPLICA_RAFT, FrameType.REPLICA_UNKNOWN, FrameType.REPLICA_FETCH, FrameType.REPLICA_JOIN);
+    public static final ConsensusFrames QUEUES =
+            new ConsensusFrames(
+                    "replica-group",
+                    FrameType.REPLICA_RAFT,
+                    FrameType.REPLICA_UNKNOWN,
+                    FrameType.REPLICA_FETCH,
+                    FrameType.REPLICA_JOIN);
 
     /** The group of the registry's voters. */
-    public static final ConsensusFrames VOTERS = new ConsensusFrames("voter-group", FrameType.VOTER_RAFT, FrameType.VOTER_UNKNOWN, FrameType.VOTER_FETCH, FrameType.VOTER_JOIN);
-
+    public static final ConsensusFrames VOTERS =
+            new ConsensusFrames(
+                    "voter-group",
+                    FrameType.VOTER_RAFT,
+                    FrameType.VOTER_UNKNOWN,
+                    FrameType.VOTER_FETCH,
+                    FrameType.VOTER_JOIN);
 
     /** The timeout of the requests. */
     public static final Duration TIMEOUT = Duration.ofSeconds(10);

@@ -5,8 +5,8 @@ import io.microraft.impl.RaftNodeImpl;
 import io.mpreg.engine.consensus.log.EntryHandle;
 import io.mpreg.engine.consensus.spi.EntryContent;
 import io.mpreg.engine.consensus.spi.Placement;
-import io.mpreg.engine.consensus.spi.ReplicaCodec;
 import io.mpreg.engine.consensus.spi.ReplicaIdentity;
+import io.mpreg.wire.bin.BinaryWriter;
 import java.lang.System.Logger;
 import java.util.Collection;
 import java.util.Comparator;
@@ -156,7 +156,7 @@ final class MembershipRules {
                         new EntryHandle(
                                 new EntryContent(
                                         EntryContent.Kind.PLACEMENT,
-                                        ReplicaCodec.write(placement::write),
+                                        BinaryWriter.record(placement::write),
                                         List.of())));
         return placing;
     }

@@ -22,8 +22,8 @@ import io.microraft.model.message.VoteResponse;
 import io.mpreg.engine.consensus.log.EntryHandle;
 import io.mpreg.engine.consensus.log.ReplicaLog;
 import io.mpreg.engine.consensus.spi.EntryContent;
-import io.mpreg.engine.consensus.spi.ReplicaCodec;
 import io.mpreg.engine.consensus.spi.ReplicaId;
+import io.mpreg.engine.consensus.spi.UnknownFormat;
 import io.mpreg.wire.bin.BinaryReader;
 import io.mpreg.wire.bin.BinaryWriter;
 import java.util.ArrayList;
@@ -78,9 +78,8 @@ final class RaftCodec {
             out.octet(SNAPSHOT)
                     .number(m.getFlowControlSequenceNumber())
                     .number(m.getSnapshotIndex());
-            ReplicaCodec.putBytes(out, members(m.getSnapshotTerm(), m.getGroupMembersView()));
-            ReplicaCodec.putBytes(
-                    out, m.getSnapshotChunk() == null ? new byte[0] : log.snapshotBytes());
+            out.sized(members(m.getSnapshotTerm(), m.getGroupMembersView()));
+            out.sized(m.getSnapshotChunk() == null ? new byte[0] : log.snapshotBytes());
         } else if (message instanceof InstallSnapshotResponse m) {
             out.octet(SNAPSHOT_WANTED)
                     .number(m.getFlowControlSequenceNumber())
@@ -181,7 +180,7 @@ final class RaftCodec {
                             .setLastLogTerm((int) in.number())
                             .setLastLogIndex(in.number())
                             .build();
-            default -> throw ReplicaCodec.unknown("message type", type);
+            default -> throw UnknownFormat.of("message type", type);
         };
     }
 
@@ -189,8 +188,8 @@ final class RaftCodec {
             BinaryReader in, String group, RaftEndpoint from, int term) {
         long flow = in.number();
         long index = in.number();
-        byte[] members = ReplicaCodec.bytes(in);
-        byte[] bytes = ReplicaCodec.bytes(in);
+        byte[] members = in.sized();
+        byte[] bytes = in.sized();
         SnapshotChunk chunk = chunk(index, members, new SnapshotHandle(bytes, true));
         return MODELS.createInstallSnapshotRequestBuilder()
                 .setGroupId(group)
@@ -220,7 +219,7 @@ final class RaftCodec {
     static LogEntry entry(long index, int term, EntryHandle handle, byte[] body) {
         Object operation = handle;
         if (handle.kind() == EntryContent.Kind.MEMBERS) {
-            BinaryReader in = ReplicaCodec.read(body);
+            BinaryReader in = BinaryReader.record(body);
             operation =
                     MODELS.createUpdateRaftGroupMembersOpBuilder()
                             .setMembers(endpoints(in))
@@ -241,7 +240,7 @@ final class RaftCodec {
             return (EntryHandle) entry.getOperation();
         }
         byte[] body =
-                ReplicaCodec.write(
+                BinaryWriter.record(
                         out -> {
                             putEndpoints(out, change.getMembers());
                             putEndpoints(out, change.getVotingMembers());
@@ -253,7 +252,7 @@ final class RaftCodec {
 
     /** Encodes the term and the members of a snapshot. */
     static byte[] members(int term, RaftGroupMembersView view) {
-        return ReplicaCodec.write(
+        return BinaryWriter.record(
                 out -> {
                     putEndpoints(out.number(term).number(view.getLogIndex()), view.getMembers());
                     putEndpoints(out, view.getVotingMembers());
@@ -261,7 +260,7 @@ final class RaftCodec {
     }
 
     static SnapshotChunk chunk(long index, byte[] members, SnapshotHandle handle) {
-        BinaryReader in = ReplicaCodec.read(members);
+        BinaryReader in = BinaryReader.record(members);
         return MODELS.createSnapshotChunkBuilder()
                 .setIndex(index)
                 .setTerm((int) in.number())
@@ -281,10 +280,10 @@ final class RaftCodec {
     }
 
     private static void putEndpoints(BinaryWriter out, Collection<RaftEndpoint> all) {
-        ReplicaCodec.putList(out, RaftMember.ids(all), ReplicaId::write);
+        out.list(RaftMember.ids(all), ReplicaId::write);
     }
 
     private static List<RaftEndpoint> endpoints(BinaryReader in) {
-        return RaftMember.endpoints(ReplicaCodec.list(in, ReplicaId::read));
+        return RaftMember.endpoints(in.list(ReplicaId::read));
     }
 }

@@ -16,11 +16,11 @@ import io.mpreg.engine.consensus.spi.EntryContent;
 import io.mpreg.engine.consensus.spi.GroupStatus;
 import io.mpreg.engine.consensus.spi.MachineImage;
 import io.mpreg.engine.consensus.spi.Placement;
-import io.mpreg.engine.consensus.spi.ReplicaCodec;
 import io.mpreg.engine.consensus.spi.ReplicaId;
 import io.mpreg.engine.consensus.spi.ReplicaIdentity;
 import io.mpreg.engine.consensus.spi.ReplicatedMachine;
 import io.mpreg.wire.bin.BinaryReader;
+import io.mpreg.wire.bin.BinaryWriter;
 import java.lang.System.Logger;
 import java.time.Duration;
 import java.util.List;
@@ -322,7 +322,7 @@ final class RaftRun implements StateMachine, RaftNodeExecutor {
     private void apply(long index, EntryHandle entry) {
         machine.apply(index, entry.kind() == EntryContent.Kind.COMMANDS ? log.body(entry) : null);
         if (entry.kind() == EntryContent.Kind.PLACEMENT) {
-            placement = Placement.read(ReplicaCodec.read(log.body(entry)));
+            placement = Placement.read(BinaryReader.record(log.body(entry)));
             announce();
         } else if (entry.kind() == EntryContent.Kind.NEW_TERM
                 && leading != null
@@ -337,7 +337,7 @@ final class RaftRun implements StateMachine, RaftNodeExecutor {
                 () ->
                         chunks.accept(
                                 new SnapshotHandle(
-                                        ReplicaCodec.write(
+                                        BinaryWriter.record(
                                                 out -> {
                                                     machine.snapshot().write(out);
                                                     placement.write(out);
@@ -349,7 +349,7 @@ final class RaftRun implements StateMachine, RaftNodeExecutor {
     public void installSnapshot(long index, List<Object> chunks) {
         failure.unlessFailed(
                 () -> {
-                    BinaryReader in = ReplicaCodec.read(log.snapshotBytes());
+                    BinaryReader in = BinaryReader.record(log.snapshotBytes());
                     machine.restore(MachineImage.read(in));
                     placement = Placement.read(in);
                 });

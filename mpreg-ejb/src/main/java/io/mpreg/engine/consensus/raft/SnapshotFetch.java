@@ -8,9 +8,9 @@ import io.mpreg.engine.cluster.spi.Lane;
 import io.mpreg.engine.cluster.spi.Member;
 import io.mpreg.engine.consensus.log.ReplicaLog;
 import io.mpreg.engine.consensus.spi.Attachment;
-import io.mpreg.engine.consensus.spi.ReplicaCodec;
 import io.mpreg.engine.consensus.spi.ReplicaId;
 import io.mpreg.wire.bin.BinaryReader;
+import io.mpreg.wire.bin.BinaryWriter;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -79,7 +79,7 @@ final class SnapshotFetch {
         asking = true;
         long[] refs = Arrays.copyOfRange(missing, next, Math.min(missing.length, next + MAX_REFS));
         byte[] request =
-                ReplicaCodec.write(
+                BinaryWriter.record(
                         out -> {
                             out.number(leader.token()).number(refs.length);
                             Arrays.stream(refs).forEach(out::number);
@@ -94,12 +94,12 @@ final class SnapshotFetch {
                                                                 received(
                                                                         refs,
                                                                         failure == null
-                                                                                ? ReplicaCodec.list(
-                                                                                        ReplicaCodec
-                                                                                                .read(
-                                                                                                        reply),
-                                                                                        Attachment
-                                                                                                ::read)
+                                                                                ? BinaryReader
+                                                                                        .record(
+                                                                                                reply)
+                                                                                        .list(
+                                                                                                Attachment
+                                                                                                        ::read)
                                                                                 : List.of())));
     }
 
@@ -131,12 +131,8 @@ final class SnapshotFetch {
      */
     static byte[] answer(ReplicaLog log, BinaryReader request) {
         long[] refs =
-                ReplicaCodec.list(request, BinaryReader::number).stream()
-                        .mapToLong(Long::longValue)
-                        .toArray();
-        return ReplicaCodec.write(
-                out ->
-                        ReplicaCodec.putList(
-                                out, log.readFirst(refs, REPLY_BYTES), Attachment::write));
+                request.list(BinaryReader::number).stream().mapToLong(Long::longValue).toArray();
+        return BinaryWriter.record(
+                out -> out.list(log.readFirst(refs, REPLY_BYTES), Attachment::write));
     }
 }

@@ -2,7 +2,7 @@ package io.mpreg.engine.consensus.raft;
 
 import io.mpreg.engine.consensus.log.ReplicaLog;
 import io.mpreg.engine.consensus.spi.MachineImage;
-import io.mpreg.engine.consensus.spi.ReplicaCodec;
+import io.mpreg.wire.bin.BinaryReader;
 import org.jspecify.annotations.Nullable;
 
 /** The single chunk of a snapshot: its bytes until they are stored, afterwards nothing. */
@@ -23,7 +23,7 @@ final class SnapshotHandle {
     }
 
     long[] refs(ReplicaLog log) {
-        return MachineImage.read(ReplicaCodec.read(bytes(log))).refs();
+        return MachineImage.read(BinaryReader.record(bytes(log))).refs();
     }
 
     void stored() {

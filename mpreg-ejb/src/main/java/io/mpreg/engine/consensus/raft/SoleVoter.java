@@ -7,10 +7,10 @@ import io.mpreg.engine.consensus.log.ReplicaLog;
 import io.mpreg.engine.consensus.spi.EntryContent;
 import io.mpreg.engine.consensus.spi.MachineImage;
 import io.mpreg.engine.consensus.spi.Placement;
-import io.mpreg.engine.consensus.spi.ReplicaCodec;
 import io.mpreg.engine.consensus.spi.ReplicaDisk;
 import io.mpreg.engine.consensus.spi.ReplicaId;
 import io.mpreg.engine.consensus.spi.ReplicaIdentity;
+import io.mpreg.wire.bin.BinaryWriter;
 import java.util.List;
 
 /** Logs whose group has one voter, their own replica, which can therefore lead at once. */
@@ -28,7 +28,7 @@ public final class SoleVoter {
                 new ReplicaIdentity(group, self, 0, List.of(self)),
                 index,
                 RaftCodec.members(1, RaftCodec.view(0, voters, voters)),
-                ReplicaCodec.write(
+                BinaryWriter.record(
                         out -> {
                             image.write(out);
                             Placement.NONE.write(out);
@@ -70,7 +70,7 @@ public final class SoleVoter {
                 new EntryHandle(
                         new EntryContent(
                                 EntryContent.Kind.PLACEMENT,
-                                ReplicaCodec.write(Placement.NONE::write),
+                                BinaryWriter.record(Placement.NONE::write),
                                 List.of())));
         log.flush();
     }

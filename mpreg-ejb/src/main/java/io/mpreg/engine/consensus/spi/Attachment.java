@@ -27,10 +27,10 @@ public record Attachment(byte[] header, int summaryLength, byte[] body) {
     }
 
     public void write(BinaryWriter out) {
-        ReplicaCodec.putBytes(ReplicaCodec.putBytes(out, header).number(summaryLength), body);
+        out.sized(header).number(summaryLength).sized(body);
     }
 
     public static Attachment read(BinaryReader in) {
-        return new Attachment(ReplicaCodec.bytes(in), (int) in.number(), ReplicaCodec.bytes(in));
+        return new Attachment(in.sized(), (int) in.number(), in.sized());
     }
 }

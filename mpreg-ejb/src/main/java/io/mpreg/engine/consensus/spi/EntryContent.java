@@ -25,7 +25,7 @@ public record EntryContent(Kind kind, byte[] body, List<Attachment> attachments)
 
         public static Kind of(int ordinal) {
             if (ordinal >= ALL.size()) {
-                throw ReplicaCodec.unknown("kind of entry", ordinal);
+                throw UnknownFormat.of("kind of entry", ordinal);
             }
             return ALL.get(ordinal);
         }
@@ -41,14 +41,11 @@ public record EntryContent(Kind kind, byte[] body, List<Attachment> attachments)
     }
 
     public void write(BinaryWriter out) {
-        ReplicaCodec.putBytes(out.octet(kind.ordinal()), body);
-        ReplicaCodec.putList(out, attachments, Attachment::write);
+        out.octet(kind.ordinal()).sized(body);
+        out.list(attachments, Attachment::write);
     }
 
     public static EntryContent read(BinaryReader in) {
-        return new EntryContent(
-                Kind.of(in.octet()),
-                ReplicaCodec.bytes(in),
-                ReplicaCodec.list(in, Attachment::read));
+        return new EntryContent(Kind.of(in.octet()), in.sized(), in.list(Attachment::read));
     }
 }

@@ -1,6 +1,7 @@
 package io.mpreg.engine.consensus.spi;
 
 import io.mpreg.wire.bin.BinaryReader;
+import io.mpreg.wire.bin.BinaryWriter;
 import java.util.List;
 
 /**
@@ -32,25 +33,25 @@ public record GroupStatus(
     }
 
     public byte[] toBytes() {
-        return ReplicaCodec.write(
+        return BinaryWriter.record(
                 out -> {
                     out.number(size).number(term).octet(leading ? 1 : 0).number(membersIndex);
-                    ReplicaCodec.putList(out, members, ReplicaId::write);
-                    ReplicaCodec.putList(out, behind, (node, to) -> to.text(node));
+                    out.list(members, ReplicaId::write);
+                    out.texts(behind);
                     moving.write(out);
                 });
     }
 
     public static GroupStatus of(String id, byte[] bytes) {
-        BinaryReader in = ReplicaCodec.read(bytes);
+        BinaryReader in = BinaryReader.record(bytes);
         return new GroupStatus(
                 id,
                 (int) in.number(),
                 (int) in.number(),
                 in.octet() != 0,
                 in.number(),
-                ReplicaCodec.list(in, ReplicaId::read),
-                ReplicaCodec.list(in, BinaryReader::text),
+                in.list(ReplicaId::read),
+                in.list(BinaryReader::text),
                 Placement.read(in));
     }
 }

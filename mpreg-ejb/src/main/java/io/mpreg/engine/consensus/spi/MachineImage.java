@@ -17,7 +17,7 @@ public record MachineImage(long[] refs, byte[] state) {
             out.number(ref - last);
             last = ref;
         }
-        ReplicaCodec.putBytes(out, state);
+        out.sized(state);
     }
 
     public static MachineImage read(BinaryReader in) {
@@ -27,6 +27,6 @@ public record MachineImage(long[] refs, byte[] state) {
             last += in.number();
             refs[i] = last;
         }
-        return new MachineImage(refs, ReplicaCodec.bytes(in));
+        return new MachineImage(refs, in.sized());
     }
 }

@@ -14,11 +14,11 @@ public record Placement(List<String> nodes, String leader) {
     public static final Placement NONE = new Placement(List.of(), "");
 
     public void write(BinaryWriter out) {
-        ReplicaCodec.putList(out, nodes, (node, to) -> to.text(node));
+        out.texts(nodes);
         out.text(leader);
     }
 
     public static Placement read(BinaryReader in) {
-        return new Placement(ReplicaCodec.list(in, BinaryReader::text), in.text());
+        return new Placement(in.list(BinaryReader::text), in.text());
     }
 }

@@ -1,6 +1,7 @@
 package io.mpreg.engine.consensus.spi;
 
 import io.mpreg.wire.bin.BinaryReader;
+import io.mpreg.wire.bin.BinaryWriter;
 import java.util.List;
 
 /**
@@ -16,17 +17,17 @@ public record ReplicaIdentity(String group, ReplicaId self, long since, List<Rep
     }
 
     public byte[] toBytes() {
-        return ReplicaCodec.write(
+        return BinaryWriter.record(
                 out -> {
                     self.write(out.text(group));
-                    ReplicaCodec.putList(out.number(since), founders, ReplicaId::write);
+                    out.number(since).list(founders, ReplicaId::write);
                 });
     }
 
     public static ReplicaIdentity of(byte[] bytes) {
-        BinaryReader in = ReplicaCodec.read(bytes);
+        BinaryReader in = BinaryReader.record(bytes);
         return new ReplicaIdentity(
-                in.text(), ReplicaId.read(in), in.number(), ReplicaCodec.list(in, ReplicaId::read));
+                in.text(), ReplicaId.read(in), in.number(), in.list(ReplicaId::read));
     }
 
     /** Returns the number by which frames name the group. */

@@ -13,6 +13,8 @@ import io.mpreg.engine.route.Router;
 import io.mpreg.engine.time.Timers;
 import io.mpreg.engine.topic.TopicName;
 import io.mpreg.engine.topic.TopicPattern;
+import io.mpreg.wire.bin.BinaryReader;
+import io.mpreg.wire.bin.BinaryWriter;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
@@ -62,7 +64,11 @@ public final class Announcer implements Router.OtherClusters {
         directory.onChange(host.linkLoop.coalescing(this::checkOffers));
         host.node
                 .cluster()
-                .ifPresent(cluster -> cluster.onRequest(FrameType.FEDERATION_ANNOUNCE, (from, body) -> answer(body)));
+                .ifPresent(
+                        cluster ->
+                                cluster.onRequest(
+                                        FrameType.FEDERATION_ANNOUNCE,
+                                        (from, body) -> answer(body)));
     }
 
     /** Sets the way in which a thread blocks. */
@@ -94,7 +100,7 @@ public final class Announcer implements Router.OtherClusters {
             return responder.announce(names);
         }
         byte[] request =
-                Records.write(out -> Records.list(out, names, name -> out.text(name.value())));
+                BinaryWriter.record(out -> out.list(names, (name, to) -> to.text(name.value())));
         return host.node
                 .cluster()
                 .orElseThrow()
@@ -103,7 +109,7 @@ public final class Announcer implements Router.OtherClusters {
 
     private CompletableFuture<byte[]> answer(byte[] request) {
         return responder
-                .announce(Records.list(Records.read(request), in -> TopicPattern.of(in.text())))
+                .announce(BinaryReader.record(request).list(in -> TopicPattern.of(in.text())))
                 .thenApply(known -> Records.EMPTY);
     }
 

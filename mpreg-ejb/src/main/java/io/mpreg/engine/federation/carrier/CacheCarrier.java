@@ -80,7 +80,7 @@ public final class CacheCarrier {
     private void send(RegionChange change, List<Export> targets) {
         Ulid id = host.node.ulids().next();
         byte[] options =
-                Records.write(
+                BinaryWriter.record(
                         out ->
                                 write(
                                         out.number(
@@ -138,8 +138,8 @@ public final class CacheCarrier {
                 .octet(change.value().isPresent() ? 1 : 0)
                 .number(options.timeToLive().map(life -> Math.max(1, life.toMillis())).orElse(0L))
                 .number(options.weight().orElse(-1) + 1L);
-        Records.texts(out, options.tags());
-        Records.texts(out, options.dependsOn());
+        out.texts(options.tags());
+        out.texts(options.dependsOn());
         out.number(Deadlines.millis(options.cost()))
                 .number(Double.doubleToLongBits(Math.abs(options.quality())));
     }
@@ -147,7 +147,7 @@ public final class CacheCarrier {
     /** Repeats a change of another cluster. */
     public CompletionStage<?> arrive(Envelope envelope) {
         FederationMessage message = envelope.message();
-        BinaryReader in = Records.read(message.options());
+        BinaryReader in = BinaryReader.record(message.options());
         long stamp = in.number();
         Invalidation changed =
                 new Invalidation(Records.constant(in, Invalidation.By.values()), in.text());
@@ -159,8 +159,8 @@ public final class CacheCarrier {
                         life == 0
                                 ? Optional.empty()
                                 : Optional.of(Duration.ofMillis(life - envelope.ageMs())),
-                        Set.copyOf(Records.list(in, BinaryReader::text)),
-                        Set.copyOf(Records.list(in, BinaryReader::text)),
+                        Set.copyOf(in.list(BinaryReader::text)),
+                        Set.copyOf(in.list(BinaryReader::text)),
                         Duration.ofMillis(in.number()),
                         false,
                         weight < 0 ? OptionalInt.empty() : OptionalInt.of((int) weight),

@@ -17,6 +17,7 @@ import io.mpreg.engine.federation.rule.ExportTable;
 import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.route.Reach;
 import io.mpreg.engine.rpc.spi.ForeignCalls;
+import io.mpreg.wire.bin.BinaryReader;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -82,7 +83,7 @@ public final class CallCarrier {
                 refusal ->
                         fail(
                                 refusal.reference().number(),
-                                Records.error(Records.read(refusal.body())),
+                                Records.error(BinaryReader.record(refusal.body())),
                                 false));
         relay.on(
                 Envelope.Type.LOST,

@@ -4,9 +4,9 @@ import io.mpreg.engine.cache.spi.Invalidation;
 import io.mpreg.engine.cluster.spi.FrameType;
 import io.mpreg.engine.cluster.spi.Lane;
 import io.mpreg.engine.federation.core.FederationHost;
-import io.mpreg.engine.federation.protocol.Records;
 import io.mpreg.engine.federation.relay.Relay;
 import io.mpreg.wire.bin.BinaryReader;
+import io.mpreg.wire.bin.BinaryWriter;
 import java.util.concurrent.atomic.AtomicLongArray;
 
 /**
@@ -34,7 +34,8 @@ final class ChangeStamps {
                                 cluster.onFrame(
                                         FrameType.FEDERATION_CHANGED,
                                         (from, bytes, offset, length) -> {
-                                            BinaryReader in = Records.read(bytes, offset, length);
+                                            BinaryReader in =
+                                                    BinaryReader.record(bytes, offset, length);
                                             stamps.accumulateAndGet(
                                                     (int) in.number(), in.number(), Math::max);
                                         }));
@@ -55,7 +56,7 @@ final class ChangeStamps {
                                                 gateway,
                                                 Lane.INVALIDATION,
                                                 FrameType.FEDERATION_CHANGED,
-                                                Records.write(
+                                                BinaryWriter.record(
                                                         out -> out.number(slot).number(stamp))));
         return stamp;
     }

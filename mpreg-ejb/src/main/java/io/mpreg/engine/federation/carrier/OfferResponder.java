@@ -19,6 +19,7 @@ import io.mpreg.engine.gate.Permissions;
 import io.mpreg.engine.rpc.spi.ForeignCalls;
 import io.mpreg.engine.topic.NamePatterns;
 import io.mpreg.engine.topic.TopicPattern;
+import io.mpreg.wire.bin.BinaryWriter;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
@@ -188,7 +189,7 @@ public final class OfferResponder {
         List<String> names = host.ownQueues(Runnable::run).list();
         for (Asked asked : askers.values()) {
             Offer known = offer(asked, names);
-            byte[] offer = Records.write((current ? known : known.outdated())::write);
+            byte[] offer = BinaryWriter.record((current ? known : known.outdated())::write);
             long digest = Records.digest(offer);
             if (asked.held.getAndSet(digest) != digest) {
                 Map.Entry<String, Long> key = Map.entry(asked.envelope.source(), ++offers);

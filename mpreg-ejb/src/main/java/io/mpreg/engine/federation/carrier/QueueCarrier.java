@@ -26,6 +26,7 @@ import io.mpreg.engine.route.UnifiedMessage;
 import io.mpreg.engine.time.Deadlines;
 import io.mpreg.engine.topic.TopicName;
 import io.mpreg.wire.bin.BinaryReader;
+import io.mpreg.wire.bin.BinaryWriter;
 import io.mpreg.wire.text.LogText;
 import java.time.Duration;
 import java.util.Collections;
@@ -243,7 +244,7 @@ public final class QueueCarrier implements QueueExport {
                                                         - host.clock.millis())
                                 .orElse(0L));
         byte[] options =
-                Records.write(
+                BinaryWriter.record(
                         out -> {
                             Records.constant(out, strategy.orElse(SendStrategy.FANOUT_ALL));
                             out.octet(
@@ -301,7 +302,7 @@ public final class QueueCarrier implements QueueExport {
     /** Sends a message of another cluster. */
     public CompletionStage<?> arrive(Envelope envelope) {
         FederationMessage sent = envelope.message();
-        BinaryReader in = Records.read(sent.options());
+        BinaryReader in = BinaryReader.record(sent.options());
         SendStrategy strategy = Records.constant(in, SendStrategy.values());
         int flags = in.octet();
         QueueMessage message =

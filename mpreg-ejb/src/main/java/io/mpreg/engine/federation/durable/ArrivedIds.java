@@ -6,9 +6,9 @@ import io.mpreg.engine.cluster.spi.FrameType;
 import io.mpreg.engine.cluster.spi.Lane;
 import io.mpreg.engine.federation.core.FederationHost;
 import io.mpreg.engine.federation.core.StateLog;
-import io.mpreg.engine.federation.protocol.Records;
 import io.mpreg.engine.federation.relay.Relay;
 import io.mpreg.wire.bin.BinaryReader;
+import io.mpreg.wire.bin.BinaryWriter;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.Iterator;
@@ -69,7 +69,10 @@ final class ArrivedIds {
                                                     && relay.gateways().indexOf(cluster.self())
                                                             == 0) {
                                                 cluster.send(
-                                                        gateway, Lane.BULK, FrameType.FEDERATION_ARRIVED, encode(keys));
+                                                        gateway,
+                                                        Lane.BULK,
+                                                        FrameType.FEDERATION_ARRIVED,
+                                                        encode(keys));
                                             }
                                         }));
     }
@@ -91,7 +94,9 @@ final class ArrivedIds {
                                         .forEach(
                                                 gateway ->
                                                         cluster.send(
-                                                                gateway, Lane.BULK, FrameType.FEDERATION_ARRIVED,
+                                                                gateway,
+                                                                Lane.BULK,
+                                                                FrameType.FEDERATION_ARRIVED,
                                                                 record)));
         return log.append(record);
     }
@@ -113,19 +118,19 @@ final class ArrivedIds {
     }
 
     private static byte[] encode(Map<String, ? extends Collection<Ulid>> all) {
-        return Records.write(
+        return BinaryWriter.record(
                 out -> {
                     out.number(all.size());
                     all.forEach(
-                            (sender, ids) -> Records.<Ulid>list(out.text(sender), ids, out::ulid));
+                            (sender, ids) -> out.text(sender).list(ids, (id, to) -> to.ulid(id)));
                 });
     }
 
     private static Map<String, List<Ulid>> decode(byte[] record) {
-        BinaryReader in = Records.read(record);
+        BinaryReader in = BinaryReader.record(record);
         Map<String, List<Ulid>> all = new LinkedHashMap<>();
         for (long left = in.number(); left > 0; left--) {
-            all.put(in.text(), Records.list(in, BinaryReader::ulid));
+            all.put(in.text(), in.list(BinaryReader::ulid));
         }
         return all;
     }

@@ -25,6 +25,7 @@ import io.mpreg.engine.federation.rule.Export;
 import io.mpreg.engine.federation.rule.ExportTable;
 import io.mpreg.engine.monitor.Activity;
 import io.mpreg.engine.queue.QueueExport;
+import io.mpreg.wire.bin.BinaryReader;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -95,7 +96,7 @@ public final class LinkQueues {
         relay.on(
                 Envelope.Type.NACK,
                 nack -> {
-                    MpregException error = Records.error(Records.read(nack.body()));
+                    MpregException error = Records.error(BinaryReader.record(nack.body()));
                     host.storeLoop.execute(
                             () ->
                                     senders.values()

@@ -3,10 +3,10 @@ package io.mpreg.engine.federation.durable;
 import io.mpreg.engine.federation.core.FederationHost;
 import io.mpreg.engine.federation.core.StateLog;
 import io.mpreg.engine.federation.protocol.Offer;
-import io.mpreg.engine.federation.protocol.Records;
 import io.mpreg.engine.federation.protocol.RemoteCluster;
 import io.mpreg.engine.federation.rule.ClusterDirectory;
 import io.mpreg.wire.bin.BinaryReader;
+import io.mpreg.wire.bin.BinaryWriter;
 import java.util.List;
 
 /**
@@ -18,7 +18,7 @@ import java.util.List;
 public final class OfferedQueues {
     private record Holder(String cluster, List<String> queues) {
         static Holder read(BinaryReader in) {
-            return new Holder(in.text(), Records.list(in, BinaryReader::text));
+            return new Holder(in.text(), in.list(BinaryReader::text));
         }
 
         RemoteCluster unreachable() {
@@ -37,7 +37,7 @@ public final class OfferedQueues {
         this.host = host;
         this.directory = directory;
         log = new StateLog(host, "queues", this::encode);
-        log.replay(record -> holders = Records.list(Records.read(record), Holder::read));
+        log.replay(record -> holders = BinaryReader.record(record).list(Holder::read));
     }
 
     /** Adds the stored names to a directory, and stores its later changes. */
@@ -72,11 +72,7 @@ public final class OfferedQueues {
     }
 
     private byte[] encode() {
-        return Records.write(
-                out ->
-                        Records.list(
-                                out,
-                                holders,
-                                one -> Records.texts(out.text(one.cluster), one.queues)));
+        return BinaryWriter.record(
+                out -> out.list(holders, (one, to) -> to.text(one.cluster).texts(one.queues)));
     }
 }

@@ -278,7 +278,7 @@ final class LinkConnection implements LinkListener, Channel.Sent {
             case LinkFrames.CLOCK -> observe(in.number());
             case LinkFrames.PATHS -> table.announced(peer, in.rest());
             case LinkFrames.ENVELOPE -> {
-                Envelope envelope = Envelope.read(in, () -> in.bytes(in.number()));
+                Envelope envelope = Envelope.read(in, () -> in.sized());
                 if (envelope.shared()) {
                     recent.add(envelope);
                 }

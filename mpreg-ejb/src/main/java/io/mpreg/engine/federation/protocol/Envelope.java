@@ -163,14 +163,14 @@ public record Envelope(
                 ? Optional.of(
                         answer(
                                 type == Type.CALL ? Type.REFUSAL : Type.NACK,
-                                Records.write(out -> Records.error(out, error))))
+                                BinaryWriter.record(out -> Records.error(out, error))))
                 : Optional.empty();
     }
 
     /** Writes all fields but the body. */
     public BinaryWriter writeHead(BinaryWriter out) {
         Records.constant(out, type);
-        Records.texts(out, route);
+        out.texts(route);
         return out.text(reference.node)
                 .number(reference.number)
                 .number(reference.sequence)
@@ -185,7 +185,7 @@ public record Envelope(
      */
     public static Envelope read(BinaryReader in, Supplier<byte[]> bodies) {
         Type type = Records.constant(in, Type.values());
-        List<String> route = Records.list(in, Records::id);
+        List<String> route = in.list(Records::id);
         Reference reference = new Reference(in.text(), in.number(), in.number());
         if (route.size() < 2 || !(reference.node.isEmpty() || Records.isId(reference.node))) {
             throw new BinaryException("an envelope lacks its source, target or node");

@@ -9,6 +9,7 @@ import io.mpreg.api.federation.FederationKind;
 import io.mpreg.wire.bin.Arguments;
 import io.mpreg.wire.bin.BinaryException;
 import io.mpreg.wire.bin.BinaryReader;
+import io.mpreg.wire.bin.BinaryWriter;
 import java.util.List;
 
 /**
@@ -70,20 +71,20 @@ public record FederationMessage(
     }
 
     public byte[] toBytes() {
-        return Records.write(
+        return BinaryWriter.record(
                 out -> {
                     Records.constant(out.ulid(id), operation);
                     Records.constant(out.text(name), guarantee);
                     Records.constant(out, priority);
-                    Records.texts(out.number(lifeMs), passed);
-                    Records.texts(out, covered);
+                    out.number(lifeMs).texts(passed);
+                    out.texts(covered);
                     Arguments.value(out.headers(headers), payload);
-                    out.number(options.length).rest(options);
+                    out.sized(options);
                 });
     }
 
     public static FederationMessage of(byte[] bytes) {
-        BinaryReader in = Records.read(bytes);
+        BinaryReader in = BinaryReader.record(bytes);
         return new FederationMessage(
                 in.ulid(),
                 Records.constant(in, Operation.values()),
@@ -91,11 +92,11 @@ public record FederationMessage(
                 Records.constant(in, Guarantee.values()),
                 Records.constant(in, Priority.values()),
                 in.number(),
-                Records.list(in, Records::id),
-                Records.list(in, Records::id),
+                in.list(Records::id),
+                in.list(Records::id),
                 in.headers(),
                 Arguments.value(in),
-                in.bytes(in.number()));
+                in.sized());
     }
 
     private static String name(BinaryReader in) {

@@ -27,11 +27,10 @@ public record Offer(
     }
 
     public void write(BinaryWriter out) {
-        Records.list(out.number(question), topics, pattern -> out.text(pattern.value()));
-        Records.list(out, bindings, pattern -> out.text(pattern.value()));
-        Records.texts(out, queues);
-        Records.list(
-                out, functions, function -> out.text(function.name()).text(function.details()));
+        out.number(question).list(topics, (pattern, to) -> to.text(pattern.value()));
+        out.list(bindings, (pattern, to) -> to.text(pattern.value()));
+        out.texts(queues);
+        out.list(functions, (function, to) -> to.text(function.name()).text(function.details()));
     }
 
     public static Offer read(BinaryReader in) {
@@ -39,11 +38,11 @@ public record Offer(
                 in.number(),
                 patterns(in),
                 patterns(in),
-                Records.list(in, BinaryReader::text),
-                Records.list(in, one -> new ForeignCalls.Signature(one.text(), one.text())));
+                in.list(BinaryReader::text),
+                in.list(one -> new ForeignCalls.Signature(one.text(), one.text())));
     }
 
     private static List<TopicPattern> patterns(BinaryReader in) {
-        return Records.list(in, one -> TopicPattern.of(one.text()));
+        return in.list(one -> TopicPattern.of(one.text()));
     }
 }

@@ -2,6 +2,8 @@ package io.mpreg.engine.federation.protocol;
 
 import io.mpreg.api.federation.FederationKind;
 import io.mpreg.engine.topic.TopicPattern;
+import io.mpreg.wire.bin.BinaryReader;
+import io.mpreg.wire.bin.BinaryWriter;
 import java.util.List;
 
 /** The names that one cluster's rules would send to another. The answer is an {@link Offer}. */
@@ -19,14 +21,13 @@ public record Question(List<Item> items) {
     }
 
     public byte[] toBytes() {
-        return Records.write(
+        return BinaryWriter.record(
                 out ->
-                        Records.list(
-                                out,
+                        out.list(
                                 items,
-                                item -> {
-                                    Records.constant(out, item.kind);
-                                    Records.texts(out.text(item.pattern.value()), item.targets);
+                                (item, to) -> {
+                                    Records.constant(to, item.kind);
+                                    to.text(item.pattern.value()).texts(item.targets);
                                 }));
     }
 
@@ -36,12 +37,12 @@ public record Question(List<Item> items) {
 
     public static Question of(byte[] bytes) {
         return new Question(
-                Records.list(
-                        Records.read(bytes),
-                        in ->
-                                new Item(
-                                        Records.constant(in, FederationKind.values()),
-                                        TopicPattern.of(in.text()),
-                                        Records.list(in, Records::id))));
+                BinaryReader.record(bytes)
+                        .list(
+                                in ->
+                                        new Item(
+                                                Records.constant(in, FederationKind.values()),
+                                                TopicPattern.of(in.text()),
+                                                in.list(Records::id))));
     }
 }

@@ -6,11 +6,6 @@ import io.mpreg.wire.bin.BinaryException;
 import io.mpreg.wire.bin.BinaryReader;
 import io.mpreg.wire.bin.BinaryWriter;
 import io.mpreg.wire.text.LogText;
-import java.util.ArrayList;
-import java.util.Collection;
-import java.util.List;
-import java.util.function.Consumer;
-import java.util.function.Function;
 
 /** The field formats that all records of federation share. A later version may append fields. */
 public final class Records {
@@ -20,41 +15,6 @@ public final class Records {
     private static final int MAX_ID_LENGTH = 64;
 
     private Records() {}
-
-    /** Encodes one record. */
-    public static byte[] write(Consumer<BinaryWriter> fields) {
-        BinaryWriter out = new BinaryWriter().begin(0);
-        fields.accept(out);
-        return out.end().toBytes();
-    }
-
-    /** Returns a reader at the first field of a record. */
-    public static BinaryReader read(byte[] bytes) {
-        return read(bytes, 0, bytes.length);
-    }
-
-    public static BinaryReader read(byte[] bytes, int offset, int length) {
-        BinaryReader in = new BinaryReader(bytes, offset, offset + length, null);
-        in.next();
-        return in;
-    }
-
-    public static void texts(BinaryWriter out, Collection<String> texts) {
-        list(out, texts, out::text);
-    }
-
-    public static <T> void list(BinaryWriter out, Collection<T> items, Consumer<T> writer) {
-        out.number(items.size());
-        items.forEach(writer);
-    }
-
-    public static <T> List<T> list(BinaryReader in, Function<BinaryReader, T> reader) {
-        List<T> items = new ArrayList<>();
-        for (long left = in.number(); left > 0; left--) {
-            items.add(reader.apply(in));
-        }
-        return items;
-    }
 
     /** Reads the id of a cluster or node. */
     public static String id(BinaryReader in) {

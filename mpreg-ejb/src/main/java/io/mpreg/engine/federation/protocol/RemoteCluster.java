@@ -2,6 +2,7 @@ package io.mpreg.engine.federation.protocol;
 
 import io.mpreg.engine.route.Reach;
 import io.mpreg.wire.bin.BinaryReader;
+import io.mpreg.wire.bin.BinaryWriter;
 import java.util.List;
 
 /**
@@ -37,9 +38,9 @@ public record RemoteCluster(
     }
 
     public byte[] toBytes() {
-        return Records.write(
+        return BinaryWriter.record(
                 out -> {
-                    Records.texts(out.text(name), path);
+                    out.text(name).texts(path);
                     offer.write(
                             out.number(Double.doubleToLongBits(Math.abs(latencyMs)))
                                     .number(Double.doubleToLongBits(Math.abs(reliability))));
@@ -47,10 +48,10 @@ public record RemoteCluster(
     }
 
     public static RemoteCluster of(byte[] bytes) {
-        BinaryReader in = Records.read(bytes);
+        BinaryReader in = BinaryReader.record(bytes);
         return new RemoteCluster(
                 in.text(),
-                Records.list(in, Records::id),
+                in.list(Records::id),
                 Double.longBitsToDouble(in.number()),
                 Double.longBitsToDouble(in.number()),
                 Offer.read(in));

@@ -12,6 +12,7 @@ import io.mpreg.engine.federation.protocol.Records;
 import io.mpreg.engine.federation.protocol.RemoteCluster;
 import io.mpreg.engine.federation.rule.ClusterDirectory;
 import io.mpreg.engine.federation.rule.ExportTable;
+import io.mpreg.wire.bin.BinaryReader;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -151,7 +152,7 @@ final class ClusterSurvey {
     void offered(Envelope envelope) {
         RemoteCluster known = directory.table().cluster(envelope.source());
         if (active && known.isReachable()) {
-            publish(List.of(known.with(Offer.read(Records.read(envelope.body())))));
+            publish(List.of(known.with(Offer.read(BinaryReader.record(envelope.body())))));
             offerDigests.put(known.name(), Records.digest(envelope.body()));
             announce("sync", known);
             host.node

@@ -36,14 +36,19 @@ import org.jspecify.annotations.Nullable;
  */
 public final class GatewayDesk {
 
-
     private record Report(Member from, List<LinkStatus> links) {}
 
     private final FederationHost host;
     private final Relay relay;
     private final Gateway gateway;
     private final Map<FrameType, UnaryOperator<byte[]>> requests =
-            Map.of(FrameType.FEDERATION_PLAN, request -> planHere(), FrameType.FEDERATION_CHECK, this::checkHere, FrameType.FEDERATION_BREAKER, this::breakerHere);
+            Map.of(
+                    FrameType.FEDERATION_PLAN,
+                    request -> planHere(),
+                    FrameType.FEDERATION_CHECK,
+                    this::checkHere,
+                    FrameType.FEDERATION_BREAKER,
+                    this::breakerHere);
     private volatile @Nullable Report report;
 
     public GatewayDesk(FederationHost host, Relay relay) {
@@ -80,23 +85,27 @@ public final class GatewayDesk {
                         report =
                                 new Report(
                                         from,
-                                        Records.list(
-                                                Records.read(bytes, offset, length),
-                                                GatewayDesk::read)));
+                                        BinaryReader.record(bytes, offset, length)
+                                                .list(GatewayDesk::read)));
         host.linkLoop.every(
                 host.settings.heartbeat(),
                 () -> {
                     if (isActive()) {
                         byte[] links =
-                                Records.write(
+                                BinaryWriter.record(
                                         out ->
-                                                Records.list(
-                                                        out,
+                                                out.list(
                                                         gateway.links.status(),
-                                                        link -> write(out, link)));
+                                                        (link, to) -> write(to, link)));
                         cluster.members().stream()
                                 .filter(member -> !member.equals(cluster.self()))
-                                .forEach(member -> cluster.send(member, Lane.BULK, FrameType.FEDERATION_STATUS, links));
+                                .forEach(
+                                        member ->
+                                                cluster.send(
+                                                        member,
+                                                        Lane.BULK,
+                                                        FrameType.FEDERATION_STATUS,
+                                                        links));
                     }
                 });
     }
@@ -136,12 +145,20 @@ public final class GatewayDesk {
 
     public FederationPlan plan() {
         return PlanForm.read(
-                Fields.of(Json.parse(ask(relay.election.other(), FrameType.FEDERATION_PLAN, Records.EMPTY))));
+                Fields.of(
+                        Json.parse(
+                                ask(
+                                        relay.election.other(),
+                                        FrameType.FEDERATION_PLAN,
+                                        Records.EMPTY))));
     }
 
     /** Throws if a rule could circle. */
     public void check(FederationRule rule) {
-        ask(relay.election.other(), FrameType.FEDERATION_CHECK, Records.write(out -> RuleFormat.write(out, rule)));
+        ask(
+                relay.election.other(),
+                FrameType.FEDERATION_CHECK,
+                BinaryWriter.record(out -> RuleFormat.write(out, rule)));
     }
 
     /** Opens or resets a link's breaker on all gateways, so that it holds after a take-over. */
@@ -149,7 +166,7 @@ public final class GatewayDesk {
         if (links().stream().noneMatch(link -> link.cluster().equals(cluster))) {
             throw MpregRequestException.notFound("link", cluster);
         }
-        byte[] request = Records.write(out -> out.text(cluster).octet(open ? 1 : 0));
+        byte[] request = BinaryWriter.record(out -> out.text(cluster).octet(open ? 1 : 0));
         relay.gateways().forEach(member -> ask(member, FrameType.FEDERATION_BREAKER, request));
     }
 
@@ -170,12 +187,12 @@ public final class GatewayDesk {
     }
 
     private byte[] checkHere(byte[] rule) {
-        gateway.planner().check(RuleFormat.read(Records.read(rule)));
+        gateway.planner().check(RuleFormat.read(BinaryReader.record(rule)));
         return Records.EMPTY;
     }
 
     private byte[] breakerHere(byte[] request) {
-        BinaryReader in = Records.read(request);
+        BinaryReader in = BinaryReader.record(request);
         gateway.links.breaker(in.text(), in.octet() != 0);
         return Records.EMPTY;
     }
@@ -191,10 +208,9 @@ public final class GatewayDesk {
                 .number(link.framesSent())
                 .number(link.bytesSent())
                 .number(link.bytesReceived());
-        Records.list(
-                out,
+        out.list(
                 link.dropped().entrySet(),
-                drops -> out.text(drops.getKey()).number(drops.getValue()));
+                (drops, to) -> to.text(drops.getKey()).number(drops.getValue()));
         out.number(Double.doubleToLongBits(link.p50Ms()))
                 .number(Double.doubleToLongBits(link.p99Ms()));
     }
@@ -212,7 +228,7 @@ public final class GatewayDesk {
                 in.number(),
                 in.number(),
                 in.number(),
-                Records.list(in, one -> Map.entry(one.text(), one.number())).stream()
+                in.list(one -> Map.entry(one.text(), one.number())).stream()
                         .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue)),
                 Double.longBitsToDouble(in.number()),
                 Double.longBitsToDouble(in.number()));

@@ -16,6 +16,7 @@ import io.mpreg.engine.federation.spi.LinkDialler;
 import io.mpreg.engine.federation.spi.LinkListener;
 import io.mpreg.engine.transport.spi.Channel;
 import io.mpreg.wire.bin.BinaryReader;
+import io.mpreg.wire.bin.BinaryWriter;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -35,7 +36,6 @@ public final class Relay {
 
     /** The kind of the catalog entry of each gateway. */
     public static final String GATEWAYS = "federation-gateway";
-
 
     final Gateway gateway;
     final GatewayElection election;
@@ -68,16 +68,16 @@ public final class Relay {
         cluster.onFrame(
                 FrameType.FEDERATION_OUTBOUND,
                 (from, bytes, offset, length) -> {
-                    BinaryReader in = Records.read(bytes, offset, length);
-                    Envelope envelope = Envelope.read(in, () -> in.bytes(in.number()));
+                    BinaryReader in = BinaryReader.record(bytes, offset, length);
+                    Envelope envelope = Envelope.read(in, () -> in.sized());
                     HopStrategy strategy = Records.constant(in, HopStrategy.values());
                     enqueue(envelope, () -> gateway.send(envelope, strategy));
                 });
         cluster.onFrame(
                 FrameType.FEDERATION_ANSWER,
                 (from, bytes, offset, length) -> {
-                    BinaryReader in = Records.read(bytes, offset, length);
-                    Envelope envelope = Envelope.read(in, () -> in.bytes(in.number()));
+                    BinaryReader in = BinaryReader.record(bytes, offset, length);
+                    Envelope envelope = Envelope.read(in, () -> in.sized());
                     host.linkLoop.execute(() -> arrived(envelope));
                 });
     }
@@ -130,7 +130,8 @@ public final class Relay {
                     if (other == null) {
                         gateway.send(envelope, strategy);
                     } else {
-                        SendResult result = pass(other, FrameType.FEDERATION_OUTBOUND, envelope, strategy);
+                        SendResult result =
+                                pass(other, FrameType.FEDERATION_OUTBOUND, envelope, strategy);
                         if (result != SendResult.QUEUED) {
                             gateway.stop(
                                     envelope.target(),
@@ -165,7 +166,7 @@ public final class Relay {
                         to,
                         envelope.type().isBulk() ? Lane.MESSAGES : Lane.CALLS,
                         type,
-                        Records.write(
+                        BinaryWriter.record(
                                 out ->
                                         Records.constant(
                                                 envelope.writeHead(out)
@@ -180,7 +181,13 @@ public final class Relay {
             host.node
                     .cluster()
                     .flatMap(cluster -> cluster.member(node))
-                    .ifPresent(member -> pass(member, FrameType.FEDERATION_ANSWER, envelope, HopStrategy.SHORTEST_PATH));
+                    .ifPresent(
+                            member ->
+                                    pass(
+                                            member,
+                                            FrameType.FEDERATION_ANSWER,
+                                            envelope,
+                                            HopStrategy.SHORTEST_PATH));
             return;
         }
         try {

@@ -3,10 +3,10 @@ package io.mpreg.engine.federation.rule;
 import io.mpreg.api.Ulid;
 import io.mpreg.engine.federation.core.FederationHost;
 import io.mpreg.engine.federation.core.StateLog;
-import io.mpreg.engine.federation.protocol.Records;
 import io.mpreg.engine.registry.spi.Definition;
 import io.mpreg.engine.registry.spi.DefinitionKind;
 import io.mpreg.engine.registry.spi.Registry;
+import io.mpreg.wire.bin.BinaryReader;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.Map;
@@ -48,7 +48,7 @@ final class EarlierRules {
                 host,
                 "rules",
                 record ->
-                        Records.list(Records.read(record), in -> StoredRule.read(true, in)).stream()
+                        BinaryReader.record(record).list(in -> StoredRule.read(true, in)).stream()
                                 .filter(change -> !change.loopsIn(host.self))
                                 .forEach(
                                         change ->

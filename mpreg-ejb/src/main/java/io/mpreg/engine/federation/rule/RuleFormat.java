@@ -14,8 +14,8 @@ public final class RuleFormat {
     private RuleFormat() {}
 
     public static void write(BinaryWriter out, FederationRule rule) {
-        Records.texts(out.text(rule.id()).text(rule.pattern()), rule.targets());
-        Records.list(out, rule.kinds(), kind -> Records.constant(out, kind));
+        out.text(rule.id()).text(rule.pattern()).texts(rule.targets());
+        out.list(rule.kinds(), (kind, to) -> Records.constant(to, kind));
         Records.constant(
                 out.number(Integer.toUnsignedLong(rule.priority())).octet(rule.enabled() ? 1 : 0),
                 rule.strategy());
@@ -26,8 +26,8 @@ public final class RuleFormat {
         return new FederationRule(
                 in.text(),
                 in.text(),
-                Set.copyOf(Records.list(in, Records::id)),
-                Set.copyOf(Records.list(in, one -> Records.constant(one, FederationKind.values()))),
+                Set.copyOf(in.list(Records::id)),
+                Set.copyOf(in.list(one -> Records.constant(one, FederationKind.values()))),
                 (int) in.number(),
                 in.octet() != 0,
                 Records.constant(in, HopStrategy.values()),

@@ -1,10 +1,10 @@
 package io.mpreg.engine.federation.rule;
 
 import io.mpreg.api.federation.FederationRule;
-import io.mpreg.engine.federation.protocol.Records;
 import io.mpreg.engine.registry.spi.Definition;
 import io.mpreg.engine.registry.spi.DefinitionKind;
 import io.mpreg.wire.bin.BinaryReader;
+import io.mpreg.wire.bin.BinaryWriter;
 import java.util.Comparator;
 import org.jspecify.annotations.Nullable;
 
@@ -39,7 +39,7 @@ record StoredRule(
     }
 
     byte[] toBytes() {
-        return Records.write(
+        return BinaryWriter.record(
                 out -> {
                     out.octet(imported ? 1 : 0)
                             .text(id)
@@ -53,7 +53,7 @@ record StoredRule(
     }
 
     static StoredRule of(Definition definition) {
-        BinaryReader in = Records.read(definition.value());
+        BinaryReader in = BinaryReader.record(definition.value());
         return read(in.octet() != 0, in);
     }
 

@@ -8,7 +8,6 @@ import io.mpreg.engine.pubsub.cluster.protocol.Assignment;
 import io.mpreg.engine.pubsub.cluster.protocol.BacklogQuery;
 import io.mpreg.engine.pubsub.cluster.protocol.RunReader;
 import io.mpreg.engine.pubsub.cluster.protocol.RunWriter;
-import io.mpreg.engine.pubsub.cluster.protocol.TopicFrames;
 import io.mpreg.engine.pubsub.spi.MessageWeight;
 import io.mpreg.engine.route.UnifiedMessage;
 import java.util.ArrayList;

@@ -1,12 +1,11 @@
 package io.mpreg.engine.pubsub.cluster;
 
-import io.mpreg.engine.cluster.spi.FrameType;
 import io.mpreg.api.MpregSystem;
 import io.mpreg.api.route.Explanation;
+import io.mpreg.engine.cluster.spi.FrameType;
 import io.mpreg.engine.cluster.spi.Member;
 import io.mpreg.engine.pubsub.cluster.protocol.ExplainQuery;
 import io.mpreg.engine.pubsub.cluster.protocol.ExplainQuery.Line;
-import io.mpreg.engine.pubsub.cluster.protocol.TopicFrames;
 import io.mpreg.engine.route.UnifiedRouter;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

@@ -1,11 +1,10 @@
 package io.mpreg.engine.pubsub.cluster;
 
-import io.mpreg.engine.cluster.spi.FrameType;
 import io.mpreg.api.topic.SubscriptionSpec;
+import io.mpreg.engine.cluster.spi.FrameType;
 import io.mpreg.engine.cluster.spi.Member;
 import io.mpreg.engine.pubsub.backlog.BacklogReplay;
 import io.mpreg.engine.pubsub.cluster.protocol.BacklogQuery;
-import io.mpreg.engine.pubsub.cluster.protocol.TopicFrames;
 import io.mpreg.engine.pubsub.deliver.SubscriptionHandle;
 import io.mpreg.engine.pubsub.spi.SubscriptionTerms;
 import io.mpreg.engine.route.UnifiedMessage;

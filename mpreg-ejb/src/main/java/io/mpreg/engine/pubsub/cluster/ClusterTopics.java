@@ -1,16 +1,15 @@
 package io.mpreg.engine.pubsub.cluster;
 
-import io.mpreg.engine.cluster.spi.FrameType;
 import io.mpreg.api.Guarantee;
 import io.mpreg.api.route.Explanation;
 import io.mpreg.api.topic.SubscriptionSpec;
 import io.mpreg.engine.cluster.Cluster;
+import io.mpreg.engine.cluster.spi.FrameType;
 import io.mpreg.engine.memory.MemoryBudget;
 import io.mpreg.engine.pubsub.backlog.BacklogReplay;
 import io.mpreg.engine.pubsub.cluster.protocol.BacklogQuery;
 import io.mpreg.engine.pubsub.cluster.protocol.ExplainQuery;
 import io.mpreg.engine.pubsub.cluster.protocol.GroupShare;
-import io.mpreg.engine.pubsub.cluster.protocol.TopicFrames;
 import io.mpreg.engine.pubsub.deliver.OtherNodes;
 import io.mpreg.engine.pubsub.deliver.Subscriber;
 import io.mpreg.engine.pubsub.deliver.SubscriberGroup;

@@ -1,9 +1,9 @@
 package io.mpreg.engine.pubsub.cluster;
 
-import io.mpreg.engine.cluster.spi.FrameType;
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.concurrent.Futures;
+import io.mpreg.engine.cluster.spi.FrameType;
 import io.mpreg.engine.cluster.spi.Lane;
 import io.mpreg.engine.cluster.spi.Member;
 import io.mpreg.engine.pubsub.cluster.protocol.NameClaim;
@@ -182,7 +182,7 @@ public final class MovingNames implements NameWatcher {
         if (value == null) {
             all.remove(member);
         } else {
-            all.put(member, NameClaim.read(TopicFrames.fields(value)));
+            all.put(member, NameClaim.read(BinaryReader.record(value)));
         }
         if (all.isEmpty()) {
             rivals.remove(name);

@@ -11,6 +11,7 @@ import io.mpreg.engine.pubsub.cluster.protocol.TopicFrames;
 import io.mpreg.engine.pubsub.deliver.Subscriber;
 import io.mpreg.engine.pubsub.durable.DurableNames;
 import io.mpreg.engine.route.UnifiedMessage;
+import io.mpreg.wire.bin.BinaryReader;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -70,7 +71,7 @@ final class NameFetch {
                                         OFFER_TIME))
                 .thenCompose(
                         reply -> {
-                            offer = TopicFrames.fields(reply).number();
+                            offer = BinaryReader.record(reply).number();
                             return pages(0);
                         })
                 .thenCompose(stored -> peers.arrived(TopicFrames.ANSWER_TIME))
@@ -80,8 +81,7 @@ final class NameFetch {
                                         .orElseThrow(() -> NameOffers.changed(name)),
                         peers::execute)
                 .whenComplete((replayed, failure) -> discard())
-                .thenCompose(
-                        replayed -> ask(FrameType.NAME_TAKEN, 0).thenApply(gone -> replayed));
+                .thenCompose(replayed -> ask(FrameType.NAME_TAKEN, 0).thenApply(gone -> replayed));
     }
 
     private CompletableFuture<byte[]> ask(FrameType type, long position) {

@@ -1,13 +1,12 @@
 package io.mpreg.engine.pubsub.cluster;
 
-import io.mpreg.engine.cluster.spi.FrameType;
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.concurrent.Futures;
+import io.mpreg.engine.cluster.spi.FrameType;
 import io.mpreg.engine.cluster.spi.Member;
 import io.mpreg.engine.cluster.spi.Standing;
 import io.mpreg.engine.pubsub.cluster.protocol.NameHolder;
-import io.mpreg.engine.pubsub.cluster.protocol.TopicFrames;
 import io.mpreg.engine.pubsub.durable.DurableNames;
 import io.mpreg.engine.pubsub.spi.PatternSet;
 import io.mpreg.engine.registry.spi.Definition;
@@ -398,7 +397,8 @@ final class PersistentNames {
         Member heir = heirs.next();
         CompletableFuture<byte[]> adopted =
                 heir.equals(peers.self)
-                        ? CompletableFuture.completedFuture(TopicFrames.fields(name.holder.terms()))
+                        ? CompletableFuture.completedFuture(
+                                        BinaryReader.record(name.holder.terms()))
                                 .thenComposeAsync(copies::adopt, peers::execute)
                         : peers.ask(heir, FrameType.NAME_ADOPT, name.holder.terms());
         return heirs.hasNext()

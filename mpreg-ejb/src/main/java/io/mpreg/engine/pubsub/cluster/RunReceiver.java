@@ -1,10 +1,10 @@
 package io.mpreg.engine.pubsub.cluster;
 
-import io.mpreg.engine.cluster.spi.FrameType;
 import io.mpreg.api.Guarantee;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.MpregSystem;
 import io.mpreg.api.topic.GroupChoice;
+import io.mpreg.engine.cluster.spi.FrameType;
 import io.mpreg.engine.cluster.spi.Lane;
 import io.mpreg.engine.pubsub.cluster.protocol.Assignment;
 import io.mpreg.engine.pubsub.cluster.protocol.RunReader;
@@ -20,6 +20,7 @@ import io.mpreg.engine.route.MessageKind;
 import io.mpreg.engine.route.RouteReceiver;
 import io.mpreg.engine.route.Target;
 import io.mpreg.engine.route.UnifiedMessage;
+import io.mpreg.wire.bin.BinaryReader;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -76,7 +77,7 @@ final class RunReceiver {
                         peers.of(from)
                                 .link
                                 .credit(
-                                        TopicFrames.fields(
+                                        BinaryReader.record(
                                                         Arrays.copyOfRange(
                                                                 bytes, offset, offset + length))
                                                 .number()));

@@ -7,7 +7,6 @@ import io.mpreg.engine.cluster.spi.Member;
 import io.mpreg.engine.cluster.spi.SendResult;
 import io.mpreg.engine.pubsub.cluster.protocol.Assignment;
 import io.mpreg.engine.pubsub.cluster.protocol.RunWriter;
-import io.mpreg.engine.pubsub.cluster.protocol.TopicFrames;
 import io.mpreg.engine.route.UnifiedMessage;
 import io.mpreg.engine.time.Timers;
 import java.time.Duration;

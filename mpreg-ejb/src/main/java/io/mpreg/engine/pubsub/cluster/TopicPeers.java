@@ -117,7 +117,7 @@ final class TopicPeers {
         cluster.onRequest(
                 type,
                 (from, body) ->
-                        CompletableFuture.completedFuture(TopicFrames.fields(body))
+                        CompletableFuture.completedFuture(BinaryReader.record(body))
                                 .thenComposeAsync(handler, this::execute));
     }
 

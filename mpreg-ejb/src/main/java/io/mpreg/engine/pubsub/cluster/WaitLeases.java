@@ -1,11 +1,10 @@
 package io.mpreg.engine.pubsub.cluster;
 
-import io.mpreg.engine.cluster.spi.FrameType;
 import io.mpreg.api.MpregSystem;
+import io.mpreg.engine.cluster.spi.FrameType;
 import io.mpreg.engine.cluster.spi.Lane;
 import io.mpreg.engine.cluster.spi.Member;
 import io.mpreg.engine.pubsub.cluster.protocol.Demand;
-import io.mpreg.engine.pubsub.cluster.protocol.TopicFrames;
 import io.mpreg.engine.pubsub.cluster.protocol.WaitList;
 import io.mpreg.engine.route.Interest;
 import io.mpreg.engine.route.InterestKind;

@@ -1,10 +1,10 @@
 package io.mpreg.engine.queue.cluster;
 
-import io.mpreg.engine.cluster.spi.FrameType;
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.codec.Codecs;
 import io.mpreg.api.queue.RedriveSpec;
+import io.mpreg.engine.cluster.spi.FrameType;
 import io.mpreg.engine.cluster.spi.Lane;
 import io.mpreg.engine.cluster.spi.Member;
 import io.mpreg.engine.gate.Caller;
@@ -16,6 +16,7 @@ import io.mpreg.engine.queue.cluster.protocol.ArgumentForm;
 import io.mpreg.engine.queue.cluster.protocol.OwnerFrames;
 import io.mpreg.engine.queue.live.LiveQueue;
 import io.mpreg.wire.bin.BinaryReader;
+import io.mpreg.wire.bin.BinaryWriter;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -69,7 +70,7 @@ public final class OwnerRequests {
                                         .thenComposeAsync(this::answer, context::execute)
                                         .exceptionally(
                                                 failure ->
-                                                        OwnerFrames.write(
+                                                        BinaryWriter.record(
                                                                 out ->
                                                                         OwnerFrames.putFailure(
                                                                                 out.octet(FAILED),
@@ -146,7 +147,7 @@ public final class OwnerRequests {
     /* Only the owner knows how long a redrive takes; its loss ends the wait. */
     private <R> CompletableFuture<Optional<R>> ask(Member owner, Call<R> call) {
         byte[] request =
-                OwnerFrames.write(
+                BinaryWriter.record(
                         out ->
                                 ArgumentForm.put(
                                         ArgumentForm.put(
@@ -159,7 +160,7 @@ public final class OwnerRequests {
                 .ask(owner, Lane.MESSAGES, FrameType.QUEUE_OPERATION, request, limit)
                 .thenApply(
                         reply -> {
-                            BinaryReader in = OwnerFrames.read(reply);
+                            BinaryReader in = BinaryReader.record(reply);
                             return switch (in.octet()) {
                                 case DONE -> Optional.of(ArgumentForm.read(in, call.result));
                                 case FAILED -> throw OwnerFrames.failure(in);
@@ -169,7 +170,7 @@ public final class OwnerRequests {
     }
 
     private CompletableFuture<byte[]> answer(byte[] request) {
-        BinaryReader in = OwnerFrames.read(request);
+        BinaryReader in = BinaryReader.record(request);
         String operation = in.text();
         String queue = in.text();
         ClientContext caller =
@@ -184,7 +185,7 @@ public final class OwnerRequests {
                                 handler.run(caller, operation, queue, in)
                                         .thenApply(
                                                 result ->
-                                                        OwnerFrames.write(
+                                                        BinaryWriter.record(
                                                                 out ->
                                                                         ArgumentForm.put(
                                                                                 out.octet(DONE),
@@ -192,6 +193,6 @@ public final class OwnerRequests {
                 .thenApply(
                         reply ->
                                 reply.orElseGet(
-                                        () -> OwnerFrames.write(out -> out.octet(NOT_OWNER))));
+                                        () -> BinaryWriter.record(out -> out.octet(NOT_OWNER))));
     }
 }

@@ -2,11 +2,11 @@ package io.mpreg.engine.queue.definition;
 
 import io.mpreg.api.queue.QueueBinding;
 import io.mpreg.api.queue.QueueSettings;
-import io.mpreg.engine.consensus.spi.ReplicaCodec;
 import io.mpreg.engine.queue.live.QueueArguments;
 import io.mpreg.engine.queue.spi.StoredQueue;
 import io.mpreg.engine.queue.store.RecordForms;
 import io.mpreg.wire.bin.BinaryReader;
+import io.mpreg.wire.bin.BinaryWriter;
 import java.util.Collection;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -128,13 +128,13 @@ public record QueueDefinition(
     }
 
     public byte[] toBytes() {
-        return ReplicaCodec.write(
+        return BinaryWriter.record(
                 out -> {
-                    ReplicaCodec.putBytes(out, RecordForms.bytes(toStored(0)))
+                    out.sized(RecordForms.bytes(toStored(0)))
                             .number(settings.replicas())
                             .octet(homeKind())
                             .text(home.id());
-                    ReplicaCodec.putList(out, inheriting, (group, to) -> to.text(group));
+                    out.texts(inheriting);
                 });
     }
 
@@ -146,16 +146,15 @@ public record QueueDefinition(
     }
 
     public static QueueDefinition of(byte[] bytes) {
-        BinaryReader in = ReplicaCodec.read(bytes);
-        StoredQueue queue =
-                RecordForms.queue(ReplicaCodec.bytes(in)).withReplicas((int) in.number());
+        BinaryReader in = BinaryReader.record(bytes);
+        StoredQueue queue = RecordForms.queue(in.sized()).withReplicas((int) in.number());
         int homeKind = in.octet();
         return new QueueDefinition(
                 queue.name(),
                 new QueueHome(homeKind != AT_NODE, in.text()),
                 queue.settings(),
                 queue.groupNames(),
-                ReplicaCodec.list(in, BinaryReader::text),
+                in.list(BinaryReader::text),
                 queue.bindings(),
                 queue.owner(),
                 homeKind == TENTATIVELY_AT_GROUP);

@@ -4,7 +4,6 @@ import io.mpreg.api.MpregException;
 import io.mpreg.api.queue.Durability;
 import io.mpreg.engine.consensus.spi.Attachment;
 import io.mpreg.engine.consensus.spi.EntryContent;
-import io.mpreg.engine.consensus.spi.ReplicaCodec;
 import io.mpreg.engine.queue.spi.QueueStore;
 import io.mpreg.engine.queue.spi.StoredCopies;
 import io.mpreg.engine.queue.spi.StoredMark;
@@ -60,7 +59,7 @@ final class CommandBatch {
     }
 
     void define(byte[] queue) {
-        ReplicaCodec.putBytes(out.octet(DEFINE), queue);
+        out.octet(DEFINE).sized(queue);
     }
 
     void drop(int queue) {
@@ -94,11 +93,11 @@ final class CommandBatch {
     }
 
     void progress(long ref, byte[] change) {
-        ReplicaCodec.putBytes(out.octet(PROGRESS).number(ref), change);
+        out.octet(PROGRESS).number(ref).sized(change);
     }
 
     void mark(StoredMark mark) {
-        ReplicaCodec.putBytes(out.octet(MARK), RecordForms.bytes(mark));
+        out.octet(MARK).sized(RecordForms.bytes(mark));
     }
 
     void notifies(QueueStore.Progress progress) {

@@ -2,12 +2,13 @@ package io.mpreg.engine.queue.replica;
 
 import io.mpreg.engine.consensus.spi.Attachment;
 import io.mpreg.engine.consensus.spi.MachineImage;
-import io.mpreg.engine.consensus.spi.ReplicaCodec;
+import io.mpreg.engine.consensus.spi.UnknownFormat;
 import io.mpreg.engine.queue.spi.StoredCopies;
 import io.mpreg.engine.queue.spi.StoredMark;
 import io.mpreg.engine.queue.spi.StoredQueue;
 import io.mpreg.engine.queue.store.RecordForms;
 import io.mpreg.wire.bin.BinaryReader;
+import io.mpreg.wire.bin.BinaryWriter;
 import java.util.ArrayDeque;
 import java.util.BitSet;
 import java.util.HashMap;
@@ -71,14 +72,14 @@ final class ReplicatedState {
 
     /** Applies an entry, and returns the ordinals of the messages that were stored before. */
     BitSet apply(long index, byte[] commands) {
-        BinaryReader in = ReplicaCodec.read(commands);
+        BinaryReader in = BinaryReader.record(commands);
         time = in.number();
         BitSet repeats = new BitSet(0);
         RecentSends origin = null;
         int ordinal = 0;
         for (int code = in.octet(); code != CommandBatch.END; code = in.octet()) {
             switch (code) {
-                case CommandBatch.DEFINE -> define(RecordForms.queue(ReplicaCodec.bytes(in)));
+                case CommandBatch.DEFINE -> define(RecordForms.queue(in.sized()));
                 case CommandBatch.DROP -> drop((int) in.number());
                 case CommandBatch.ORIGIN -> origin = origin(in.text());
                 case CommandBatch.PUT, CommandBatch.REPEAT -> {
@@ -94,10 +95,9 @@ final class ReplicatedState {
                     ordinal++;
                 }
                 case CommandBatch.FINISH -> finish(in.number());
-                case CommandBatch.PROGRESS ->
-                        progress(in.number(), RecordForms.copies(ReplicaCodec.bytes(in)));
-                case CommandBatch.MARK -> mark(RecordForms.mark(ReplicaCodec.bytes(in)));
-                default -> throw ReplicaCodec.unknown("command", code);
+                case CommandBatch.PROGRESS -> progress(in.number(), RecordForms.copies(in.sized()));
+                case CommandBatch.MARK -> mark(RecordForms.mark(in.sized()));
+                default -> throw UnknownFormat.of("command", code);
             }
         }
         return repeats;
@@ -168,53 +168,44 @@ final class ReplicatedState {
     MachineImage toImage() {
         return new MachineImage(
                 messages.refs(),
-                ReplicaCodec.write(
+                BinaryWriter.record(
                         out -> {
                             out.octet(VERSION);
-                            ReplicaCodec.putList(
-                                    out,
+                            out.list(
                                     queues.values(),
-                                    (queue, to) ->
-                                            ReplicaCodec.putBytes(to, RecordForms.bytes(queue)));
+                                    (queue, to) -> to.sized(RecordForms.bytes(queue)));
                             messages.writeQueues(out.number(highestNumber).number(time));
-                            ReplicaCodec.putList(
-                                    out,
+                            out.list(
                                     copies.entrySet(),
                                     (one, to) ->
-                                            ReplicaCodec.putBytes(
-                                                    to.number(one.getKey()),
-                                                    RecordForms.bytes(one.getValue())));
-                            ReplicaCodec.putList(
-                                    out,
+                                            to.number(one.getKey())
+                                                    .sized(RecordForms.bytes(one.getValue())));
+                            out.list(
                                     currentMarks(),
-                                    (mark, to) ->
-                                            ReplicaCodec.putBytes(to, RecordForms.bytes(mark)));
-                            ReplicaCodec.putList(
-                                    out,
+                                    (mark, to) -> to.sized(RecordForms.bytes(mark)));
+                            out.list(
                                     origins.entrySet(),
                                     (one, to) -> one.getValue().write(to.text(one.getKey())));
                         }));
     }
 
     static ReplicatedState of(MachineImage image) {
-        BinaryReader in = ReplicaCodec.read(image.state());
+        BinaryReader in = BinaryReader.record(image.state());
         int version = in.octet();
         if (version != VERSION) {
-            throw ReplicaCodec.unknown("snapshot version", version);
+            throw UnknownFormat.of("snapshot version", version);
         }
         ReplicatedState state = new ReplicatedState();
-        ReplicaCodec.list(in, ReplicaCodec::bytes)
-                .forEach(queue -> state.define(RecordForms.queue(queue)));
+        in.list(BinaryReader::sized).forEach(queue -> state.define(RecordForms.queue(queue)));
         state.highestNumber = (int) in.number();
         state.time = in.number();
         for (long ref : image.refs()) {
             state.messages.add(ref, (int) in.number());
         }
         for (long i = in.number(); i > 0; i--) {
-            state.copies.put(in.number(), RecordForms.copies(ReplicaCodec.bytes(in)));
+            state.copies.put(in.number(), RecordForms.copies(in.sized()));
         }
-        ReplicaCodec.list(in, ReplicaCodec::bytes)
-                .forEach(mark -> state.mark(RecordForms.mark(mark)));
+        in.list(BinaryReader::sized).forEach(mark -> state.mark(RecordForms.mark(mark)));
         for (long i = in.number(); i > 0; i--) {
             state.origins.put(in.text(), RecentSends.read(in));
         }

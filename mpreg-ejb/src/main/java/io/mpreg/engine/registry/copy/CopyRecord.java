@@ -1,11 +1,12 @@
 package io.mpreg.engine.registry.copy;
 
 import io.mpreg.api.NodeInfo;
-import io.mpreg.engine.consensus.spi.ReplicaCodec;
+import io.mpreg.engine.consensus.spi.UnknownFormat;
 import io.mpreg.engine.registry.state.DefinitionKey;
 import io.mpreg.engine.registry.state.Delta;
 import io.mpreg.engine.registry.state.RegistryCodec;
 import io.mpreg.wire.bin.BinaryReader;
+import io.mpreg.wire.bin.BinaryWriter;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -29,7 +30,7 @@ record CopyRecord(
     private static final int VERSION = 1;
 
     byte[] toBytes(NodeInfo owner) {
-        return ReplicaCodec.write(
+        return BinaryWriter.record(
                 out -> {
                     out.octet(VERSION).text(owner.cluster()).text(owner.node());
                     RegistryCodec.putOptional(out, agreed, Delta::write);
@@ -45,10 +46,10 @@ record CopyRecord(
 
     /** Decodes a record, and reports the cluster and the node that wrote it. */
     static CopyRecord of(byte[] bytes, BiConsumer<String, String> owner) {
-        BinaryReader in = ReplicaCodec.read(bytes);
+        BinaryReader in = BinaryReader.record(bytes);
         int version = in.octet();
         if (version != VERSION) {
-            throw ReplicaCodec.unknown("registry version", version);
+            throw UnknownFormat.of("registry version", version);
         }
         owner.accept(in.text(), in.text());
         return new CopyRecord(

@@ -2,10 +2,10 @@ package io.mpreg.engine.registry.member;
 
 import io.mpreg.engine.cluster.spi.FrameType;
 import io.mpreg.engine.cluster.spi.Member;
-import io.mpreg.engine.consensus.spi.ReplicaCodec;
 import io.mpreg.engine.registry.state.Delta;
 import io.mpreg.engine.registry.state.Lineage;
 import io.mpreg.engine.registry.state.Renewal;
+import io.mpreg.wire.bin.BinaryReader;
 import java.lang.System.Logger;
 import java.time.Duration;
 import java.util.List;
@@ -190,7 +190,7 @@ final class LeaderFollower {
             return;
         }
         asking = null;
-        Delta delta = reply == null ? null : Delta.read(ReplicaCodec.read(reply));
+        Delta delta = reply == null ? null : Delta.read(BinaryReader.record(reply));
         Optional<Lineage> mine = context.lineage();
         if (delta == null
                 || !delta.whole().or(() -> mine).equals(Optional.of(from.lineage))

@@ -1,9 +1,9 @@
 package io.mpreg.engine.registry.member;
 
-import io.mpreg.engine.consensus.spi.ReplicaCodec;
 import io.mpreg.engine.registry.state.Lineage;
 import io.mpreg.engine.registry.state.RegistryCodec;
 import io.mpreg.wire.bin.BinaryReader;
+import io.mpreg.wire.bin.BinaryWriter;
 import java.util.Optional;
 
 /**
@@ -22,7 +22,7 @@ record MemberReport(
         boolean mayFound,
         boolean objects) {
     byte[] toBytes() {
-        return ReplicaCodec.write(
+        return BinaryWriter.record(
                 out -> {
                     RegistryCodec.putOptional(out, lineage, Lineage::write);
                     out.number(index)
@@ -33,7 +33,7 @@ record MemberReport(
     }
 
     static MemberReport of(byte[] bytes) {
-        BinaryReader in = ReplicaCodec.read(bytes);
+        BinaryReader in = BinaryReader.record(bytes);
         return new MemberReport(
                 RegistryCodec.optional(in, Lineage::read),
                 in.number(),

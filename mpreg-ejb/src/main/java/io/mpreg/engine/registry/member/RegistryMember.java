@@ -1,13 +1,12 @@
 package io.mpreg.engine.registry.member;
 
-import io.mpreg.engine.cluster.spi.FrameType;
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.concurrent.Futures;
 import io.mpreg.engine.cluster.spi.Discovery;
+import io.mpreg.engine.cluster.spi.FrameType;
 import io.mpreg.engine.cluster.spi.Member;
 import io.mpreg.engine.cluster.spi.Standing;
-import io.mpreg.engine.consensus.spi.ReplicaCodec;
 import io.mpreg.engine.registry.copy.RegistryCopy;
 import io.mpreg.engine.registry.spi.Registry;
 import io.mpreg.engine.registry.state.DefinitionKey;
@@ -15,6 +14,7 @@ import io.mpreg.engine.registry.state.Lineage;
 import io.mpreg.engine.registry.state.Proposal;
 import io.mpreg.engine.registry.state.Renewal;
 import io.mpreg.engine.time.Timers.Timer;
+import io.mpreg.wire.bin.BinaryWriter;
 import io.mpreg.wire.text.LogText;
 import java.lang.System.Logger;
 import java.time.Duration;
@@ -203,7 +203,7 @@ public final class RegistryMember {
         return context.ask(
                         leader,
                         FrameType.REGISTRY_PROPOSE,
-                        ReplicaCodec.write(
+                        BinaryWriter.record(
                                 out ->
                                         proposal.write(
                                                 out.number(

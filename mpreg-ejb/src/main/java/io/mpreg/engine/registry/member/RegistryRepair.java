@@ -58,7 +58,8 @@ public final class RegistryRepair {
      * current.
      */
     public CompletableFuture<?> recover() {
-        return source().map(best -> context.ask(best, FrameType.REGISTRY_RECOVER, new byte[0], ANSWER))
+        return source().map(
+                        best -> context.ask(best, FrameType.REGISTRY_RECOVER, new byte[0], ANSWER))
                 .orElseGet(() -> CompletableFuture.completedFuture(new byte[0]))
                 .thenCompose(
                         begun ->

@@ -1,8 +1,8 @@
 package io.mpreg.engine.registry.state;
 
 import io.mpreg.engine.cluster.spi.Member;
-import io.mpreg.engine.consensus.spi.ReplicaCodec;
 import io.mpreg.wire.bin.BinaryReader;
+import io.mpreg.wire.bin.BinaryWriter;
 
 /**
  * A node that the cluster knows. Only the leader changes it.
@@ -42,7 +42,7 @@ public record NodeRecord(long incarnation, boolean stopping, boolean voter, Leas
     }
 
     public byte[] toBytes() {
-        return ReplicaCodec.write(
+        return BinaryWriter.record(
                 out ->
                         out.number(incarnation)
                                 .octet(stopping ? 1 : 0)
@@ -51,7 +51,7 @@ public record NodeRecord(long incarnation, boolean stopping, boolean voter, Leas
     }
 
     static NodeRecord of(byte[] bytes) {
-        BinaryReader in = ReplicaCodec.read(bytes);
+        BinaryReader in = BinaryReader.record(bytes);
         return new NodeRecord(
                 in.number(), in.octet() != 0, in.octet() != 0, Lease.values()[in.octet()]);
     }

@@ -1,6 +1,5 @@
 package io.mpreg.engine.registry.state;
 
-import io.mpreg.engine.consensus.spi.ReplicaCodec;
 import io.mpreg.engine.registry.spi.Definition;
 import io.mpreg.wire.bin.BinaryReader;
 import io.mpreg.wire.bin.BinaryWriter;
@@ -40,13 +39,13 @@ public record Proposal(List<Long> deleted, Map<DefinitionKey, Definition> writes
      */
     public record Outcome(long index, List<DefinitionKey> refused) {
         public byte[] toBytes() {
-            return ReplicaCodec.write(
-                    out -> ReplicaCodec.putList(out.number(index), refused, DefinitionKey::write));
+            return BinaryWriter.record(
+                    out -> out.number(index).list(refused, DefinitionKey::write));
         }
 
         public static Outcome of(byte[] bytes) {
-            BinaryReader in = ReplicaCodec.read(bytes);
-            return new Outcome(in.number(), ReplicaCodec.list(in, DefinitionKey::read));
+            BinaryReader in = BinaryReader.record(bytes);
+            return new Outcome(in.number(), in.list(DefinitionKey::read));
         }
     }
 }

@@ -1,6 +1,5 @@
 package io.mpreg.engine.registry.state;
 
-import io.mpreg.engine.consensus.spi.ReplicaCodec;
 import io.mpreg.engine.registry.spi.Definition;
 import io.mpreg.wire.bin.BinaryReader;
 import io.mpreg.wire.bin.BinaryWriter;
@@ -17,35 +16,34 @@ public final class RegistryCodec {
     private RegistryCodec() {}
 
     public static void putIds(BinaryWriter out, Collection<Long> ids) {
-        ReplicaCodec.putList(out, ids, (id, to) -> to.number(id));
+        out.list(ids, (id, to) -> to.number(id));
     }
 
     public static List<Long> ids(BinaryReader in) {
-        return ReplicaCodec.list(in, BinaryReader::number);
+        return in.list(BinaryReader::number);
     }
 
     public static void put(BinaryWriter out, Definition definition) {
         putIds(out, definition.ids());
-        ReplicaCodec.putBytes(out.number(definition.version()), definition.value());
+        out.number(definition.version()).sized(definition.value());
     }
 
     public static Definition definition(BinaryReader in) {
-        return new Definition(ids(in), in.number(), ReplicaCodec.bytes(in));
+        return new Definition(ids(in), in.number(), in.sized());
     }
 
     public static <T> void putOptional(
             BinaryWriter out, Optional<T> value, BiConsumer<T, BinaryWriter> writer) {
-        ReplicaCodec.putList(out, value.stream().toList(), writer);
+        out.list(value.stream().toList(), writer);
     }
 
     public static <T> Optional<T> optional(BinaryReader in, Function<BinaryReader, T> reader) {
-        return ReplicaCodec.list(in, reader).stream().findFirst();
+        return in.list(reader).stream().findFirst();
     }
 
     public static <T> void putMap(
             BinaryWriter out, Map<DefinitionKey, T> map, BiConsumer<T, BinaryWriter> writer) {
-        ReplicaCodec.putList(
-                out,
+        out.list(
                 map.entrySet(),
                 (entry, to) -> {
                     entry.getKey().write(to);

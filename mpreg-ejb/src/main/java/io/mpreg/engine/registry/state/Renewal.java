@@ -1,7 +1,7 @@
 package io.mpreg.engine.registry.state;
 
-import io.mpreg.engine.consensus.spi.ReplicaCodec;
 import io.mpreg.wire.bin.BinaryReader;
+import io.mpreg.wire.bin.BinaryWriter;
 
 /**
  * A node's request for the leader's changes and a lease. It also confirms the changes that the node
@@ -24,7 +24,7 @@ public record Renewal(
     public static final long LEASE_MS = 4_000;
 
     public byte[] toBytes() {
-        return ReplicaCodec.write(
+        return BinaryWriter.record(
                 out ->
                         out.number(run)
                                 .number(index)
@@ -35,7 +35,7 @@ public record Renewal(
     }
 
     public static Renewal of(byte[] bytes) {
-        BinaryReader in = ReplicaCodec.read(bytes);
+        BinaryReader in = BinaryReader.record(bytes);
         return new Renewal(
                 in.number(),
                 in.number(),

@@ -7,7 +7,6 @@ import io.mpreg.engine.cluster.spi.Member;
 import io.mpreg.engine.consensus.spi.ElasticMachine;
 import io.mpreg.engine.consensus.spi.EntryContent;
 import io.mpreg.engine.consensus.spi.Leadership;
-import io.mpreg.engine.consensus.spi.ReplicaCodec;
 import io.mpreg.engine.registry.spi.Definition;
 import io.mpreg.engine.registry.state.DefinitionKey;
 import io.mpreg.engine.registry.state.Definitions;
@@ -17,6 +16,7 @@ import io.mpreg.engine.registry.state.Proposal;
 import io.mpreg.engine.registry.state.Renewal;
 import io.mpreg.engine.time.Platform;
 import io.mpreg.engine.time.Timers;
+import io.mpreg.wire.bin.BinaryWriter;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -153,7 +153,7 @@ public final class RegistryLeader {
             Delta delta =
                     recent.between(renewal.run() == run() ? renewal.index() : -1, state.index())
                             .orElseGet(state::whole);
-            request.reply.complete(ReplicaCodec.write(delta::write));
+            request.reply.complete(BinaryWriter.record(delta::write));
         }
     }
 
@@ -245,7 +245,7 @@ public final class RegistryLeader {
                 unlogged.addFirst(
                         new Open(
                                 upkeep,
-                                ReplicaCodec.write(upkeep::write).length,
+                                BinaryWriter.record(upkeep::write).length,
                                 new CompletableFuture<>()));
                 leadership.wake();
             }
@@ -265,8 +265,7 @@ public final class RegistryLeader {
                 ? null
                 : new EntryContent(
                         EntryContent.Kind.COMMANDS,
-                        ReplicaCodec.write(
-                                out -> ReplicaCodec.putList(out, batch, Proposal::write)),
+                        BinaryWriter.record(out -> out.list(batch, Proposal::write)),
                         List.of());
     }
 

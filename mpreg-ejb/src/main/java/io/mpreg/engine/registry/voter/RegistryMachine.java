@@ -5,13 +5,14 @@ import io.mpreg.engine.consensus.spi.ElasticMachine;
 import io.mpreg.engine.consensus.spi.EntryContent;
 import io.mpreg.engine.consensus.spi.Leadership;
 import io.mpreg.engine.consensus.spi.MachineImage;
-import io.mpreg.engine.consensus.spi.ReplicaCodec;
+import io.mpreg.engine.consensus.spi.UnknownFormat;
 import io.mpreg.engine.memory.MemoryAccount;
 import io.mpreg.engine.registry.state.Definitions;
 import io.mpreg.engine.registry.state.Delta;
 import io.mpreg.engine.registry.state.Proposal;
 import io.mpreg.engine.time.Platform;
 import io.mpreg.wire.bin.BinaryReader;
+import io.mpreg.wire.bin.BinaryWriter;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -59,7 +60,7 @@ public final class RegistryMachine implements ElasticMachine {
     /** Returns the image of a voter that has a whole content. */
     public static MachineImage image(Delta whole) {
         return new MachineImage(
-                new long[0], ReplicaCodec.write(out -> whole.write(out.octet(VERSION))));
+                new long[0], BinaryWriter.record(out -> whole.write(out.octet(VERSION))));
     }
 
     @Override
@@ -72,7 +73,7 @@ public final class RegistryMachine implements ElasticMachine {
         if (commands == null) {
             return;
         }
-        List<Proposal> proposals = ReplicaCodec.list(ReplicaCodec.read(commands), Proposal::read);
+        List<Proposal> proposals = BinaryReader.record(commands).list(Proposal::read);
         if (leader == null) {
             proposals.forEach(proposal -> state.execute(index, proposal, refused -> {}));
         } else {
@@ -90,10 +91,10 @@ public final class RegistryMachine implements ElasticMachine {
     public void restore(@Nullable MachineImage image) {
         state = new Definitions();
         if (image != null) {
-            BinaryReader in = ReplicaCodec.read(image.state());
+            BinaryReader in = BinaryReader.record(image.state());
             int version = in.octet();
             if (version != VERSION) {
-                throw ReplicaCodec.unknown("registry version", version);
+                throw UnknownFormat.of("registry version", version);
             }
             state = new Definitions(Delta.read(in));
         }

@@ -3,7 +3,6 @@ package io.mpreg.engine.rpc.cluster;
 import io.mpreg.api.Headers;
 import io.mpreg.api.Priority;
 import io.mpreg.api.rpc.CommandOutcome;
-import io.mpreg.engine.cluster.spi.FrameType;
 import io.mpreg.engine.rpc.provider.AttemptEnd;
 import io.mpreg.engine.rpc.provider.Invocation;
 import io.mpreg.engine.rpc.provider.Measurement;
@@ -223,12 +222,5 @@ final class CallFrames {
 
     private static BinaryWriter begin(long number) {
         return new BinaryWriter().begin(0).number(number);
-    }
-
-    /** Returns a reader at the first field of a frame. */
-    static BinaryReader open(byte[] bytes, int offset, int length) {
-        BinaryReader in = new BinaryReader(bytes, offset, offset + length, null);
-        in.next();
-        return in;
     }
 }

@@ -1,7 +1,7 @@
 package io.mpreg.engine.rpc.cluster;
 
-import io.mpreg.engine.cluster.spi.FrameType;
 import io.mpreg.engine.cluster.Cluster;
+import io.mpreg.engine.cluster.spi.FrameType;
 import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.queue.QueueLeaders;
 import io.mpreg.engine.rpc.durable.KeptCalls;

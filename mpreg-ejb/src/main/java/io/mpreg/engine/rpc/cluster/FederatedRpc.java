@@ -23,6 +23,7 @@ import io.mpreg.engine.rpc.spi.ResultCache;
 import io.mpreg.engine.rpc.spi.RpcHost;
 import io.mpreg.engine.time.Timers;
 import io.mpreg.engine.topic.TopicName;
+import io.mpreg.wire.bin.BinaryReader;
 import io.mpreg.wire.name.VersionConstraint;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -113,7 +114,7 @@ public final class FederatedRpc implements ForeignCalls {
         caller.permissions().authorize(Action.CALL, function);
         CallFrames.Invoke frame =
                 CallFrames.Invoke.read(
-                        CallFrames.open(call.bytes(), 0, call.size()),
+                        BinaryReader.record(call.bytes(), 0, call.size()),
                         host.platform().clock().nanos());
         Invocation sent = frame.invocation();
         sent.args().forEach(caller.gate()::admitPayload);

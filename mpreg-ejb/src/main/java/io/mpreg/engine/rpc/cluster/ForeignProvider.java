@@ -12,6 +12,7 @@ import io.mpreg.engine.rpc.provider.ProviderHealth;
 import io.mpreg.engine.rpc.spi.ForeignCalls;
 import io.mpreg.engine.rpc.spi.RpcHost;
 import io.mpreg.engine.time.Clock;
+import io.mpreg.wire.bin.BinaryReader;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
@@ -88,14 +89,15 @@ final class ForeignProvider implements Provider {
         @Override
         public void progressed(byte[] progress) {
             CallFrames.Progress frame =
-                    CallFrames.Progress.read(CallFrames.open(progress, 0, progress.length));
+                    CallFrames.Progress.read(BinaryReader.record(progress, 0, progress.length));
             attempt.progress(frame.percent(), frame.step());
         }
 
         @Override
         public void ended(byte[] result) {
             close();
-            CallFrames.End frame = CallFrames.End.read(CallFrames.open(result, 0, result.length));
+            CallFrames.End frame =
+                    CallFrames.End.read(BinaryReader.record(result, 0, result.length));
             if (!frame.node().isEmpty()) {
                 attempt.ranOn(reach.cluster() + "/" + frame.node());
             }

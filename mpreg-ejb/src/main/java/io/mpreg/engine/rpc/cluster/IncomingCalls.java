@@ -16,6 +16,7 @@ import io.mpreg.engine.rpc.provider.Providers;
 import io.mpreg.engine.rpc.run.RequestMemory;
 import io.mpreg.engine.rpc.spi.ResultCache;
 import io.mpreg.engine.rpc.spi.RpcHost;
+import io.mpreg.wire.bin.BinaryReader;
 import io.mpreg.wire.bin.BinaryWriter;
 import java.time.Duration;
 import java.util.List;
@@ -76,7 +77,8 @@ final class IncomingCalls {
     private void invoked(Member from, byte[] bytes, int offset, int length) {
         CallFrames.Invoke frame =
                 CallFrames.Invoke.read(
-                        CallFrames.open(bytes, offset, length), host.platform().clock().nanos());
+                        BinaryReader.record(bytes, offset, length),
+                        host.platform().clock().nanos());
         Key key = new Key(from, frame.number());
         received.increment();
         Optional<Provider> provider = providers.local(frame.provider());
@@ -140,7 +142,7 @@ final class IncomingCalls {
     }
 
     private void cancelled(Member from, byte[] bytes, int offset, int length) {
-        Call call = open.get(new Key(from, CallFrames.open(bytes, offset, length).number()));
+        Call call = open.get(new Key(from, BinaryReader.record(bytes, offset, length).number()));
         if (call != null) {
             call.cancel();
         }

@@ -6,6 +6,7 @@ import io.mpreg.engine.cluster.spi.Member;
 import io.mpreg.engine.rpc.provider.Attempt;
 import io.mpreg.engine.rpc.provider.AttemptEnd;
 import io.mpreg.engine.time.Clock;
+import io.mpreg.wire.bin.BinaryReader;
 import io.mpreg.wire.bin.BinaryWriter;
 import java.util.List;
 import java.util.Map;
@@ -51,7 +52,7 @@ final class OutgoingCalls {
     }
 
     private void ended(Member from, byte[] bytes, int offset, int length) {
-        CallFrames.End frame = CallFrames.End.read(CallFrames.open(bytes, offset, length));
+        CallFrames.End frame = CallFrames.End.read(BinaryReader.record(bytes, offset, length));
         Call call = open.get(frame.number());
         if (call != null && call.isAt(from) && call.close()) {
             call.provider.reported(frame.load());
@@ -64,7 +65,7 @@ final class OutgoingCalls {
 
     private void progressed(Member from, byte[] bytes, int offset, int length) {
         CallFrames.Progress frame =
-                CallFrames.Progress.read(CallFrames.open(bytes, offset, length));
+                CallFrames.Progress.read(BinaryReader.record(bytes, offset, length));
         Call call = open.get(frame.number());
         if (call != null && call.isAt(from)) {
             call.attempt.progress(frame.percent(), frame.step());

@@ -21,6 +21,7 @@ import io.mpreg.engine.rpc.run.OpenRequests;
 import io.mpreg.engine.rpc.spi.RpcHost;
 import io.mpreg.engine.time.Timers;
 import io.mpreg.wire.Fields;
+import io.mpreg.wire.bin.BinaryReader;
 import io.mpreg.wire.bin.BinaryWriter;
 import io.mpreg.wire.rpc.ResultForm;
 import java.time.Duration;
@@ -81,10 +82,9 @@ final class ReplicatedCalls implements CallStore {
     }
 
     private CompletableFuture<byte[]> store(byte[] body) {
-        return CompletableFuture.completedFuture(CallFrames.open(body, 0, body.length))
+        return CompletableFuture.completedFuture(BinaryReader.record(body, 0, body.length))
                 .thenComposeAsync(
-                        in -> keeper.calls(in.octet()).submit(kept.draft(in.bytes(in.number()))),
-                        storing)
+                        in -> keeper.calls(in.octet()).submit(kept.draft(in.sized())), storing)
                 .thenApply(id -> RequestQuery.frame(Map.of()));
     }
 
@@ -98,13 +98,7 @@ final class ReplicatedCalls implements CallStore {
         }
         return ask(
                         FrameType.REPLICATED_CALL_STORE,
-                        new BinaryWriter()
-                                .begin(0)
-                                .octet(replicas)
-                                .number(call.length)
-                                .rest(call)
-                                .end()
-                                .toBytes(),
+                        new BinaryWriter().begin(0).octet(replicas).sized(call).end().toBytes(),
                         PATIENCE)
                 .whenComplete((stored, failure) -> memory.release(call.length))
                 .thenApply(stored -> id);
@@ -118,7 +112,10 @@ final class ReplicatedCalls implements CallStore {
 
     private CompletableFuture<RpcResult> result(
             String id, ClientContext caller, Duration timeout, Duration patience) {
-        return ask(FrameType.REPLICATED_CALL_QUERY, new RequestQuery(RequestQuery.Kind.AWAIT, id, caller).write(), patience)
+        return ask(
+                        FrameType.REPLICATED_CALL_QUERY,
+                        new RequestQuery(RequestQuery.Kind.AWAIT, id, caller).write(),
+                        patience)
                 .handle(
                         (answer, failure) -> {
                             if (failure == null) {

@@ -2,7 +2,6 @@ package io.mpreg.engine.rpc.cluster;
 
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
-import io.mpreg.engine.cluster.spi.FrameType;
 import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.rpc.durable.CallerForm;
@@ -63,11 +62,11 @@ record RequestQuery(Kind kind, String id, Caller caller, String digest) {
 
     static byte[] frame(Map<String, ?> object) {
         byte[] json = Json.write(object);
-        return new BinaryWriter().begin(0).number(json.length).rest(json).end().toBytes();
+        return new BinaryWriter().begin(0).sized(json).end().toBytes();
     }
 
     static Fields object(byte[] frame) {
-        BinaryReader in = CallFrames.open(frame, 0, frame.length);
-        return Fields.of(Json.message(in.bytes(in.number()), ResultForm.VALUES));
+        BinaryReader in = BinaryReader.record(frame, 0, frame.length);
+        return Fields.of(Json.message(in.sized(), ResultForm.VALUES));
     }
 }

@@ -70,7 +70,8 @@ public final class SessionDirectory {
                         fields.has("user")
                                 ? Map.of("limit", limit, "user", fields.text("user", ""))
                                 : Map.of("limit", limit));
-        Answers answers = withOthers(listHere(session.host(), query), session, FrameType.SESSION_LIST, query);
+        Answers answers =
+                withOthers(listHere(session.host(), query), session, FrameType.SESSION_LIST, query);
         List<?> oldest =
                 answers.given().stream()
                         .flatMap(answer -> answer.objects("sessions").stream())
@@ -214,12 +215,12 @@ public final class SessionDirectory {
 
     private static byte[] write(Fields object) {
         byte[] json = Json.write(object.fields());
-        return new BinaryWriter().begin(0).number(json.length).rest(json).end().toBytes();
+        return new BinaryWriter().begin(0).sized(json).end().toBytes();
     }
 
     private static Fields read(byte[] frame) {
         BinaryReader in = new BinaryReader(frame, 0, frame.length, null);
         in.next();
-        return Fields.of(Json.parse(in.bytes(in.number())));
+        return Fields.of(Json.parse(in.sized()));
     }
 }

@@ -2,13 +2,14 @@ package io.mpreg.engine.registry.member;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.mpreg.engine.consensus.spi.ReplicaCodec;
 import io.mpreg.engine.registry.spi.Definition;
 import io.mpreg.engine.registry.state.DefinitionKey;
 import io.mpreg.engine.registry.state.Delta;
 import io.mpreg.engine.registry.state.Lineage;
 import io.mpreg.engine.registry.state.Proposal;
 import io.mpreg.engine.registry.state.Renewal;
+import io.mpreg.wire.bin.BinaryReader;
+import io.mpreg.wire.bin.BinaryWriter;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -57,8 +58,8 @@ class RegistryFramesTest {
                         11,
                         Map.of(KEY, Optional.of(DEFINITION)),
                         List.of(12L)),
-                delta -> ReplicaCodec.write(delta::write),
-                bytes -> Delta.read(ReplicaCodec.read(bytes)));
+                delta -> BinaryWriter.record(delta::write),
+                bytes -> Delta.read(BinaryReader.record(bytes)));
     }
 
     @Test
@@ -66,8 +67,8 @@ class RegistryFramesTest {
         assertFrame(
                 "010091808000" + "010c" + "010571756575650171" + "02070809010a",
                 new Proposal(List.of(12L), Map.of(KEY, DEFINITION)),
-                proposal -> ReplicaCodec.write(proposal::write),
-                bytes -> Proposal.read(ReplicaCodec.read(bytes)));
+                proposal -> BinaryWriter.record(proposal::write),
+                bytes -> Proposal.read(BinaryReader.record(bytes)));
     }
 
     @Test

@@ -38,7 +38,7 @@ class CallFramesTest {
 
     private static BinaryReader open(String fields) {
         byte[] bytes = bytes(fields);
-        return CallFrames.open(bytes, 0, bytes.length);
+        return BinaryReader.record(bytes, 0, bytes.length);
     }
 
     private static void end(String fields, AttemptEnd end) {

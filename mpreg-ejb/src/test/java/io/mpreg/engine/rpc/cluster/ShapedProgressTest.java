@@ -16,6 +16,7 @@ import io.mpreg.api.rpc.Ref;
 import io.mpreg.api.topic.ControlTopics;
 import io.mpreg.engine.rpc.provider.AttemptEnd;
 import io.mpreg.engine.rpc.provider.Measurement;
+import io.mpreg.wire.bin.BinaryReader;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -156,7 +157,7 @@ class ShapedProgressTest extends ClusterFixture {
                 new CallFrames.End(1, 0, new AttemptEnd.Returned(Payload.NULL), taken)
                         .write()
                         .toBytes();
-        assertThat(CallFrames.End.read(CallFrames.open(frame, 0, frame.length)).measurement())
+        assertThat(CallFrames.End.read(BinaryReader.record(frame, 0, frame.length)).measurement())
                 .isEqualTo(taken);
     }
 }

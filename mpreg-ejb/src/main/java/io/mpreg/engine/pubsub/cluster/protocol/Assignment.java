@@ -23,12 +23,12 @@ public record Assignment(List<String> groups, long ticket, boolean blocking, int
     }
 
     void write(BinaryWriter out) {
-        TopicFrames.writeTexts(out, groups);
+        out.texts(groups);
         out.number(ticket).octet(blocking ? 1 : 0).number(handovers);
     }
 
     static Assignment read(BinaryReader in) {
         return new Assignment(
-                TopicFrames.readTexts(in), in.number(), in.octet() != 0, (int) in.number());
+                in.list(BinaryReader::name), in.number(), in.octet() != 0, (int) in.number());
     }
 }

@@ -45,7 +45,7 @@ public record BacklogQuery(
     }
 
     public static BacklogQuery of(byte[] body) {
-        BinaryReader in = TopicFrames.fields(body);
+        BinaryReader in = BinaryReader.record(body);
         return new BacklogQuery(
                 new PatternSet(TopicFrames.readPatterns(in)),
                 in.headers().values(),

@@ -28,7 +28,7 @@ public record ExplainQuery(TopicName topic, MessageKind kind, Guarantee guarante
     }
 
     public static ExplainQuery of(byte[] body) {
-        BinaryReader in = TopicFrames.fields(body);
+        BinaryReader in = BinaryReader.record(body);
         return new ExplainQuery(
                 TopicName.of(in.text()),
                 TopicFrames.readConstant(in, MessageKind.PUBSUB),

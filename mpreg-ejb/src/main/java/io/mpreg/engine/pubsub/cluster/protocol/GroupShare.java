@@ -33,7 +33,7 @@ public record GroupShare(
         }
 
         public static Counted of(byte[] value) {
-            BinaryReader in = TopicFrames.fields(value);
+            BinaryReader in = BinaryReader.record(value);
             return new Counted(
                     new GroupShare(
                             in.text(),

@@ -25,7 +25,7 @@ public final class NameDefinition {
 
     /** Reads the fields after the name. */
     public static SubscriptionSpec read(String durable, BinaryReader in) {
-        return SubscriptionSpec.of(TopicFrames.readTexts(in).toArray(String[]::new))
+        return SubscriptionSpec.of(in.list(BinaryReader::name).toArray(String[]::new))
                 .durable(durable)
                 .filter(in.headers().values())
                 .persistent(in.octet() != 0)

@@ -19,17 +19,15 @@ public record NameHolder(byte[] terms, Member member, long catalogVersion) {
     public byte[] toBytes() {
         return TopicFrames.body(
                 out ->
-                        out.number(terms.length)
-                                .rest(terms)
+                        out.sized(terms)
                                 .text(member.node())
                                 .number(member.incarnation())
                                 .number(catalogVersion));
     }
 
     public static NameHolder of(byte[] bytes) {
-        BinaryReader in = TopicFrames.fields(bytes);
-        return new NameHolder(
-                in.bytes(in.number()), new Member(in.text(), in.number()), in.number());
+        BinaryReader in = BinaryReader.record(bytes);
+        return new NameHolder(in.sized(), new Member(in.text(), in.number()), in.number());
     }
 
     public boolean has(byte[] otherTerms) {
@@ -37,7 +35,7 @@ public record NameHolder(byte[] terms, Member member, long catalogVersion) {
     }
 
     public PatternSet patterns() {
-        BinaryReader in = TopicFrames.fields(terms);
+        BinaryReader in = BinaryReader.record(terms);
         in.text();
         return new PatternSet(TopicFrames.readPatterns(in));
     }

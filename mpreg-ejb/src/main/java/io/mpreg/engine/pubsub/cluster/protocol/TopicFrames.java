@@ -1,11 +1,9 @@
 package io.mpreg.engine.pubsub.cluster.protocol;
 
-import io.mpreg.engine.cluster.spi.FrameType;
 import io.mpreg.engine.topic.TopicPattern;
 import io.mpreg.wire.bin.BinaryReader;
 import io.mpreg.wire.bin.BinaryWriter;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.function.Consumer;
@@ -16,11 +14,6 @@ import java.util.function.Consumer;
  * list of several records has an end mark.
  */
 public final class TopicFrames {
-
-
-
-
-
 
     /** The time that a node has to answer a question. */
     public static final Duration ANSWER_TIME = Duration.ofSeconds(5);
@@ -34,41 +27,17 @@ public final class TopicFrames {
 
     /** Writes a body that consists of one record. */
     public static byte[] body(Consumer<BinaryWriter> fields) {
-        BinaryWriter out = new BinaryWriter().begin(ONLY_RECORD);
-        fields.accept(out);
-        return out.end().toBytes();
-    }
-
-    /** Opens a body that consists of one record. */
-    public static BinaryReader fields(byte[] body) {
-        BinaryReader in = new BinaryReader(body, 0, body.length, null);
-        in.next();
-        return in;
-    }
-
-    /** Writes a list of strings. */
-    public static void writeTexts(BinaryWriter out, Collection<String> texts) {
-        out.number(texts.size());
-        texts.forEach(out::text);
-    }
-
-    /** Reads a list of strings. */
-    public static List<String> readTexts(BinaryReader in) {
-        List<String> texts = new ArrayList<>();
-        for (long left = in.number(); left > 0; left--) {
-            texts.add(in.name());
-        }
-        return texts;
+        return BinaryWriter.record(ONLY_RECORD, fields);
     }
 
     /** Writes a list of patterns. */
     public static void writePatterns(BinaryWriter out, Collection<TopicPattern> patterns) {
-        writeTexts(out, patterns.stream().map(TopicPattern::value).toList());
+        out.texts(patterns.stream().map(TopicPattern::value).toList());
     }
 
     /** Reads a list of patterns. */
     public static List<TopicPattern> readPatterns(BinaryReader in) {
-        return readTexts(in).stream().map(TopicPattern::of).toList();
+        return in.list(BinaryReader::name).stream().map(TopicPattern::of).toList();
     }
 
     /** Reads a constant by its name; one that only a later version knows becomes the fallback. */

@@ -20,7 +20,7 @@ public record WaitList(boolean complete, List<TopicPattern> added, List<TopicPat
     }
 
     public static WaitList of(byte[] body) {
-        BinaryReader in = TopicFrames.fields(body);
+        BinaryReader in = BinaryReader.record(body);
         return new WaitList(
                 in.octet() != 0, TopicFrames.readPatterns(in), TopicFrames.readPatterns(in));
     }

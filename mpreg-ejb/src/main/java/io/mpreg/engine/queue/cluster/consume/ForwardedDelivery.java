@@ -9,7 +9,6 @@ import io.mpreg.api.Ulid;
 import io.mpreg.api.queue.Delivery;
 import io.mpreg.api.queue.Refusal;
 import io.mpreg.api.spi.TraceScope;
-import io.mpreg.engine.queue.cluster.protocol.OwnerFrames;
 import io.mpreg.engine.queue.live.LocalConsumer;
 import io.mpreg.engine.queue.live.QueueArguments;
 import io.mpreg.engine.queue.live.QueueEvents;
@@ -67,7 +66,7 @@ public final class ForwardedDelivery implements Delivery<Object> {
                 new MessageContent(
                         Optional.of(in.text()).filter(topic -> !topic.isEmpty()),
                         in.headers(),
-                        new Payload(in.text(), OwnerFrames.bytes(in)));
+                        new Payload(in.text(), in.sized()));
         this.settled = new AtomicBoolean(timeout == 0);
     }
 
@@ -81,7 +80,7 @@ public final class ForwardedDelivery implements Delivery<Object> {
                 .text(delivery.topic().orElse(""))
                 .headers(delivery.headers())
                 .text(payload.contentType());
-        OwnerFrames.putBytes(out, payload.bytes());
+        out.sized(payload.bytes());
     }
 
     int bytes() {

@@ -1,12 +1,11 @@
 package io.mpreg.engine.queue.cluster.consume;
 
-import io.mpreg.engine.cluster.spi.FrameType;
 import io.mpreg.api.MpregException;
 import io.mpreg.engine.cluster.Cluster;
+import io.mpreg.engine.cluster.spi.FrameType;
 import io.mpreg.engine.cluster.spi.Member;
 import io.mpreg.engine.queue.cluster.directory.OwnerContext;
 import io.mpreg.engine.queue.cluster.directory.QueueDirectory;
-import io.mpreg.engine.queue.cluster.protocol.OwnerFrames;
 import io.mpreg.engine.queue.state.ConsumerEnd;
 import io.mpreg.wire.bin.BinaryReader;
 import java.util.Arrays;

@@ -1,18 +1,18 @@
 package io.mpreg.engine.queue.cluster.consume;
 
-import io.mpreg.engine.cluster.spi.FrameType;
 import io.mpreg.engine.cluster.Cluster;
+import io.mpreg.engine.cluster.spi.FrameType;
 import io.mpreg.engine.cluster.spi.Lane;
 import io.mpreg.engine.cluster.spi.Member;
 import io.mpreg.engine.queue.cluster.directory.OwnerContext;
 import io.mpreg.engine.queue.cluster.directory.QueueDirectory;
 import io.mpreg.engine.queue.cluster.directory.StepLoop;
-import io.mpreg.engine.queue.cluster.protocol.OwnerFrames;
 import io.mpreg.engine.queue.live.LiveQueue;
 import io.mpreg.engine.queue.live.LocalConsumer;
 import io.mpreg.engine.queue.state.QueueState;
 import io.mpreg.engine.time.Deadlines;
 import io.mpreg.wire.bin.BinaryReader;
+import io.mpreg.wire.bin.BinaryWriter;
 import io.mpreg.wire.text.LogText;
 import java.lang.System.Logger;
 import java.time.Duration;
@@ -194,7 +194,7 @@ final class RollCalls {
 
     private void ask(Member member, List<Call> calls) {
         byte[] question =
-                OwnerFrames.write(
+                BinaryWriter.record(
                         out -> {
                             out.number(calls.size());
                             calls.forEach(call -> out.text(call.queue.name()));
@@ -205,16 +205,16 @@ final class RollCalls {
                 cluster.ask(member, Lane.MESSAGES, FrameType.QUEUE_ROLL_CALL, question, limit)
                         .thenAccept(
                                 answer -> {
-                                    BinaryReader in = OwnerFrames.read(answer);
+                                    BinaryReader in = BinaryReader.record(answer);
                                     calls.forEach(call -> call.named.put(member, texts(in)));
                                     loop.wake();
                                 });
     }
 
     private CompletableFuture<byte[]> answer(Member owner, byte[] question) {
-        List<String> queues = texts(OwnerFrames.read(question));
+        List<String> queues = texts(BinaryReader.record(question));
         return CompletableFuture.completedFuture(
-                OwnerFrames.write(
+                BinaryWriter.record(
                         out -> {
                             for (String queue : queues) {
                                 List<String> keys = seats.apply(queue, owner);

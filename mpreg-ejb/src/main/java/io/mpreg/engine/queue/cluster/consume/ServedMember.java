@@ -1,10 +1,10 @@
 package io.mpreg.engine.queue.cluster.consume;
 
-import io.mpreg.engine.cluster.spi.FrameType;
 import io.mpreg.api.codec.Codecs;
 import io.mpreg.api.queue.ConsumerSpec;
 import io.mpreg.api.queue.Refusal;
 import io.mpreg.concurrent.SerialExecutor;
+import io.mpreg.engine.cluster.spi.FrameType;
 import io.mpreg.engine.cluster.spi.Member;
 import io.mpreg.engine.gate.Action;
 import io.mpreg.engine.gate.Caller;

@@ -3,9 +3,9 @@ package io.mpreg.engine.queue.cluster.directory;
 import io.mpreg.engine.cluster.Cluster;
 import io.mpreg.engine.cluster.spi.Catalog;
 import io.mpreg.engine.cluster.spi.Member;
-import io.mpreg.engine.queue.cluster.protocol.OwnerFrames;
 import io.mpreg.engine.queue.live.LiveQueue;
 import io.mpreg.wire.bin.BinaryReader;
+import io.mpreg.wire.bin.BinaryWriter;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
@@ -39,7 +39,7 @@ public final class QueueLoads {
                     if (value == null) {
                         forget(owner, name);
                     } else {
-                        BinaryReader in = OwnerFrames.read(value);
+                        BinaryReader in = BinaryReader.record(value);
                         loads.put(
                                 name,
                                 new Load(
@@ -77,7 +77,7 @@ public final class QueueLoads {
             catalog.put(
                     KIND,
                     queue.name(),
-                    OwnerFrames.write(
+                    BinaryWriter.record(
                             out ->
                                     out.number(load.messages.get())
                                             .number((long) (load.perSecond * RATE_SCALE))));

@@ -8,6 +8,7 @@ import io.mpreg.engine.queue.spi.StoredQueue;
 import io.mpreg.engine.queue.store.RecordForms;
 import io.mpreg.engine.time.Deadlines;
 import io.mpreg.wire.bin.BinaryReader;
+import io.mpreg.wire.bin.BinaryWriter;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -30,16 +31,16 @@ record TransferBatch(
 
     /** Encodes the batch with the sender's time, against which its times count. */
     byte[] toBytes(long millis) {
-        return OwnerFrames.write(
+        return BinaryWriter.record(
                 out -> {
                     out.number(millis).number(messages.size());
                     for (Moved one : messages) {
                         OwnerFrames.putMessage(out, one.message);
-                        OwnerFrames.putBytes(out, RecordForms.bytes(one.copies));
+                        out.sized(RecordForms.bytes(one.copies));
                     }
                     out.number(marks.size());
-                    marks.forEach(mark -> OwnerFrames.putBytes(out, RecordForms.bytes(mark)));
-                    OwnerFrames.putBytes(out, RecordForms.bytes(definition))
+                    marks.forEach(mark -> out.sized(RecordForms.bytes(mark)));
+                    out.sized(RecordForms.bytes(definition))
                             .octet(handOver ? 1 : 0)
                             .octet(first ? 1 : 0)
                             .octet(last ? 1 : 0);
@@ -47,18 +48,15 @@ record TransferBatch(
     }
 
     static TransferBatch of(byte[] bytes, long millis) {
-        BinaryReader in = OwnerFrames.read(bytes);
+        BinaryReader in = BinaryReader.record(bytes);
         long ahead = in.number() - millis;
         List<Moved> messages = new ArrayList<>();
         for (long i = in.number(); i > 0; i--) {
-            messages.add(
-                    new Moved(
-                            OwnerFrames.message(in, ahead),
-                            RecordForms.copies(OwnerFrames.bytes(in))));
+            messages.add(new Moved(OwnerFrames.message(in, ahead), RecordForms.copies(in.sized())));
         }
         List<StoredMark> marks = new ArrayList<>();
         for (long i = in.number(); i > 0; i--) {
-            StoredMark mark = RecordForms.mark(OwnerFrames.bytes(in));
+            StoredMark mark = RecordForms.mark(in.sized());
             marks.add(
                     new StoredMark(
                             mark.queue(),
@@ -67,7 +65,7 @@ record TransferBatch(
                             Deadlines.after(mark.until(), -ahead)));
         }
         return new TransferBatch(
-                RecordForms.queue(OwnerFrames.bytes(in)),
+                RecordForms.queue(in.sized()),
                 in.octet() != 0,
                 in.octet() != 0,
                 in.octet() != 0,

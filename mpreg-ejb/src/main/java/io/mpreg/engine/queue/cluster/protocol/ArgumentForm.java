@@ -65,11 +65,11 @@ public final class ArgumentForm {
     private ArgumentForm() {}
 
     public static BinaryWriter put(BinaryWriter out, Object value) {
-        return OwnerFrames.putBytes(out, Json.write(tree(value)));
+        return out.sized(Json.write(tree(value)));
     }
 
     public static <T> T read(BinaryReader in, Class<T> type) {
-        return type.cast(value(Json.parse(OwnerFrames.bytes(in)), type));
+        return type.cast(value(Json.parse(in.sized()), type));
     }
 
     private static @Nullable Object tree(Object value) {

@@ -4,7 +4,6 @@ import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.MpregLimitException;
 import io.mpreg.concurrent.Futures;
-import io.mpreg.engine.cluster.spi.FrameType;
 import io.mpreg.engine.queue.spi.StoredMessage;
 import io.mpreg.engine.queue.store.RecordForms;
 import io.mpreg.wire.bin.BinaryReader;
@@ -13,61 +12,39 @@ import io.mpreg.wire.json.Json;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** The types of the frames about queues, and their common fields. */
 public final class OwnerFrames {
 
-
     private OwnerFrames() {}
-
-    public static byte[] write(Consumer<BinaryWriter> fields) {
-        BinaryWriter out = new BinaryWriter().begin(0);
-        fields.accept(out);
-        return out.end().toBytes();
-    }
-
-    public static BinaryReader read(byte[] bytes) {
-        BinaryReader in = new BinaryReader(bytes, 0, bytes.length, null);
-        in.next();
-        return in;
-    }
-
-    public static BinaryWriter putBytes(BinaryWriter out, byte[] bytes) {
-        return out.number(bytes.length).rest(bytes);
-    }
-
-    public static byte[] bytes(BinaryReader in) {
-        return in.bytes(in.number());
-    }
 
     /** Writes a message in the form in which it is stored. */
     public static void putMessage(BinaryWriter out, StoredMessage message) {
-        putBytes(out, RecordForms.header(message, 0));
-        putBytes(out, message.content().payload().bytes());
+        out.sized(RecordForms.header(message, 0));
+        out.sized(message.content().payload().bytes());
     }
 
     /** Reads a message from a node whose clock is {@code ahead} milliseconds ahead. */
     public static StoredMessage message(BinaryReader in, long ahead) {
-        byte[] header = bytes(in);
+        byte[] header = in.sized();
         return new StoredMessage(
-                RecordForms.head(header, ahead).head(), RecordForms.content(header, bytes(in)));
+                RecordForms.head(header, ahead).head(), RecordForms.content(header, in.sized()));
     }
 
     /** Writes a failure with its details. */
     public static void putFailure(BinaryWriter out, Throwable failure) {
         MpregException typed = typed(failure);
-        putBytes(
-                out.text(typed.code().id()).text(String.valueOf(typed.getMessage())),
-                Json.write(typed.details()));
+        out.text(typed.code().id())
+                .text(String.valueOf(typed.getMessage()))
+                .sized(Json.write(typed.details()));
     }
 
     public static MpregException failure(BinaryReader in) {
         ErrorCode code = ErrorCode.of(in.text()).orElse(ErrorCode.INTERNAL);
         String text = in.text();
         Map<String, Object> details = new HashMap<>();
-        if (Json.parse(bytes(in)) instanceof Map<?, ?> fields) {
+        if (Json.parse(in.sized()) instanceof Map<?, ?> fields) {
             fields.forEach((name, value) -> details.put(name.toString(), value));
         }
         return code == ErrorCode.LIMIT_REACHED

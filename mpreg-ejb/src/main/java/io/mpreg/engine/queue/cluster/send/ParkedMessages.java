@@ -17,6 +17,7 @@ import io.mpreg.engine.queue.spi.SendOrigin;
 import io.mpreg.engine.queue.state.Copy;
 import io.mpreg.engine.queue.state.QueueContents;
 import io.mpreg.engine.time.Deadlines;
+import io.mpreg.wire.bin.BinaryReader;
 import io.mpreg.wire.text.LogText;
 import java.lang.System.Logger;
 import java.time.Duration;
@@ -190,7 +191,8 @@ final class ParkedMessages {
                                         state, stalledBy != null ? 1 : SendRun.MAX_ITEMS))) {
             MessageContent content =
                     Objects.requireNonNullElseGet(copy.cached(), () -> queue.read(copy.ref()));
-            SendRun.Item item = SendRun.Item.read(OwnerFrames.read(content.payload().bytes()), 0);
+            SendRun.Item item =
+                    SendRun.Item.read(BinaryReader.record(content.payload().bytes()), 0);
             items.add(new SendRun.Item(item.send(), item.repeat() || items.size() < uncertain));
             bytes += copy.size();
             if (bytes >= SendRun.FULL_BYTES) {

@@ -14,7 +14,6 @@ import io.mpreg.engine.queue.cluster.directory.OwnerContext;
 import io.mpreg.engine.queue.cluster.directory.QueueCreation;
 import io.mpreg.engine.queue.cluster.directory.QueueDirectory;
 import io.mpreg.engine.queue.cluster.directory.QueueLocation;
-import io.mpreg.engine.queue.cluster.protocol.OwnerFrames;
 import io.mpreg.engine.queue.live.LiveQueue;
 import io.mpreg.engine.queue.live.QueueArguments;
 import io.mpreg.engine.queue.live.QueueSend;
@@ -23,6 +22,7 @@ import io.mpreg.engine.queue.spi.MessageContent;
 import io.mpreg.engine.queue.spi.OwnerSettings;
 import io.mpreg.engine.queue.spi.StoredQueue;
 import io.mpreg.engine.queue.state.QueueContents;
+import io.mpreg.wire.bin.BinaryWriter;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
@@ -86,7 +86,7 @@ public final class Parking {
                 new MessageContent(
                         Optional.empty(),
                         headers,
-                        new Payload(CONTENT_TYPE, OwnerFrames.write(item::write))),
+                        new Payload(CONTENT_TYPE, BinaryWriter.record(item::write))),
                 DeliveryTerms.PLAIN,
                 true);
     }

@@ -1,8 +1,8 @@
 package io.mpreg.engine.queue.cluster.send;
 
-import io.mpreg.engine.cluster.spi.FrameType;
 import io.mpreg.api.ErrorCode;
 import io.mpreg.concurrent.SerialExecutor;
+import io.mpreg.engine.cluster.spi.FrameType;
 import io.mpreg.engine.cluster.spi.Lane;
 import io.mpreg.engine.cluster.spi.Member;
 import io.mpreg.engine.queue.cluster.directory.OwnerContext;
@@ -10,6 +10,7 @@ import io.mpreg.engine.queue.cluster.directory.QueueDirectory;
 import io.mpreg.engine.queue.cluster.protocol.OwnerFrames;
 import io.mpreg.engine.queue.live.LiveQueue;
 import io.mpreg.wire.bin.BinaryReader;
+import io.mpreg.wire.bin.BinaryWriter;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -49,7 +50,7 @@ final class SendCarrier {
                         ANSWER)
                 .thenApply(
                         reply -> {
-                            BinaryReader in = OwnerFrames.read(reply);
+                            BinaryReader in = BinaryReader.record(reply);
                             return run.items().stream()
                                     .map(item -> SendOutcome.read(in, item.send()))
                                     .toList();
@@ -79,7 +80,7 @@ final class SendCarrier {
                 .whenComplete((outcomes, failure) -> context.memory().release(size))
                 .thenApplyAsync(
                         outcomes ->
-                                OwnerFrames.write(out -> outcomes.forEach(one -> one.write(out))),
+                                BinaryWriter.record(out -> outcomes.forEach(one -> one.write(out))),
                         context::execute);
     }
 

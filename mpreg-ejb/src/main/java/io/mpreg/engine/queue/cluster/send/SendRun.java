@@ -67,7 +67,7 @@ record SendRun(String queue, long epoch, long sequence, boolean parked, List<Ite
 
     /** Encodes the run with the sender's time, against which its delays and lifetimes count. */
     byte[] toBytes(long millis) {
-        return OwnerFrames.write(
+        return BinaryWriter.record(
                 out -> {
                     out.number(millis).number(items.size());
                     items.forEach(item -> item.write(out));
@@ -76,7 +76,7 @@ record SendRun(String queue, long epoch, long sequence, boolean parked, List<Ite
     }
 
     static SendRun of(byte[] bytes, long millis) {
-        BinaryReader in = OwnerFrames.read(bytes);
+        BinaryReader in = BinaryReader.record(bytes);
         long ahead = in.number() - millis;
         List<Item> items = new ArrayList<>();
         for (long i = in.number(); i > 0; i--) {

@@ -19,6 +19,7 @@ import io.mpreg.engine.route.Provenance;
 import io.mpreg.engine.route.UnifiedMessage;
 import io.mpreg.engine.topic.TopicName;
 import io.mpreg.engine.topic.TopicPattern;
+import io.mpreg.wire.bin.BinaryReader;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
@@ -158,7 +159,7 @@ class TopicFramesTest {
     void anUnknownConstantBecomesTheFallback() {
         assertThat(
                         TopicFrames.readConstant(
-                                TopicFrames.fields(TopicFrames.body(out -> out.text("LATER"))),
+                                BinaryReader.record(TopicFrames.body(out -> out.text("LATER"))),
                                 Priority.NORMAL))
                 .isEqualTo(Priority.NORMAL);
     }
