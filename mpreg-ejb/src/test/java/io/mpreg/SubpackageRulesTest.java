@@ -48,7 +48,7 @@ class SubpackageRulesTest {
 
     /** Implementations of a port, each with the one outside package that constructs it. */
     private static final Map<String, String> ADAPTERS =
-            Map.of("queue.store", "node", "pubsub.store", "node", "topic.table", "route");
+            Map.of("queue.store", "system", "pubsub.store", "system", "topic.table", "route");
 
     @ArchTest
     static void aSubpackageIsUsedOnlyFromAbove(JavaClasses all) {

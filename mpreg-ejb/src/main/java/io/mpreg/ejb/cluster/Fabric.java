@@ -15,7 +15,7 @@ import io.mpreg.ejb.cluster.seed.SeedSource;
 import io.mpreg.ejb.cluster.seed.TableSeeds;
 import io.mpreg.engine.cluster.spi.Group;
 import io.mpreg.engine.cluster.spi.Member;
-import io.mpreg.engine.node.NodeIdentity;
+import io.mpreg.engine.system.NodeIdentity;
 import io.mpreg.engine.time.Platform;
 import io.mpreg.engine.transport.spi.Channel;
 import io.mpreg.engine.transport.spi.FrameReceiver;

@@ -1,8 +1,8 @@
 package io.mpreg.ejb.config;
 
 import io.mpreg.ejb.executor.WorkerSettings;
-import io.mpreg.engine.node.NodeIdentity;
-import io.mpreg.engine.node.NodeSettings;
+import io.mpreg.engine.system.NodeIdentity;
+import io.mpreg.engine.system.NodeSettings;
 import io.mpreg.wire.text.ListText;
 import io.mpreg.wire.text.MalformedTextException;
 import java.io.File;

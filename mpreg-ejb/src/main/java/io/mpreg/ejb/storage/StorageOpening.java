@@ -4,7 +4,7 @@ import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregStorageException;
 import io.mpreg.engine.cluster.spi.Group;
 import io.mpreg.engine.node.LocalNode;
-import io.mpreg.engine.node.NodeSettings;
+import io.mpreg.engine.system.NodeSettings;
 import io.mpreg.engine.time.Platform;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.lang.System.Logger;

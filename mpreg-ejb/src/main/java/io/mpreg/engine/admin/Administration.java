@@ -20,7 +20,7 @@ import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.gate.Permissions;
 import io.mpreg.engine.metric.PrometheusText;
 import io.mpreg.engine.node.LocalNode;
-import io.mpreg.engine.node.NodeSettings;
+import io.mpreg.engine.system.NodeSettings;
 import io.mpreg.engine.time.Platform;
 import io.mpreg.wire.json.Json;
 import io.mpreg.wire.text.LogText;

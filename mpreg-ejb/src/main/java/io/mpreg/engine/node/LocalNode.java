@@ -26,10 +26,12 @@ import io.mpreg.engine.session.PayloadCodec;
 import io.mpreg.engine.session.Session;
 import io.mpreg.engine.session.Sessions;
 import io.mpreg.engine.session.spi.SessionClient;
+import io.mpreg.engine.system.NodeSettings;
+import io.mpreg.engine.system.NodeStores;
+import io.mpreg.engine.system.OpenParts;
 import io.mpreg.engine.time.Platform;
 import io.mpreg.engine.time.Trampoline;
 import io.mpreg.wire.ws.CloseCode;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Executor;
@@ -56,8 +58,14 @@ public final class LocalNode implements MpregNode, AutoCloseable {
             Platform platform,
             Optional<NodeStores> stores,
             Optional<Group> group) {
-        this.info = settings.identity().info();
-        this.systems = new Systems(settings, info, platform, stores, group);
+        this(Systems.open(settings, platform, stores, group));
+    }
+
+    private LocalNode(Systems systems) {
+        NodeSettings settings = systems.settings();
+        Platform platform = systems.platform();
+        this.info = systems.info();
+        this.systems = systems;
         this.cleanup = new ApplicationCleanup(systems.router(), platform.timers());
         this.sessions =
                 new Sessions(
@@ -248,7 +256,7 @@ public final class LocalNode implements MpregNode, AutoCloseable {
         stopping = true;
         // Other clusters keep their messages, instead of sending them to departing subscribers.
         systems.federation().ifPresent(FederationPort::close);
-        Shutdown.closeAll(List.<AutoCloseable>of(this::handOver, sessions, systems));
+        OpenParts.closeAll(this::handOver, sessions, systems);
     }
 
     /**

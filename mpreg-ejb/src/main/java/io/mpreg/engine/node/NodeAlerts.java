@@ -15,6 +15,7 @@ import io.mpreg.engine.metric.Metric;
 import io.mpreg.engine.route.MessageKind;
 import io.mpreg.engine.route.Provenance;
 import io.mpreg.engine.route.UnifiedMessage;
+import io.mpreg.engine.system.NodeSettings;
 import io.mpreg.engine.time.Timers;
 import io.mpreg.engine.topic.Taxonomy;
 import io.mpreg.engine.topic.TopicName;

@@ -3,8 +3,8 @@ package io.mpreg.ejb.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.mpreg.engine.node.LocalNode;
-import io.mpreg.engine.node.NodeIdentity;
-import io.mpreg.engine.node.NodeSettings;
+import io.mpreg.engine.system.NodeIdentity;
+import io.mpreg.engine.system.NodeSettings;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
 import java.util.ArrayList;

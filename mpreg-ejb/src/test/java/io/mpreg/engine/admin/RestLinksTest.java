@@ -2,9 +2,9 @@ package io.mpreg.engine.admin;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.mpreg.engine.node.NodeIdentity;
-import io.mpreg.engine.node.NodeSettings;
 import io.mpreg.engine.node.SimulatedFederation;
+import io.mpreg.engine.system.NodeIdentity;
+import io.mpreg.engine.system.NodeSettings;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

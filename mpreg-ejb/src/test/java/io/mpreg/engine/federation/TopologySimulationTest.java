@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.mpreg.api.federation.LinkStatus;
 import io.mpreg.engine.federation.graph.Topology;
-import io.mpreg.engine.node.NodeSettings;
 import io.mpreg.engine.route.RouterSettings;
+import io.mpreg.engine.system.NodeSettings;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

@@ -10,8 +10,8 @@ import io.mpreg.client.RemoteMpregClient;
 import io.mpreg.ejb.executor.ServerPlatform;
 import io.mpreg.ejb.executor.WorkerSettings;
 import io.mpreg.engine.node.LocalNode;
-import io.mpreg.engine.node.NodeIdentity;
-import io.mpreg.engine.node.NodeSettings;
+import io.mpreg.engine.system.NodeIdentity;
+import io.mpreg.engine.system.NodeSettings;
 import java.nio.file.Path;
 import java.util.function.UnaryOperator;
 

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.mpreg.api.MpregSystem;
 import io.mpreg.ejb.config.NodeConfiguration;
 import io.mpreg.engine.monitor.Event;
+import io.mpreg.engine.system.NodeSettings;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;

@@ -7,6 +7,8 @@ import io.mpreg.api.codec.Codecs;
 import io.mpreg.engine.cluster.SimulatedGroup;
 import io.mpreg.engine.cluster.SimulatedNetwork;
 import io.mpreg.engine.registry.spi.RegistryStatus;
+import io.mpreg.engine.system.NodeIdentity;
+import io.mpreg.engine.system.NodeSettings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -23,6 +23,8 @@ import io.mpreg.engine.session.Session;
 import io.mpreg.engine.session.Sessions;
 import io.mpreg.engine.session.spi.SessionClient;
 import io.mpreg.engine.session.spi.SessionSettings;
+import io.mpreg.engine.system.NodeIdentity;
+import io.mpreg.engine.system.NodeSettings;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
 import java.nio.file.Path;
@@ -60,9 +62,7 @@ final class RecordedNode implements AutoCloseable {
         NodeSettings settings = NodeSettings.defaults(new NodeIdentity("recorded", "lab"), data);
         NodeInfo info = settings.identity().info();
         platform = new ServerPlatform(WorkerSettings.defaults(), Thread::new);
-        systems =
-                new Systems(
-                        settings, info, platform.platform(), Optional.empty(), Optional.empty());
+        systems = Systems.open(settings, platform.platform(), Optional.empty(), Optional.empty());
         sessions =
                 new Sessions(
                         SessionSettings.defaults(),

@@ -15,6 +15,7 @@ import io.mpreg.api.topic.Publication;
 import io.mpreg.api.topic.SubscriptionSpec;
 import io.mpreg.api.topic.TopicClient;
 import io.mpreg.api.transaction.TransactionClient;
+import io.mpreg.engine.system.NodeIdentity;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -14,6 +14,8 @@ import io.mpreg.api.queue.QueueSettings;
 import io.mpreg.api.queue.QueueType;
 import io.mpreg.api.rpc.FunctionSpec;
 import io.mpreg.api.topic.SubscriptionSpec;
+import io.mpreg.engine.system.NodeIdentity;
+import io.mpreg.engine.system.NodeSettings;
 import io.mpreg.engine.time.Clock;
 import io.mpreg.engine.time.Platform;
 import io.mpreg.engine.time.ThreadTimers;

@@ -7,6 +7,8 @@ import io.mpreg.ejb.executor.ServerPlatform;
 import io.mpreg.ejb.executor.WorkerSettings;
 import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.gate.RoleNames;
+import io.mpreg.engine.system.NodeIdentity;
+import io.mpreg.engine.system.NodeSettings;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;

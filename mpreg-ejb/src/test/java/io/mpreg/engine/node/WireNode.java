@@ -5,6 +5,8 @@ import io.mpreg.ejb.executor.WorkerSettings;
 import io.mpreg.engine.cluster.spi.ClusterSettings;
 import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.session.spi.SessionSettings;
+import io.mpreg.engine.system.NodeIdentity;
+import io.mpreg.engine.system.NodeSettings;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

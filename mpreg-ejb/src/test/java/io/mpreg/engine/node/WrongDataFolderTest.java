@@ -10,6 +10,7 @@ import io.mpreg.api.queue.QueueBinding;
 import io.mpreg.api.queue.QueueSpec;
 import io.mpreg.api.route.RoutePolicy;
 import io.mpreg.api.route.RoutePolicyInfo;
+import io.mpreg.engine.system.NodeIdentity;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;

@@ -12,7 +12,7 @@ import io.mpreg.api.rpc.RpcResult;
 import io.mpreg.engine.cache.CacheEngine;
 import io.mpreg.engine.cache.spi.CacheSettings;
 import io.mpreg.engine.monitor.Monitor;
-import io.mpreg.engine.node.CachedResults;
+import io.mpreg.engine.system.CachedResults;
 import io.mpreg.engine.time.Platform;
 import java.time.Duration;
 import java.util.Set;

@@ -1,4 +1,4 @@
-package io.mpreg.engine.node;
+package io.mpreg.engine.system;
 
 import io.mpreg.engine.monitor.NodeMonitor;
 import io.mpreg.engine.pubsub.Exchange;

@@ -1,4 +1,4 @@
-package io.mpreg.engine.node;
+package io.mpreg.engine.system;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,4 +1,4 @@
-package io.mpreg.engine.node;
+package io.mpreg.engine.system;
 
 import io.mpreg.api.Payload;
 import io.mpreg.api.Value;

@@ -1,4 +1,4 @@
-package io.mpreg.engine.node;
+package io.mpreg.engine.system;
 
 import io.mpreg.engine.cache.spi.CacheSettings;
 import io.mpreg.engine.cluster.spi.ClusterSettings;

@@ -1,4 +1,4 @@
-package io.mpreg.engine.node;
+package io.mpreg.engine.system;
 
 import io.mpreg.engine.consensus.spi.ReplicaDisk;
 import io.mpreg.engine.pubsub.spi.DurableStore;

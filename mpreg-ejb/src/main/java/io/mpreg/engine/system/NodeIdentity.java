@@ -1,4 +1,4 @@
-package io.mpreg.engine.node;
+package io.mpreg.engine.system;
 
 import io.mpreg.api.NodeInfo;
 
@@ -24,7 +24,7 @@ public record NodeIdentity(String node, String cluster) {
         }
     }
 
-    NodeInfo info() {
+    public NodeInfo info() {
         String version = NodeIdentity.class.getPackage().getImplementationVersion();
         return new NodeInfo(node, cluster, version == null ? "development" : version);
     }

@@ -1,0 +1,60 @@
+package io.mpreg.engine.system;
+
+import io.mpreg.api.MpregSystem;
+import io.mpreg.api.codec.Codecs;
+import io.mpreg.engine.cache.spi.InvalidationTrigger;
+import io.mpreg.engine.gate.Caller;
+import io.mpreg.engine.monitor.NodeMonitor;
+import io.mpreg.engine.queue.QueueEngine;
+import io.mpreg.engine.queue.QueueLeaders;
+import io.mpreg.engine.rpc.RpcEngine;
+
+/**
+ * The calls of a node. Topics trigger them, queues store the durable ones, and the cache keeps
+ * their results.
+ */
+public record CallSystem(RpcEngine engine) implements AutoCloseable {
+
+    /** Opens RPC and resumes the durable requests that were stored before a restart. */
+    public static CallSystem open(
+            NodeServices node,
+            RouterSystem routing,
+            CacheSystem cache,
+            QueueSystem queueing,
+            TopicSystem topics) {
+        NodeSettings settings = node.settings();
+        NodeMonitor monitor = node.monitor();
+        QueueEngine queues = queueing.engine();
+        RpcEngine engine =
+                new RpcEngine(
+                        settings.rpc(),
+                        node.info(),
+                        node.platform(),
+                        node.ulids(),
+                        routing.router(),
+                        monitor,
+                        node.memory(),
+                        node.gate());
+        engine.callFrom(
+                topics.exchange()::client,
+                settings.router().topicRpc(),
+                settings.router().maxHops());
+        engine.keepRequestsIn(queues::client, queues::visit, queues::dropOldest);
+        engine.keepResultsIn(
+                new CachedResults(cache.engine(), node.context(Caller.NODE, Codecs.plain())));
+        if (settings.cache().triggers().stream().anyMatch(InvalidationTrigger::isOfCommands)) {
+            engine.publishCommandEnds();
+        }
+        node.cluster()
+                .ifPresent(
+                        members -> engine.join(members, new QueueLeaders(queues), monitor::gauge));
+        engine.gauges(monitor::gauge);
+        monitor.activities().add(MpregSystem.RPC, engine::activities);
+        return new CallSystem(engine);
+    }
+
+    @Override
+    public void close() {
+        engine.close();
+    }
+}

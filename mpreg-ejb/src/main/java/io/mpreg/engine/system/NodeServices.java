@@ -1,0 +1,119 @@
+package io.mpreg.engine.system;
+
+import io.mpreg.api.NodeInfo;
+import io.mpreg.api.codec.ValueCodec;
+import io.mpreg.engine.cluster.Cluster;
+import io.mpreg.engine.cluster.spi.Group;
+import io.mpreg.engine.gate.Caller;
+import io.mpreg.engine.gate.ClientContext;
+import io.mpreg.engine.gate.Gate;
+import io.mpreg.engine.memory.MemoryBudget;
+import io.mpreg.engine.metric.Metrics;
+import io.mpreg.engine.monitor.NodeMonitor;
+import io.mpreg.engine.registry.ClusterRegistry;
+import io.mpreg.engine.registry.spi.Registry;
+import io.mpreg.engine.time.Platform;
+import io.mpreg.engine.time.UlidSource;
+import java.util.Optional;
+import java.util.concurrent.ThreadLocalRandom;
+
+/**
+ * The services that all systems of a node share. They open first and close last.
+ *
+ * @param stores the stores that replace the journals in the data folder, if any
+ * @param cluster the other members; empty for a node that is alone. It starts when all systems
+ *     listen to it
+ * @param registry the definitions of the cluster, or those of a node that is alone
+ * @param parts the services that must be closed
+ */
+public record NodeServices(
+        NodeSettings settings,
+        NodeInfo info,
+        Platform platform,
+        UlidSource ulids,
+        Gate gate,
+        MemoryBudget memory,
+        NodeMonitor monitor,
+        Metrics metrics,
+        Optional<NodeStores> stores,
+        Optional<Cluster> cluster,
+        Registry registry,
+        OpenParts parts)
+        implements AutoCloseable {
+
+    /**
+     * Opens the services and recovers the registry.
+     *
+     * @param group the way to the other members, which the cluster starts and closes; empty for a
+     *     node that is alone
+     * @throws io.mpreg.api.MpregStorageException if the registry cannot be read or is in use
+     */
+    public static NodeServices open(
+            NodeSettings settings,
+            Platform platform,
+            Optional<NodeStores> stores,
+            Optional<Group> group) {
+        return OpenParts.allOrNone(parts -> open(settings, platform, stores, group, parts));
+    }
+
+    private static NodeServices open(
+            NodeSettings settings,
+            Platform platform,
+            Optional<NodeStores> stores,
+            Optional<Group> group,
+            OpenParts parts) {
+        NodeInfo info = settings.identity().info();
+        UlidSource ulids =
+                new UlidSource(platform.clock(), () -> ThreadLocalRandom.current().nextLong());
+        MemoryBudget memory = new MemoryBudget(settings.memory(), platform.workers());
+        NodeMonitor monitor = parts.add(new NodeMonitor(settings.monitor(), info, platform, ulids));
+        MemoryGauges.register(monitor, memory);
+        Cluster cluster = null;
+        Registry registry;
+        if (group.isPresent()) {
+            cluster =
+                    parts.add(
+                            new Cluster(
+                                    settings.cluster(),
+                                    info.version(),
+                                    group.get(),
+                                    platform,
+                                    memory));
+            cluster.metrics(monitor::gauge);
+            registry =
+                    parts.add(
+                            NodeRegistries.shared(
+                                    settings, cluster, platform, ulids, stores, memory));
+        } else {
+            registry = parts.add(NodeRegistries.lone(settings, platform, ulids, stores, memory));
+        }
+        return new NodeServices(
+                settings,
+                info,
+                platform,
+                ulids,
+                new Gate(settings.gate(), platform.clock()),
+                memory,
+                monitor,
+                new Metrics(platform.clock()),
+                stores,
+                Optional.ofNullable(cluster),
+                registry,
+                parts);
+    }
+
+    /** Returns the registry of the cluster; empty for a node that is alone. */
+    public Optional<ClusterRegistry> sharedRegistry() {
+        return registry instanceof ClusterRegistry shared ? Optional.of(shared) : Optional.empty();
+    }
+
+    /** Creates the context in which the node acts for a caller, with callbacks on its workers. */
+    public ClientContext context(Caller caller, ValueCodec codec) {
+        return new ClientContext(caller, codec, gate, platform.workers());
+    }
+
+    @Override
+    public void close() {
+        parts.close();
+    }
+}

@@ -1,0 +1,84 @@
+package io.mpreg.engine.system;
+
+import io.mpreg.api.MpregSystem;
+import io.mpreg.engine.cluster.Cluster;
+import io.mpreg.engine.consensus.JournalDisk;
+import io.mpreg.engine.consensus.spi.ReplicaDisk;
+import io.mpreg.engine.journal.spi.JournalStatus;
+import io.mpreg.engine.monitor.NodeMonitor;
+import io.mpreg.engine.queue.QueueEngine;
+import io.mpreg.engine.queue.QueueReplicas;
+import io.mpreg.engine.queue.spi.QueueStore;
+import io.mpreg.engine.queue.store.JournalStore;
+import java.util.Optional;
+
+/** The queues of a node, with their store and the replicas that the node holds. */
+public record QueueSystem(
+        QueueEngine engine, QueueStore store, QueueReplicas replicas, ReplicaDisk replicaDisk)
+        implements AutoCloseable {
+
+    /**
+     * Opens the queues; they and their messages are recovered when this returns.
+     *
+     * @throws io.mpreg.api.MpregStorageException if their data cannot be read or are in use
+     */
+    public static QueueSystem open(NodeServices node, RouterSystem routing) {
+        return OpenParts.allOrNone(parts -> open(node, routing, parts));
+    }
+
+    private static QueueSystem open(NodeServices node, RouterSystem routing, OpenParts parts) {
+        NodeMonitor monitor = node.monitor();
+        QueueStore store =
+                parts.add(node.stores().map(NodeStores::queues).orElseGet(() -> journal(node)));
+        QueueEngine engine =
+                parts.add(
+                        new QueueEngine(
+                                node.settings().queue(),
+                                node.info(),
+                                node.platform(),
+                                node.ulids(),
+                                routing.router(),
+                                monitor,
+                                store,
+                                node.memory()));
+        ReplicaDisk disk = node.stores().flatMap(NodeStores::replicas).orElseGet(() -> disk(node));
+        QueueReplicas replicas = parts.add(new QueueReplicas());
+        if (node.cluster().isPresent()) {
+            Cluster cluster = node.cluster().get();
+            replicas.start(
+                    engine, cluster, node.sharedRegistry().orElseThrow(), disk, monitor::gauge);
+            engine.join(cluster, node.gate(), monitor::gauge);
+        }
+        monitor.gauge("queue.leftOut", engine::leftOut);
+        monitor.activities().add(MpregSystem.QUEUE, engine::activities);
+        if (store instanceof JournalStore journal) {
+            JournalGauges.register(monitor, journal);
+        }
+        return new QueueSystem(engine, store, replicas, disk);
+    }
+
+    private static QueueStore journal(NodeServices node) {
+        NodeSettings settings = node.settings();
+        return new JournalStore(
+                settings.data().resolve("queues"),
+                settings.journal(),
+                node.platform(),
+                node.ulids());
+    }
+
+    private static ReplicaDisk disk(NodeServices node) {
+        NodeSettings settings = node.settings();
+        return new JournalDisk(
+                settings.data().resolve("replicas"), settings.journal(), node.platform());
+    }
+
+    /** Returns the status of the queues' journal; empty if they have none. */
+    public Optional<JournalStatus> storage() {
+        return store instanceof JournalStore journal ? journal.status() : Optional.empty();
+    }
+
+    @Override
+    public void close() {
+        OpenParts.closeAll(replicas, engine, store);
+    }
+}

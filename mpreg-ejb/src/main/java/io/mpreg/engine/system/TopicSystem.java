@@ -1,0 +1,77 @@
+package io.mpreg.engine.system;
+
+import io.mpreg.engine.journal.spi.JournalStatus;
+import io.mpreg.engine.monitor.NodeMonitor;
+import io.mpreg.engine.pubsub.Exchange;
+import io.mpreg.engine.pubsub.spi.DurableStore;
+import io.mpreg.engine.pubsub.store.LazyDurables;
+import io.mpreg.engine.queue.QueueEngine;
+import io.mpreg.engine.route.UnifiedRouter;
+import java.util.Optional;
+
+/**
+ * The topics of a node, with the store of their durable names. Guaranteed publications reach the
+ * queues that are bound to their topics.
+ */
+public record TopicSystem(Exchange exchange, DurableStore durables) implements AutoCloseable {
+
+    /**
+     * Opens the topics; the durable names are restored when this returns.
+     *
+     * @throws io.mpreg.api.MpregStorageException if their data cannot be read or are in use
+     */
+    public static TopicSystem open(NodeServices node, RouterSystem routing, QueueSystem queues) {
+        return OpenParts.allOrNone(parts -> open(node, routing.router(), queues.engine(), parts));
+    }
+
+    private static TopicSystem open(
+            NodeServices node, UnifiedRouter router, QueueEngine queues, OpenParts parts) {
+        NodeMonitor monitor = node.monitor();
+        DurableStore durables =
+                node.stores().map(NodeStores::durables).orElseGet(() -> journal(node));
+        Exchange exchange =
+                parts.add(
+                        new Exchange(
+                                node.settings().pubSub(),
+                                node.info(),
+                                node.platform(),
+                                node.ulids(),
+                                router,
+                                monitor,
+                                durables,
+                                node.memory()));
+        exchange.keepPublicationsIn(queues::existing);
+        if (node.cluster().isPresent()) {
+            exchange.join(
+                            node.cluster().get(),
+                            node.sharedRegistry().orElseThrow(),
+                            queues.gate().orElseThrow(),
+                            router,
+                            node.memory())
+                    .forEach(
+                            (name, count) ->
+                                    monitor.gauge("pubsub.cluster." + name, count::getAsLong));
+        }
+        PubSubGauges.register(monitor, exchange);
+        return new TopicSystem(exchange, durables);
+    }
+
+    private static DurableStore journal(NodeServices node) {
+        NodeSettings settings = node.settings();
+        return LazyDurables.of(
+                settings.data().resolve("pubsub"),
+                settings.pubSub().durability(),
+                node.platform(),
+                node.ulids());
+    }
+
+    /** Returns the status of the journal of durable names; empty if none is open. */
+    public Optional<JournalStatus> storage() {
+        return LazyDurables.status(durables);
+    }
+
+    @Override
+    public void close() {
+        exchange.close();
+    }
+}
