@@ -39,7 +39,7 @@ class SubpackageRulesTest {
                             "cluster cluster.protocol publish durable deliver buffer event backlog store spi"),
                     Map.entry(
                             "queue",
-                            "cluster cluster.move cluster.consume cluster.send cluster.directory cluster.protocol replica definition live state capacity store spi"),
+                            "cluster cluster.move cluster.consume cluster.send cluster.directory cluster.protocol replica definition live state capacity store spi.client spi"),
                     Map.entry("registry", "member voter copy state spi"),
                     Map.entry("rpc", "cluster trigger durable run await provider graph spi"),
                     Map.entry("session", "admin cache queue rpc topic core spi"),
@@ -60,7 +60,7 @@ class SubpackageRulesTest {
                         above.add(ENGINE + name);
                         List<String> users = new ArrayList<>(above);
                         users.add(
-                                layer.equals("spi")
+                                layer.startsWith("spi")
                                         ? "io.mpreg.."
                                         : ENGINE + ADAPTERS.getOrDefault(name, name));
                         classes()

@@ -6,7 +6,6 @@ import io.mpreg.api.NodeInfo;
 import io.mpreg.api.cache.CacheClient;
 import io.mpreg.api.federation.FederationClient;
 import io.mpreg.api.monitor.MonitorClient;
-import io.mpreg.api.queue.QueueClient;
 import io.mpreg.api.queue.SendStrategy;
 import io.mpreg.api.replica.ReplicaClient;
 import io.mpreg.api.route.Explanation;
@@ -22,6 +21,7 @@ import io.mpreg.engine.gate.Action;
 import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.gate.Permissions;
 import io.mpreg.engine.pubsub.Burst;
+import io.mpreg.engine.queue.spi.client.NodeQueueClient;
 import io.mpreg.engine.route.MessageKind;
 import io.mpreg.engine.session.spi.ClusterAdministration;
 import io.mpreg.engine.session.spi.SessionClient;
@@ -48,7 +48,7 @@ final class NodeClient implements SessionClient {
     private final LocalTransactions transactions;
     private volatile @Nullable RpcClient rpc;
     private volatile @Nullable TopicClient topics;
-    private volatile @Nullable QueueClient queues;
+    private volatile @Nullable NodeQueueClient queues;
     private volatile @Nullable CacheClients regions;
 
     /**
@@ -157,8 +157,8 @@ final class NodeClient implements SessionClient {
     }
 
     @Override
-    public QueueClient queues() {
-        QueueClient known = queues;
+    public NodeQueueClient queues() {
+        NodeQueueClient known = queues;
         if (known != null) {
             return known;
         }

@@ -2,10 +2,8 @@ package io.mpreg.engine.queue;
 
 import io.mpreg.api.MpregException;
 import io.mpreg.api.Ulid;
-import io.mpreg.api.queue.Consumer;
 import io.mpreg.api.queue.ConsumerSpec;
 import io.mpreg.api.queue.DeadLetter;
-import io.mpreg.api.queue.DeliveryListener;
 import io.mpreg.api.queue.QueueBinding;
 import io.mpreg.api.queue.QueueInfo;
 import io.mpreg.api.queue.QueueSettings;
@@ -19,7 +17,11 @@ import io.mpreg.engine.queue.cluster.consume.ConsumerRequest;
 import io.mpreg.engine.queue.cluster.consume.RoamingConsumer;
 import io.mpreg.engine.queue.live.LocalConsumer;
 import io.mpreg.engine.queue.live.QueueArguments;
-import io.mpreg.engine.queue.state.ConsumerEnd;
+import io.mpreg.engine.queue.spi.client.ConsumerEnd;
+import io.mpreg.engine.queue.spi.client.DeliverySink;
+import io.mpreg.engine.queue.spi.client.NodeConsumer;
+import io.mpreg.engine.queue.spi.client.NodeDelivery;
+import io.mpreg.engine.queue.spi.client.QueuePage;
 import java.lang.reflect.Type;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -116,12 +118,12 @@ final class ClusterQueueClient extends LocalQueues {
     @Override
     public List<WaitingMessage> browse(String queue, int limit) {
         List<WaitingMessage> all = new ArrayList<>();
-        browse(new QueuePages.Page(queue, limit, Optional.empty()), all::add);
+        browse(new QueuePage(queue, limit, Optional.empty()), all::add);
         return all;
     }
 
     @Override
-    Optional<String> browse(QueuePages.Page page, Predicate<WaitingMessage> sink) {
+    public Optional<String> browse(QueuePage page, Predicate<WaitingMessage> sink) {
         if (!cluster.directory.isShared(page.queue())) {
             return local.browse(page, sink);
         }
@@ -138,8 +140,8 @@ final class ClusterQueueClient extends LocalQueues {
     }
 
     @Override
-    Optional<String> deadLetters(
-            QueuePages.Page page, Collection<Ulid> ids, Predicate<DeadLetter> sink) {
+    public Optional<String> deadLetters(
+            QueuePage page, Collection<Ulid> ids, Predicate<DeadLetter> sink) {
         return pages(
                 page,
                 part -> new OwnerOperation.Selection(part, true, List.copyOf(ids)),
@@ -154,14 +156,14 @@ final class ClusterQueueClient extends LocalQueues {
 
     private List<DeadLetter> letters(String queue, int limit, List<Ulid> ids) {
         List<DeadLetter> all = new ArrayList<>();
-        deadLetters(new QueuePages.Page(queue, limit, Optional.empty()), ids, all::add);
+        deadLetters(new QueuePage(queue, limit, Optional.empty()), ids, all::add);
         return all;
     }
 
     /* Fills the caller's page from those of the owner. If it ends within one, a shorter one yields the cursor. */
     private <T> Optional<String> pages(
-            QueuePages.Page page,
-            Function<QueuePages.Page, OwnerOperation.Selection> selection,
+            QueuePage page,
+            Function<QueuePage, OwnerOperation.Selection> selection,
             Function<OwnerOperation.Listing, List<T>> items,
             Predicate<T> sink) {
         String queue = page.queue();
@@ -173,7 +175,7 @@ final class ClusterQueueClient extends LocalQueues {
                     run(
                             OwnerOperation.LIST,
                             queue,
-                            selection.apply(new QueuePages.Page(queue, left, cursor)));
+                            selection.apply(new QueuePage(queue, left, cursor)));
             int taken = 0;
             for (T item : items.apply(listing)) {
                 if (!sink.test(item)) {
@@ -182,8 +184,7 @@ final class ClusterQueueClient extends LocalQueues {
                             : run(
                                             OwnerOperation.LIST,
                                             queue,
-                                            selection.apply(
-                                                    new QueuePages.Page(queue, taken, cursor)))
+                                            selection.apply(new QueuePage(queue, taken, cursor)))
                                     .cursor();
                 }
                 taken++;
@@ -195,7 +196,8 @@ final class ClusterQueueClient extends LocalQueues {
     }
 
     @Override
-    Consumer attach(ConsumerSpec spec, String id, Type type, DeliveryListener<Object> listener) {
+    NodeConsumer attach(
+            ConsumerSpec spec, String id, Type type, DeliverySink<NodeDelivery> listener) {
         if (engine.clusterOf(spec.queue()) == null) {
             return super.attach(spec, id, type, listener);
         }

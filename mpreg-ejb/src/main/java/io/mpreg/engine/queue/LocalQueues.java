@@ -2,13 +2,13 @@ package io.mpreg.engine.queue;
 
 import io.mpreg.api.MpregException;
 import io.mpreg.api.MpregRequestException;
+import io.mpreg.api.Payload;
 import io.mpreg.api.Ulid;
 import io.mpreg.api.queue.Consumer;
 import io.mpreg.api.queue.ConsumerSpec;
 import io.mpreg.api.queue.DeadLetter;
 import io.mpreg.api.queue.DeliveryListener;
 import io.mpreg.api.queue.QueueBinding;
-import io.mpreg.api.queue.QueueClient;
 import io.mpreg.api.queue.QueueInfo;
 import io.mpreg.api.queue.QueueMessage;
 import io.mpreg.api.queue.QueueSettings;
@@ -32,7 +32,12 @@ import io.mpreg.engine.queue.live.QueueEditor;
 import io.mpreg.engine.queue.live.SendTerms;
 import io.mpreg.engine.queue.spi.BrowsePosition;
 import io.mpreg.engine.queue.spi.DeadLetterCause;
-import io.mpreg.engine.queue.state.ConsumerEnd;
+import io.mpreg.engine.queue.spi.client.ConsumerEnd;
+import io.mpreg.engine.queue.spi.client.DeliverySink;
+import io.mpreg.engine.queue.spi.client.NodeConsumer;
+import io.mpreg.engine.queue.spi.client.NodeDelivery;
+import io.mpreg.engine.queue.spi.client.NodeQueueClient;
+import io.mpreg.engine.queue.spi.client.QueuePage;
 import io.mpreg.engine.queue.state.QueueState;
 import io.mpreg.engine.topic.TopicPattern;
 import java.lang.System.Logger;
@@ -53,7 +58,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p><b>Threads.</b> Thread-safe.
  */
-sealed class LocalQueues implements QueueClient permits ClusterQueueClient {
+sealed class LocalQueues implements NodeQueueClient permits ClusterQueueClient {
 
     private static final Logger LOG = System.getLogger(LocalQueues.class.getName());
     private static final int TIDY_EVERY = 64;
@@ -237,6 +242,17 @@ sealed class LocalQueues implements QueueClient permits ClusterQueueClient {
 
     @Override
     public <T> Consumer consume(ConsumerSpec spec, Type type, DeliveryListener<T> listener) {
+        @SuppressWarnings({"unchecked", "rawtypes"}) // The codec returns the requested type.
+        DeliveryListener<Object> any = (DeliveryListener) listener;
+        return attach(spec, type, any::onDelivery);
+    }
+
+    @Override
+    public NodeConsumer attach(ConsumerSpec spec, DeliverySink<NodeDelivery> listener) {
+        return attach(spec, Payload.class, listener);
+    }
+
+    private NodeConsumer attach(ConsumerSpec spec, Type type, DeliverySink<NodeDelivery> listener) {
         if (spec.prefetch() < 0) {
             throw MpregRequestException.field(
                     "prefetch", "it must not be negative, was " + spec.prefetch());
@@ -247,13 +263,13 @@ sealed class LocalQueues implements QueueClient permits ClusterQueueClient {
                 .ifPresent(name -> SendTerms.text("group", name));
         admit(spec.queue());
         permissions.authorizeRead(Action.CONSUME, spec.queue());
-        @SuppressWarnings({"unchecked", "rawtypes"}) // The codec returns the requested type.
-        DeliveryListener<Object> any = (DeliveryListener) listener;
-        return attach(spec, spec.id().orElseGet(() -> shared.ulids.next().toString()), type, any);
+        return attach(
+                spec, spec.id().orElseGet(() -> shared.ulids.next().toString()), type, listener);
     }
 
     /** Starts a consumer that has passed the checks, in the place of one with the same id. */
-    Consumer attach(ConsumerSpec spec, String id, Type type, DeliveryListener<Object> listener) {
+    NodeConsumer attach(
+            ConsumerSpec spec, String id, Type type, DeliverySink<NodeDelivery> listener) {
         LiveQueue queue = engine.get(spec.queue());
         LocalConsumer replaced = consumers.get(id);
         if (replaced != null) {
@@ -281,16 +297,16 @@ sealed class LocalQueues implements QueueClient permits ClusterQueueClient {
         return new QueueInspector(readable(queue)).browse(atLeastOne(limit));
     }
 
-    /** Lists a page of waiting messages and returns the next cursor. */
-    Optional<String> browse(QueuePages.Page page, Predicate<WaitingMessage> sink) {
+    @Override
+    public Optional<String> browse(QueuePage page, Predicate<WaitingMessage> sink) {
         return new QueueInspector(readable(page.queue()))
                 .browse(atLeastOne(page.limit()), BrowsePosition.of(page.after()), sink)
                 .map(BrowsePosition::cursor);
     }
 
-    /** Lists a page of dead letters and returns the next cursor. */
-    Optional<String> deadLetters(
-            QueuePages.Page page, Collection<Ulid> ids, Predicate<DeadLetter> sink) {
+    @Override
+    public Optional<String> deadLetters(
+            QueuePage page, Collection<Ulid> ids, Predicate<DeadLetter> sink) {
         long after = page.after().map(BrowsePosition::number).orElse(-1L);
         return new DeadLetterAdmin(engine, readable(page.queue()))
                 .list(new HashSet<>(ids), atLeastOne(page.limit()), after, sink)

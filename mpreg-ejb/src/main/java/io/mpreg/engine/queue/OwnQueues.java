@@ -11,7 +11,7 @@ import io.mpreg.engine.queue.live.LocalConsumer;
 import io.mpreg.engine.queue.live.QueueContext;
 import io.mpreg.engine.queue.live.QueueRecovery;
 import io.mpreg.engine.queue.spi.StoredQueue;
-import io.mpreg.engine.queue.state.ConsumerEnd;
+import io.mpreg.engine.queue.spi.client.ConsumerEnd;
 import io.mpreg.engine.queue.state.QueueContents;
 import io.mpreg.engine.queue.state.QueueState;
 import io.mpreg.engine.topic.TopicName;

@@ -12,6 +12,7 @@ import io.mpreg.api.queue.WaitingMessage;
 import io.mpreg.engine.queue.cluster.OwnerRequests;
 import io.mpreg.engine.queue.cluster.protocol.ArgumentForm;
 import io.mpreg.engine.queue.spi.MessageContent;
+import io.mpreg.engine.queue.spi.client.QueuePage;
 import io.mpreg.engine.queue.state.QueueContents;
 import io.mpreg.wire.bin.BinaryReader;
 import java.util.ArrayList;
@@ -96,7 +97,7 @@ public final class OwnerOperation<A, R> {
     public record Info(Optional<QueueInfo> queue) {}
 
     /** A request for waiting messages, or for the dead letters with some ids. */
-    public record Selection(QueuePages.Page page, boolean dead, List<Ulid> ids) {}
+    public record Selection(QueuePage page, boolean dead, List<Ulid> ids) {}
 
     /** A page of one of the two kinds. */
     public record Listing(

@@ -43,6 +43,8 @@ import io.mpreg.engine.queue.spi.QueueStore;
 import io.mpreg.engine.queue.spi.ReplicaSettings;
 import io.mpreg.engine.queue.spi.SendOrigin;
 import io.mpreg.engine.queue.spi.StoredQueue;
+import io.mpreg.engine.queue.spi.client.NodeQueueClient;
+import io.mpreg.engine.queue.spi.client.QueuePage;
 import io.mpreg.engine.queue.state.QueueContents;
 import io.mpreg.engine.queue.state.QueueState;
 import io.mpreg.engine.registry.spi.Definition;
@@ -129,7 +131,7 @@ public final class QueueEngine implements AutoCloseable {
     }
 
     /** Creates a client with its own scope of consumer ids. */
-    public QueueClient client(ClientContext context) {
+    public NodeQueueClient client(ClientContext context) {
         return client(context, true);
     }
 
@@ -259,9 +261,7 @@ public final class QueueEngine implements AutoCloseable {
             new QueueInspector(get(queue)).browse(Integer.MAX_VALUE, BrowsePosition.START, each);
         } else {
             nodeClient(members)
-                    .browse(
-                            new QueuePages.Page(queue, Integer.MAX_VALUE, Optional.empty()),
-                            each::test);
+                    .browse(new QueuePage(queue, Integer.MAX_VALUE, Optional.empty()), each::test);
         }
     }
 

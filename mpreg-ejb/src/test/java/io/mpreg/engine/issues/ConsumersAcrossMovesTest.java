@@ -12,7 +12,7 @@ import io.mpreg.api.queue.QueueMessage;
 import io.mpreg.api.queue.QueueSpec;
 import io.mpreg.engine.issues.MovingQueue.Holder;
 import io.mpreg.engine.issues.MovingQueue.Move;
-import io.mpreg.engine.queue.SessionConsumers;
+import io.mpreg.engine.queue.FrontEnd;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -55,7 +55,7 @@ class ConsumersAcrossMovesTest {
             Holder nameless = lab.hold("c", SPEC);
             lab.at("a").send("q", broadcast(0));
             lab.pass(500);
-            SessionConsumers.lost(away.consumer());
+            FrontEnd.lost(away.consumer());
             Holder late = lab.hold("b", SPEC.id("late"));
             lab.move();
             assertThat(late.attempts()).isEmpty();
@@ -168,7 +168,7 @@ class ConsumersAcrossMovesTest {
                 assertThat(last.attempts()).isEmpty();
             }
             assertThat(active.attempts()).containsOnly("0/1");
-            SessionConsumers.lost(active.consumer());
+            FrontEnd.lost(active.consumer());
             lab.pass(50);
             assertThat(next.attempts()).containsExactly("0/1");
             assertThat(last.attempts()).isEmpty();

@@ -9,7 +9,7 @@ import io.mpreg.api.queue.Refusal;
 import io.mpreg.engine.issues.MovingQueue.Holder;
 import io.mpreg.engine.issues.MovingQueue.Move;
 import io.mpreg.engine.journal.spi.JournalSettings;
-import io.mpreg.engine.queue.SessionConsumers;
+import io.mpreg.engine.queue.FrontEnd;
 import io.mpreg.engine.queue.store.JournalStore;
 import io.mpreg.engine.time.UlidSource;
 import java.nio.file.Path;
@@ -99,7 +99,7 @@ class PauseOfARejectionTest {
             lab.at("a").send("q", NEWS);
             lab.pass(50);
             lab.nodes.await(first.deliveries().get(0).nack(LATER));
-            SessionConsumers.lost(first.consumer());
+            FrontEnd.lost(first.consumer());
             Holder second = lab.hold("b", SPEC.id("k"));
             assertThat(second.attempts()).isEmpty();
             lab.pass(20_000);

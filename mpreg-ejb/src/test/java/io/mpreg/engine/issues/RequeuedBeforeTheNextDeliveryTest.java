@@ -17,9 +17,9 @@ import io.mpreg.engine.gate.GateSettings;
 import io.mpreg.engine.memory.MemoryBudget;
 import io.mpreg.engine.monitor.MonitorSettings;
 import io.mpreg.engine.monitor.NodeMonitor;
+import io.mpreg.engine.queue.FrontEnd;
 import io.mpreg.engine.queue.MemoryStore;
 import io.mpreg.engine.queue.QueueEngine;
-import io.mpreg.engine.queue.SessionConsumers;
 import io.mpreg.engine.queue.spi.QueueEngineSettings;
 import io.mpreg.engine.route.UnifiedRouter;
 import io.mpreg.engine.session.PayloadCodec;
@@ -99,7 +99,7 @@ class RequeuedBeforeTheNextDeliveryTest {
         client.send("q", Payload.json("1"));
         Consumer first = consume();
         consume();
-        SessionConsumers.lost(first);
+        FrontEnd.lost(first);
         got.get(1).ack();
         timelineIs(
                 "queue.enqueued",

@@ -6,7 +6,6 @@ import io.mpreg.api.cache.CacheClient;
 import io.mpreg.api.codec.Codecs;
 import io.mpreg.api.codec.ValueCodec;
 import io.mpreg.api.monitor.MonitorClient;
-import io.mpreg.api.queue.QueueClient;
 import io.mpreg.api.rpc.RpcClient;
 import io.mpreg.api.spi.BridgePublication;
 import io.mpreg.api.spi.MpregNode;
@@ -18,6 +17,7 @@ import io.mpreg.ejb.executor.ServerPlatform;
 import io.mpreg.ejb.executor.WorkerSettings;
 import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.gate.ClientContext;
+import io.mpreg.engine.queue.spi.client.NodeQueueClient;
 import io.mpreg.engine.session.PayloadCodec;
 import io.mpreg.engine.session.Session;
 import io.mpreg.engine.session.Sessions;
@@ -48,7 +48,7 @@ final class RecordedNode implements AutoCloseable {
             Set.of(
                     RpcClient.class,
                     TopicClient.class,
-                    QueueClient.class,
+                    NodeQueueClient.class,
                     CacheClient.class,
                     MonitorClient.class);
 

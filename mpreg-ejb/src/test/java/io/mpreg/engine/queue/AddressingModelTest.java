@@ -221,7 +221,7 @@ class AddressingModelTest {
             if (random.nextInt(3) > 0) {
                 log.add("lose " + name);
                 open.removeIf(got -> got.name.equals(name));
-                SessionConsumers.lost(consumer);
+                FrontEnd.lost(consumer);
             } else {
                 log.add("close " + name);
                 sent.values().forEach(message -> message.leaves(name));

@@ -71,7 +71,7 @@ class AddressingTest {
         }
 
         void lose() {
-            SessionConsumers.lost(consumer);
+            FrontEnd.lost(consumer);
             settle();
         }
 
@@ -234,7 +234,7 @@ class AddressingTest {
         settle();
         first.last().nack("first");
         settle();
-        SessionConsumers.lost(bob);
+        FrontEnd.lost(bob);
         Inbox second = new Inbox();
         second.on(world.client, ConsumerSpec.of("r").id("bob"));
         settle();

@@ -277,7 +277,7 @@ class QueueEngineTest {
         Consumer consumer = first.on(world.client, "q");
         world.settle();
         first.all.get(1).ack();
-        SessionConsumers.lost(consumer);
+        FrontEnd.lost(consumer);
         assertThat(done(first.all.get(0).ack())).isFalse();
         Inbox second = consume("q");
         assertThat(second.bodies()).containsExactly("a", "c");
@@ -567,8 +567,8 @@ class QueueEngineTest {
         Consumer second = two.on(world.client, "q");
         world.client.send("q", QueueMessage.of("all").guarantee(Guarantee.BROADCAST));
         world.settle();
-        SessionConsumers.lost(first);
-        SessionConsumers.lost(second);
+        FrontEnd.lost(first);
+        FrontEnd.lost(second);
         world.settle();
         assertThat(world.stats("q").depth()).isEqualTo(1);
         assertThat(consume("q").bodies()).containsExactly("all");
@@ -586,7 +586,7 @@ class QueueEngineTest {
         world.settle();
         assertThat(one.bodies()).containsExactly("a");
         assertThat(two.all).isEmpty();
-        SessionConsumers.lost(first);
+        FrontEnd.lost(first);
         world.settle();
         assertThat(two.bodies()).containsExactly("a", "b");
     }
@@ -986,7 +986,7 @@ class QueueEngineTest {
         all.add(first.all.get(2));
         first.all.get(1).ack();
         world.settle();
-        CompletableFuture<BitSet> done = Acknowledgements.of(all).toCompletableFuture();
+        CompletableFuture<BitSet> done = FrontEnd.ackAll(all).toCompletableFuture();
         world.settle();
         BitSet expected = new BitSet();
         expected.set(0);
@@ -995,7 +995,7 @@ class QueueEngineTest {
         assertThat(world.stats("a").acknowledged()).isEqualTo(3);
         assertThat(world.stats("a").depth()).isZero();
         assertThat(world.stats("b").depth()).isZero();
-        assertThat(Acknowledgements.of(List.<Delivery<String>>of()).toCompletableFuture())
+        assertThat(FrontEnd.ackAll(List.<Delivery<String>>of()).toCompletableFuture())
                 .isCompletedWithValue(new BitSet());
     }
 

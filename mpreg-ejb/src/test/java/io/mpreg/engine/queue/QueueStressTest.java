@@ -178,7 +178,7 @@ class QueueStressTest {
                             });
             // Ignored deliveries may use up the prefetch, so the wait is bounded.
             enough.await(50, TimeUnit.MILLISECONDS);
-            SessionConsumers.lost(consumer);
+            FrontEnd.lost(consumer);
         }
     }
 

@@ -8,7 +8,6 @@ import io.mpreg.api.NodeInfo;
 import io.mpreg.api.cache.CacheClient;
 import io.mpreg.api.federation.FederationClient;
 import io.mpreg.api.monitor.MonitorClient;
-import io.mpreg.api.queue.QueueClient;
 import io.mpreg.api.route.Explanation;
 import io.mpreg.api.route.RoutingClient;
 import io.mpreg.api.rpc.RpcClient;
@@ -32,6 +31,7 @@ import io.mpreg.engine.pubsub.spi.PubSubSettings;
 import io.mpreg.engine.queue.MemoryStore;
 import io.mpreg.engine.queue.QueueEngine;
 import io.mpreg.engine.queue.spi.QueueEngineSettings;
+import io.mpreg.engine.queue.spi.client.NodeQueueClient;
 import io.mpreg.engine.registry.LoneRegistry;
 import io.mpreg.engine.route.MessageKind;
 import io.mpreg.engine.route.PolicyBook;
@@ -200,7 +200,7 @@ public final class SessionNode implements AutoCloseable {
         private final ClientContext context;
         private final RpcClient calls;
         private final TopicClient topics;
-        private final QueueClient queueing;
+        private final NodeQueueClient queueing;
 
         Client(Caller caller) {
             context =
@@ -268,7 +268,7 @@ public final class SessionNode implements AutoCloseable {
         }
 
         @Override
-        public QueueClient queues() {
+        public NodeQueueClient queues() {
             if (thrown != null) {
                 throw thrown;
             }

@@ -8,8 +8,8 @@ import io.mpreg.engine.admin.inquiry.Inquiry;
 import io.mpreg.engine.admin.inquiry.Paging;
 import io.mpreg.engine.admin.inquiry.Row;
 import io.mpreg.engine.queue.QueueAdministration;
-import io.mpreg.engine.queue.QueuePages;
 import io.mpreg.engine.queue.spi.DeadLetterCause;
+import io.mpreg.engine.queue.spi.client.QueuePage;
 import io.mpreg.engine.transport.SizeEstimate;
 import io.mpreg.wire.Fields;
 import java.time.Instant;
@@ -62,8 +62,8 @@ final class MessageResource {
         }
     }
 
-    private static QueuePages.Page range(Inquiry in) {
-        return new QueuePages.Page(
+    private static QueuePage range(Inquiry in) {
+        return new QueuePage(
                 in.text("queue"), MAX_SEARCHED, Fields.of(in.given()).optionalText("cursor"));
     }
 
@@ -92,10 +92,11 @@ final class MessageResource {
                                                         + message.headers().values())
                                         || filter.test(message.payload().text()));
         return items.page(
-                QueuePages.waiting(
-                        in.client().queues(),
-                        range(in),
-                        message -> !wanted.test(message) || items.add(row(in, message))));
+                in.client()
+                        .queues()
+                        .browse(
+                                range(in),
+                                message -> !wanted.test(message) || items.add(row(in, message))));
     }
 
     private static Row row(Inquiry in, WaitingMessage message) {
@@ -132,13 +133,14 @@ final class MessageResource {
         return items.page(
                 ids.isEmpty()
                         ? Optional.empty()
-                        : QueuePages.dead(
-                                in.client().queues(),
-                                range(in),
-                                ids,
-                                letter ->
-                                        !wanted.test(letter.reason(), letter.lastError())
-                                                || items.add(row(in, letter))));
+                        : in.client()
+                                .queues()
+                                .deadLetters(
+                                        range(in),
+                                        ids,
+                                        letter ->
+                                                !wanted.test(letter.reason(), letter.lastError())
+                                                        || items.add(row(in, letter))));
     }
 
     private static Row row(Inquiry in, DeadLetter letter) {

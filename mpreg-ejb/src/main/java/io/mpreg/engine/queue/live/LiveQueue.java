@@ -5,7 +5,6 @@ import io.mpreg.api.MpregException;
 import io.mpreg.api.MpregRequestException;
 import io.mpreg.api.MpregStorageException;
 import io.mpreg.api.queue.ConsumerSpec;
-import io.mpreg.api.queue.DeliveryListener;
 import io.mpreg.api.queue.QueueBinding;
 import io.mpreg.api.queue.QueueSettings;
 import io.mpreg.api.queue.QueueSpec;
@@ -16,6 +15,7 @@ import io.mpreg.engine.queue.spi.DeadLetterCause;
 import io.mpreg.engine.queue.spi.MessageContent;
 import io.mpreg.engine.queue.spi.QueueStore;
 import io.mpreg.engine.queue.spi.StoredQueue;
+import io.mpreg.engine.queue.spi.client.DeliverySink;
 import io.mpreg.engine.queue.state.ConsumerGroup;
 import io.mpreg.engine.queue.state.ConsumerState;
 import io.mpreg.engine.queue.state.Deduplication;
@@ -431,7 +431,7 @@ public final class LiveQueue {
             String id,
             LocalConsumer.Client client,
             Type type,
-            DeliveryListener<Object> listener) {
+            DeliverySink<? super LocalDelivery> listener) {
         checkOpen();
         String groupName = spec.group().orElse("");
         // Store the group before it gets a delivery.

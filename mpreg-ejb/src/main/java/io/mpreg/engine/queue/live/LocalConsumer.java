@@ -5,9 +5,7 @@ import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.MpregRequestException;
 import io.mpreg.api.Payload;
-import io.mpreg.api.queue.Consumer;
 import io.mpreg.api.queue.ConsumerSpec;
-import io.mpreg.api.queue.DeliveryListener;
 import io.mpreg.api.queue.Refusal;
 import io.mpreg.api.spi.TraceScope;
 import io.mpreg.concurrent.CooperativeTask;
@@ -19,7 +17,9 @@ import io.mpreg.engine.queue.spi.ConsumerName;
 import io.mpreg.engine.queue.spi.MessageContent;
 import io.mpreg.engine.queue.spi.QueueEngineSettings;
 import io.mpreg.engine.queue.spi.StoredMessage;
-import io.mpreg.engine.queue.state.ConsumerEnd;
+import io.mpreg.engine.queue.spi.client.ConsumerEnd;
+import io.mpreg.engine.queue.spi.client.DeliverySink;
+import io.mpreg.engine.queue.spi.client.NodeConsumer;
 import io.mpreg.engine.queue.state.ConsumerGroup;
 import io.mpreg.engine.queue.state.ConsumerState;
 import io.mpreg.engine.queue.state.ConsumerState.Seat;
@@ -41,7 +41,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The consumer takes nothing until it has a thread, so a refused task loses no message.
  */
-public final class LocalConsumer extends ConsumerState implements Consumer, CooperativeTask {
+public final class LocalConsumer extends ConsumerState implements NodeConsumer, CooperativeTask {
 
     private static final Logger LOG = System.getLogger(LocalConsumer.class.getName());
     private static final int BATCH = 32;
@@ -58,7 +58,7 @@ public final class LocalConsumer extends ConsumerState implements Consumer, Coop
     private final Completions completions;
     private final Optional<String> otherNode;
     private final Type type;
-    private final DeliveryListener<Object> listener;
+    private final DeliverySink<? super LocalDelivery> listener;
     private final CompletableFuture<Void> ended = new CompletableFuture<>();
 
     // Used only by the delivering task.
@@ -80,7 +80,7 @@ public final class LocalConsumer extends ConsumerState implements Consumer, Coop
             ConsumerSpec spec,
             Client client,
             Type type,
-            DeliveryListener<Object> listener) {
+            DeliverySink<? super LocalDelivery> listener) {
         super(
                 group,
                 name,
@@ -147,16 +147,11 @@ public final class LocalConsumer extends ConsumerState implements Consumer, Coop
     }
 
     @Override
-    public void close() {
-        end(ConsumerEnd.CLOSED);
-    }
-
-    @Override
     public CompletionStage<Void> ended() {
         return ended;
     }
 
-    /** Ends the consumer and waits a bounded time for its listener. */
+    @Override
     public void end(ConsumerEnd how) {
         live.run(s -> s.detach(this, how));
         awaitListener();
@@ -172,24 +167,20 @@ public final class LocalConsumer extends ConsumerState implements Consumer, Coop
                         ErrorCode.NOT_FOUND,
                         "queue '" + queue() + "' was deleted, and with it consumer '" + id + "'",
                         Map.of("queue", queue(), "consumer", id));
-        endWith(why);
+        reportEnd(why);
     }
 
     /** Ends the consumer because another node leads its queue. */
     void deposed(MpregException why) {
         live.run(s -> s.detach(this, ConsumerEnd.LOST));
-        endWith(why);
+        reportEnd(why);
     }
 
     /** Reports that a later stay of the same consumer has taken the place of this one. */
     void superseded() {
-        endWith(
+        reportEnd(
                 MpregException.of(
                         ErrorCode.UNAVAILABLE, "consumer '" + id + "' has attached again"));
-    }
-
-    private void endWith(MpregException why) {
-        reportEnd(why);
     }
 
     /**

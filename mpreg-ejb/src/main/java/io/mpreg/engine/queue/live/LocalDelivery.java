@@ -3,21 +3,24 @@ package io.mpreg.engine.queue.live;
 import io.mpreg.api.Headers;
 import io.mpreg.api.Payload;
 import io.mpreg.api.Ulid;
-import io.mpreg.api.queue.Delivery;
 import io.mpreg.api.queue.Refusal;
 import io.mpreg.engine.queue.spi.MessageContent;
 import io.mpreg.engine.queue.spi.StoredMessage;
+import io.mpreg.engine.queue.spi.client.NodeDelivery;
 import io.mpreg.engine.queue.state.Copy;
 import io.mpreg.engine.queue.state.DeliveryState;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
 /** A delivery as a listener on this node sees it. */
-public final class LocalDelivery extends DeliveryState implements Delivery<Object> {
+public final class LocalDelivery extends DeliveryState implements NodeDelivery {
 
     private static final int RADIX = 36;
 
@@ -29,6 +32,7 @@ public final class LocalDelivery extends DeliveryState implements Delivery<Objec
     /** The approximate heap size of a message without its payload. */
     private static final int OVERHEAD = 256;
 
+    private final LocalConsumer consumer;
     private final Ulid messageId;
     private final long sentAt;
     private final int attempt;
@@ -42,7 +46,8 @@ public final class LocalDelivery extends DeliveryState implements Delivery<Objec
     private volatile @Nullable Object body;
 
     public LocalDelivery(LocalConsumer consumer, Copy copy, long number) {
-        super(consumer, copy, number);
+        super(copy, number);
+        this.consumer = consumer;
         this.messageId = copy.id();
         this.sentAt = copy.sentAt();
         this.attempt = copy.failures() + 1;
@@ -56,7 +61,8 @@ public final class LocalDelivery extends DeliveryState implements Delivery<Objec
      * @param since the monotonic time of the send
      */
     LocalDelivery(LocalConsumer consumer, long number, StoredMessage message, long since) {
-        super(consumer, null, number);
+        super(null, number);
+        this.consumer = consumer;
         this.messageId = message.head().id();
         this.sentAt = message.head().sentAt();
         this.attempt = 1;
@@ -74,8 +80,9 @@ public final class LocalDelivery extends DeliveryState implements Delivery<Objec
         return heapBytes(content());
     }
 
+    @Override
     public LocalConsumer consumer() {
-        return (LocalConsumer) holder();
+        return consumer;
     }
 
     /**
@@ -99,7 +106,7 @@ public final class LocalDelivery extends DeliveryState implements Delivery<Objec
     MessageContent content() {
         MessageContent known = content;
         if (known == null || bare) {
-            known = consumer().live.read(copy().ref());
+            known = consumer.live.read(copy().ref());
             content = known;
             bare = false;
         }
@@ -112,7 +119,7 @@ public final class LocalDelivery extends DeliveryState implements Delivery<Objec
         return known == null ? content() : known;
     }
 
-    /** Drops a large payload that the store still has. */
+    @Override
     public void unload() {
         MessageContent known = content;
         if (hasCopy() && !bare && known != null && known.payload().size() >= LONG) {
@@ -147,14 +154,14 @@ public final class LocalDelivery extends DeliveryState implements Delivery<Objec
 
     @Override
     public String id() {
-        return Integer.toString(consumer().live.number(), RADIX)
+        return Integer.toString(consumer.live.number(), RADIX)
                 + '-'
                 + Long.toString(number(), RADIX);
     }
 
     @Override
     public String queue() {
-        return consumer().queue();
+        return consumer.queue();
     }
 
     @Override
@@ -194,23 +201,50 @@ public final class LocalDelivery extends DeliveryState implements Delivery<Objec
 
     @Override
     public CompletionStage<Boolean> ack() {
-        return consumer().forApplication(consumer().live.settlements().acknowledge(this));
+        return consumer.forApplication(consumer.live.settlements().acknowledge(this));
+    }
+
+    /** Consecutive deliveries of one queue share one step under its lock and one confirmation. */
+    @Override
+    public CompletionStage<BitSet> ackBatch(List<? extends NodeDelivery> batch) {
+        List<LocalDelivery> local = new ArrayList<>(batch.size());
+        for (int i = 0; i < batch.size(); i++) {
+            if (!(batch.get(i) instanceof LocalDelivery one)) {
+                // Acknowledgements for another node gather on their way.
+                return NodeDelivery.super.ackBatch(batch);
+            }
+            local.add(one);
+        }
+        BitSet settled = new BitSet(local.size());
+        List<CompletableFuture<Boolean>> steps = new ArrayList<>(1);
+        int from = 0;
+        for (int to = 1; to <= local.size(); to++) {
+            LiveQueue queue = local.get(from).consumer.live;
+            if (to == local.size() || local.get(to).consumer.live != queue) {
+                steps.add(queue.settlements().acknowledge(local.subList(from, to), settled, from));
+                from = to;
+            }
+        }
+        CompletableFuture<?> stored =
+                steps.size() == 1
+                        ? steps.get(0)
+                        : CompletableFuture.allOf(steps.toArray(CompletableFuture<?>[]::new));
+        return consumer.forApplication(stored.thenApply(all -> settled));
     }
 
     @Override
     public CompletionStage<Boolean> nack(Refusal refusal) {
-        return consumer().forApplication(consumer().live.settlements().reject(this, refusal));
+        return consumer.forApplication(consumer.live.settlements().reject(this, refusal));
     }
 
     @Override
     public CompletionStage<Boolean> extend(Duration time) {
-        return consumer().forApplication(consumer().live.settlements().extend(this, time));
+        return consumer.forApplication(consumer.live.settlements().extend(this, time));
     }
 
     @Override
     public CompletionStage<Boolean> keepAlive(Duration time) {
         QueueArguments.notNegative("ms", time);
-        return CompletableFuture.completedFuture(
-                consumer().live.call(s -> s.keepAlive(this, time)));
+        return CompletableFuture.completedFuture(consumer.live.call(s -> s.keepAlive(this, time)));
     }
 }

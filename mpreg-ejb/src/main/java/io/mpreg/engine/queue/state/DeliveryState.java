@@ -9,7 +9,6 @@ import org.jspecify.annotations.Nullable;
  */
 public abstract class DeliveryState {
 
-    final ConsumerState holder;
     final long number;
     private final @Nullable Copy copy;
 
@@ -29,8 +28,8 @@ public abstract class DeliveryState {
     /**
      * Creates a delivery. The copy is null for a FIRE_AND_FORGET message, which is never settled.
      */
-    protected DeliveryState(ConsumerState holder, @Nullable Copy copy, long number) {
-        this.holder = holder;
+    protected DeliveryState(@Nullable Copy copy, long number) {
+
         this.copy = copy;
         this.number = number;
     }
@@ -38,9 +37,7 @@ public abstract class DeliveryState {
     /** Returns the approximate heap size of a FIRE_AND_FORGET delivery. */
     protected abstract int heapBytes();
 
-    protected final ConsumerState holder() {
-        return holder;
-    }
+    protected abstract ConsumerState consumer();
 
     protected final long number() {
         return number;

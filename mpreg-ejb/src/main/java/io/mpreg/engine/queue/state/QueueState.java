@@ -16,6 +16,7 @@ import io.mpreg.engine.queue.spi.StoredCopies;
 import io.mpreg.engine.queue.spi.StoredHead;
 import io.mpreg.engine.queue.spi.StoredMessage;
 import io.mpreg.engine.queue.spi.StoredQueue;
+import io.mpreg.engine.queue.spi.client.ConsumerEnd;
 import io.mpreg.engine.queue.state.ConsumerState.Seat;
 import io.mpreg.engine.queue.state.Copy.Event;
 import io.mpreg.engine.queue.state.Copy.State;
@@ -329,7 +330,7 @@ public final class QueueState {
     /* The later deliveries may only have been prefetched, and would die with the culprit. */
     private void blameOldest(ConsumerState consumer) {
         Optional<DeliveryState> oldest =
-                inFlight.select(d -> d.holder == consumer && d.handedAt() >= 0).stream()
+                inFlight.select(d -> d.consumer() == consumer && d.handedAt() >= 0).stream()
                         .min(Comparator.comparingLong(d -> d.number));
         if (oldest.isPresent()) {
             fail(
@@ -416,7 +417,7 @@ public final class QueueState {
             return false;
         }
         counters.acknowledged(step.now(), nanos, delivery.handedAt());
-        delivery.holder.countAcknowledgement(step.now());
+        delivery.consumer().countAcknowledgement(step.now());
         if (delivery.copy() instanceof Copy.Directed copy) {
             fanOut.acknowledge(copy);
         } else {
@@ -527,15 +528,16 @@ public final class QueueState {
         }
         delivery.settled = true;
         inFlight.remove(delivery);
-        delivery.holder.unsettled--;
-        delivery.holder.bytesLeft += delivery.copy().size;
-        groups.credited(delivery.holder);
+        delivery.consumer().unsettled--;
+        delivery.consumer().bytesLeft += delivery.copy().size;
+        groups.credited(delivery.consumer());
         return true;
     }
 
     private void giveBackAll(ConsumerState consumer, Predicate<DeliveryState> filter) {
         if (consumer.unsettled > 0) {
-            inFlight.select(d -> d.holder == consumer && filter.test(d)).forEach(this::giveBack);
+            inFlight.select(d -> d.consumer() == consumer && filter.test(d))
+                    .forEach(this::giveBack);
         }
     }
 
@@ -587,7 +589,7 @@ public final class QueueState {
             inFlight.extend(delivery, end);
         } else if (delivery.aliveUntil > step.now()) {
             inFlight.extend(delivery, delivery.aliveUntil);
-        } else if (delivery.holder.gone) {
+        } else if (delivery.consumer().gone) {
             // The listener of a closed consumer may never have looked at it.
             giveBack(delivery);
         } else {

@@ -1,12 +1,12 @@
 package io.mpreg.engine.session.queue;
 
 import io.mpreg.api.MpregException;
-import io.mpreg.api.Payload;
 import io.mpreg.api.queue.Consumer;
-import io.mpreg.api.queue.Delivery;
-import io.mpreg.api.queue.DeliveryListener;
 import io.mpreg.api.queue.Refusal;
-import io.mpreg.engine.queue.SessionConsumers;
+import io.mpreg.engine.queue.spi.client.ConsumerEnd;
+import io.mpreg.engine.queue.spi.client.DeliverySink;
+import io.mpreg.engine.queue.spi.client.NodeConsumer;
+import io.mpreg.engine.queue.spi.client.NodeDelivery;
 import io.mpreg.engine.session.core.SessionCore;
 import io.mpreg.engine.transport.Outgoing;
 import io.mpreg.engine.transport.SizeEstimate;
@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p><b>Threads.</b> Safe for use by any number of threads.
  */
-final class ConsumerFeed implements DeliveryListener<Payload> {
+final class ConsumerFeed implements DeliverySink<NodeDelivery> {
 
     private static final Logger LOG = System.getLogger(ConsumerFeed.class.getName());
 
@@ -46,9 +46,9 @@ final class ConsumerFeed implements DeliveryListener<Payload> {
     private @Nullable MpregException failure;
 
     // Guarded by this.
-    private @Nullable Consumer consumer;
+    private @Nullable NodeConsumer consumer;
     private @Nullable ArrayDeque<DeliveryPush> held = new ArrayDeque<>(2);
-    private final Map<String, Delivery<Payload>> unsettled = new LinkedHashMap<>();
+    private final Map<String, NodeDelivery> unsettled = new LinkedHashMap<>();
     private final DeliveryWindow<DeliveryPush> window;
     private long prefetch = UNKNOWN_PREFETCH;
 
@@ -72,7 +72,7 @@ final class ConsumerFeed implements DeliveryListener<Payload> {
         this.window = new DeliveryWindow<>(session.host().settings().windowBytes());
     }
 
-    void attach(Consumer made, int limit) {
+    void attach(NodeConsumer made, int limit) {
         synchronized (this) {
             consumer = made;
             prefetch = limit > 0 ? limit : prefetch;
@@ -148,7 +148,7 @@ final class ConsumerFeed implements DeliveryListener<Payload> {
     }
 
     @Override
-    public void onDelivery(Delivery<Payload> delivery) {
+    public void onDelivery(NodeDelivery delivery) {
         String handle = delivery.id();
         DeliveryPush push = new DeliveryPush(this, delivery, handle);
         String forgotten = null;
@@ -176,7 +176,7 @@ final class ConsumerFeed implements DeliveryListener<Payload> {
         if (goes) {
             session.send(push, false);
         } else if (wanted) {
-            SessionConsumers.unload(delivery);
+            delivery.unload();
             refill();
         } else {
             delivery.nack(Refusal.release());
@@ -194,33 +194,33 @@ final class ConsumerFeed implements DeliveryListener<Payload> {
         }
     }
 
-    synchronized @Nullable Delivery<Payload> find(String delivery) {
+    synchronized @Nullable NodeDelivery find(String delivery) {
         return unsettled.get(delivery);
     }
 
-    synchronized @Nullable Delivery<Payload> take(String delivery) {
+    synchronized @Nullable NodeDelivery take(String delivery) {
         return unsettled.remove(delivery);
     }
 
     /** Cancels the consumer. The client may still settle the deliveries it has received. */
     void close() {
-        end(Consumer::close);
+        end(ConsumerEnd.CLOSED);
     }
 
     /** Ends the consumer and gives up its deliveries, after a disconnect or a replacement. */
     void abort() {
-        end(session.isBroken() && !autoAck ? SessionConsumers::crashed : SessionConsumers::lost);
+        end(session.isBroken() && !autoAck ? ConsumerEnd.CRASHED : ConsumerEnd.LOST);
         forget();
     }
 
-    private void end(java.util.function.Consumer<Consumer> ends) {
-        Consumer ending;
+    private void end(ConsumerEnd how) {
+        NodeConsumer ending;
         synchronized (this) {
             live = false;
             ending = consumer;
         }
         if (ending != null) {
-            ends.accept(ending);
+            ending.end(how);
         }
     }
 
@@ -236,7 +236,7 @@ final class ConsumerFeed implements DeliveryListener<Payload> {
 
     /** Returns whether all deliveries are settled. */
     synchronized boolean isSettled() {
-        return unsettled.values().stream().allMatch(SessionConsumers::isSettled);
+        return unsettled.values().stream().allMatch(NodeDelivery::isSettled);
     }
 
     /** Aborts and logs any failure. Returns true, for use with {@code removeIf}. */
@@ -257,12 +257,12 @@ final class ConsumerFeed implements DeliveryListener<Payload> {
         private static final int ENVELOPE = 260;
 
         private final ConsumerFeed feed;
-        private final Delivery<Payload> delivery;
+        private final NodeDelivery delivery;
         private final String handle;
         private final int size;
         private volatile boolean written;
 
-        DeliveryPush(ConsumerFeed feed, Delivery<Payload> delivery, String handle) {
+        DeliveryPush(ConsumerFeed feed, NodeDelivery delivery, String handle) {
             this.handle = handle;
             this.feed = feed;
             this.delivery = delivery;
@@ -320,7 +320,7 @@ final class ConsumerFeed implements DeliveryListener<Payload> {
         @Override
         public void completed() {
             if (written) {
-                SessionConsumers.unload(delivery);
+                delivery.unload();
             }
             if (feed.window.left(size)) {
                 feed.refill();

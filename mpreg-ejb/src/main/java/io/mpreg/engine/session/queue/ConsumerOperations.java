@@ -1,12 +1,10 @@
 package io.mpreg.engine.session.queue;
 
 import io.mpreg.api.MpregRequestException;
-import io.mpreg.api.Payload;
-import io.mpreg.api.queue.Consumer;
 import io.mpreg.api.queue.ConsumerSpec;
-import io.mpreg.api.queue.Delivery;
 import io.mpreg.api.queue.Refusal;
-import io.mpreg.engine.queue.Acknowledgements;
+import io.mpreg.engine.queue.spi.client.NodeConsumer;
+import io.mpreg.engine.queue.spi.client.NodeDelivery;
 import io.mpreg.engine.session.core.OperationRegistry;
 import io.mpreg.engine.session.core.PendingReply;
 import io.mpreg.engine.session.core.RequestFields;
@@ -63,7 +61,7 @@ public final class ConsumerOperations {
                         prefetch,
                         false,
                         fields.flag("exclusive", false));
-        Consumer consumer = session.client().queues().<Payload>consume(spec, Payload.class, feed);
+        NodeConsumer consumer = session.client().queues().attach(spec, feed);
         feed.attach(consumer, prefetch);
         // Replace only now, so that a refused request leaves the existing consumer intact.
         ConsumerFeed before = consumers.put(id, feed);
@@ -126,7 +124,7 @@ public final class ConsumerOperations {
         }
         List<CompletableFuture<Boolean>> acks = new ArrayList<>(ids.size());
         for (String id : ids) {
-            Delivery<Payload> delivery = take(id);
+            NodeDelivery delivery = take(id);
             if (delivery != null) {
                 acks.add(delivery.ack().toCompletableFuture());
             }
@@ -150,7 +148,7 @@ public final class ConsumerOperations {
     }
 
     private void ack(long number, String id, long started) {
-        Delivery<Payload> delivery = take(id);
+        NodeDelivery delivery = take(id);
         CompletionStage<Boolean> outcome =
                 delivery == null ? CompletableFuture.completedFuture(false) : delivery.ack();
         outcome.whenComplete(
@@ -174,10 +172,10 @@ public final class ConsumerOperations {
 
     private void ack(long number, List<String> ids, long started) {
         BitSet failed = new BitSet(ids.size());
-        List<Delivery<Payload>> found = new ArrayList<>(ids.size());
+        List<NodeDelivery> found = new ArrayList<>(ids.size());
         int[] places = new int[ids.size()];
         for (int place = 0; place < places.length; place++) {
-            Delivery<Payload> delivery = take(ids.get(place));
+            NodeDelivery delivery = take(ids.get(place));
             if (delivery == null) {
                 failed.set(place);
             } else {
@@ -185,7 +183,7 @@ public final class ConsumerOperations {
                 found.add(delivery);
             }
         }
-        Acknowledgements.of(found)
+        NodeDelivery.ackAll(found)
                 .whenComplete(
                         (done, failure) -> {
                             if (failure != null) {
@@ -228,16 +226,16 @@ public final class ConsumerOperations {
                 });
     }
 
-    private Delivery<Payload> find(String id) {
+    private NodeDelivery find(String id) {
         ConsumerFeed feed = deliveries.get(id);
-        Delivery<Payload> delivery = feed == null ? null : feed.find(id);
+        NodeDelivery delivery = feed == null ? null : feed.find(id);
         if (delivery == null) {
             throw MpregRequestException.notFound("delivery", id);
         }
         return delivery;
     }
 
-    private @Nullable Delivery<Payload> take(String id) {
+    private @Nullable NodeDelivery take(String id) {
         ConsumerFeed feed = deliveries.remove(id);
         return feed == null ? null : feed.take(id);
     }

@@ -8,7 +8,6 @@ import io.mpreg.api.queue.DeadLetter;
 import io.mpreg.api.queue.Dedupe;
 import io.mpreg.api.queue.Durability;
 import io.mpreg.api.queue.QueueBinding;
-import io.mpreg.api.queue.QueueClient;
 import io.mpreg.api.queue.QueueInfo;
 import io.mpreg.api.queue.QueueMessage;
 import io.mpreg.api.queue.QueueSettings;
@@ -18,7 +17,8 @@ import io.mpreg.api.queue.QueueType;
 import io.mpreg.api.queue.RedriveSpec;
 import io.mpreg.api.queue.SendStrategy;
 import io.mpreg.api.queue.WaitingMessage;
-import io.mpreg.engine.queue.QueuePages;
+import io.mpreg.engine.queue.spi.client.NodeQueueClient;
+import io.mpreg.engine.queue.spi.client.QueuePage;
 import io.mpreg.engine.session.core.OperationRegistry;
 import io.mpreg.engine.session.core.PendingReply;
 import io.mpreg.engine.session.core.RequestFields;
@@ -65,7 +65,7 @@ public final class QueueOperations {
                         (s, f, a) -> a.ok("purged", of(s).purgeDeadLetters(queue(f))));
     }
 
-    private static QueueClient of(SessionCore session) {
+    private static NodeQueueClient of(SessionCore session) {
         return session.client().queues();
     }
 
@@ -349,15 +349,13 @@ public final class QueueOperations {
     private static void browse(SessionCore session, RequestFields fields, PendingReply answer) {
         ReplyPage messages = new ReplyPage(session);
         Optional<String> cursor =
-                QueuePages.waiting(
-                        of(session),
-                        page(fields),
-                        message -> messages.add(waiting(session, message)));
+                of(session)
+                        .browse(page(fields), message -> messages.add(waiting(session, message)));
         messages.answer(answer, cursor);
     }
 
-    private static QueuePages.Page page(RequestFields fields) {
-        return new QueuePages.Page(
+    private static QueuePage page(RequestFields fields) {
+        return new QueuePage(
                 queue(fields), fields.integer("limit", LIMIT, 1), fields.optionalText("cursor"));
     }
 
@@ -411,16 +409,14 @@ public final class QueueOperations {
     private static void deadLetters(
             SessionCore session, RequestFields fields, PendingReply answer) {
         ReplyPage messages = new ReplyPage(session);
-        QueuePages.Page page = page(fields);
+        QueuePage page = page(fields);
         List<Ulid> ids = ids(fields);
         Optional<String> cursor =
                 fields.has("messageIds") && ids.isEmpty()
                         ? Optional.empty()
-                        : QueuePages.dead(
-                                of(session),
-                                page,
-                                ids,
-                                letter -> messages.add(dead(session, letter)));
+                        : of(session)
+                                .deadLetters(
+                                        page, ids, letter -> messages.add(dead(session, letter)));
         messages.answer(answer, cursor);
     }
 

@@ -8,6 +8,7 @@ import io.mpreg.api.route.Explanation;
 import io.mpreg.engine.cluster.Cluster;
 import io.mpreg.engine.gate.Permissions;
 import io.mpreg.engine.pubsub.Burst;
+import io.mpreg.engine.queue.spi.client.NodeQueueClient;
 import io.mpreg.engine.route.MessageKind;
 import io.mpreg.engine.route.Router;
 import java.util.Map;
@@ -24,6 +25,9 @@ public interface SessionClient extends MpregClient {
 
     /** Returns the permissions under which this client acts. */
     Permissions permissions();
+
+    @Override
+    NodeQueueClient queues();
 
     /** Returns the cluster; empty for a node that is configured to be alone. */
     default Optional<Cluster> cluster() {

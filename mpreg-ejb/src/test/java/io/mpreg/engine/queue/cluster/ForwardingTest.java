@@ -24,7 +24,8 @@ import io.mpreg.api.transaction.DeferredOperation;
 import io.mpreg.api.transaction.DeferredOperations;
 import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.gate.ClientContext;
-import io.mpreg.engine.queue.QueuePages;
+import io.mpreg.engine.queue.spi.client.NodeQueueClient;
+import io.mpreg.engine.queue.spi.client.QueuePage;
 import io.mpreg.wire.transaction.DeferredForm;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -101,15 +102,15 @@ class ForwardingTest {
                         .toList();
         List<Ulid> read = new ArrayList<>();
         Optional<String> cursor =
-                QueuePages.waiting(
-                        b,
-                        new QueuePages.Page("q", 9, Optional.empty()),
-                        one -> read.size() < 4 && read.add(one.messageId()));
+                ((NodeQueueClient) b)
+                        .browse(
+                                new QueuePage("q", 9, Optional.empty()),
+                                one -> read.size() < 4 && read.add(one.messageId()));
         assertThat(
-                        QueuePages.waiting(
-                                b,
-                                new QueuePages.Page("q", 9, cursor),
-                                one -> read.add(one.messageId())))
+                        ((NodeQueueClient) b)
+                                .browse(
+                                        new QueuePage("q", 9, cursor),
+                                        one -> read.add(one.messageId())))
                 .isEmpty();
         assertThat(read).isEqualTo(sent);
     }

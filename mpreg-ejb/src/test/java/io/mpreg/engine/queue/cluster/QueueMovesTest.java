@@ -23,7 +23,7 @@ import io.mpreg.api.queue.QueueSpec;
 import io.mpreg.api.queue.Refusal;
 import io.mpreg.api.queue.SendStrategy;
 import io.mpreg.api.topic.Publication;
-import io.mpreg.engine.queue.SessionConsumers;
+import io.mpreg.engine.queue.FrontEnd;
 import io.mpreg.engine.queue.spi.DeliveryTerms;
 import io.mpreg.engine.queue.spi.MessageContent;
 import io.mpreg.engine.queue.spi.QueueEngineSettings;
@@ -98,7 +98,7 @@ class QueueMovesTest {
         List<Integer> present = lab.consume("c", SPEC.id("present"));
         Consumer away = c.<Integer>consume(SPEC.id("away"), Integer.class, one -> {});
         a.send("q", QueueMessage.of(1).guarantee(Guarantee.BROADCAST));
-        SessionConsumers.lost(away);
+        FrontEnd.lost(away);
         lab.pass(20);
         lab.nodes.stop("a");
         lab.pass(500);

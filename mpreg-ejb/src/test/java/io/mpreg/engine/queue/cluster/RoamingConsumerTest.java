@@ -16,8 +16,7 @@ import io.mpreg.api.queue.QueueMessage;
 import io.mpreg.api.queue.QueueSpec;
 import io.mpreg.api.queue.QueueStats;
 import io.mpreg.api.queue.Refusal;
-import io.mpreg.engine.queue.Acknowledgements;
-import io.mpreg.engine.queue.SessionConsumers;
+import io.mpreg.engine.queue.FrontEnd;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -60,7 +59,7 @@ class RoamingConsumerTest {
         assertThat(held).hasSize(2);
         consumer.request(2);
         lab.pass(20);
-        assertThat(lab.nodes.await(Acknowledgements.of(List.of(held.get(0), held.get(0)))).stream())
+        assertThat(lab.nodes.await(FrontEnd.ackAll(List.of(held.get(0), held.get(0)))).stream())
                 .containsExactly(0);
         fails(
                 ErrorCode.BAD_REQUEST,
@@ -78,7 +77,7 @@ class RoamingConsumerTest {
         assertThat(lab.nodes.await(held.get(3).keepAlive(Duration.ofDays(1)))).isFalse();
         consumer.close();
         assertThat(lab.nodes.await(held.get(2).ack())).isTrue();
-        SessionConsumers.lost(consumer);
+        FrontEnd.lost(consumer);
         lab.pass(20);
         assertThat(lab.waiting("a", "q")).containsExactly(3, 1);
     }

@@ -66,7 +66,7 @@ public final class QueueValidator {
         for (ConsumerGroup group : state.groups.all()) {
             for (ConsumerState consumer : group.consumers) {
                 int[] unsettled = {0};
-                state.inFlight.forEach(d -> unsettled[0] += d.holder == consumer ? 1 : 0);
+                state.inFlight.forEach(d -> unsettled[0] += d.consumer() == consumer ? 1 : 0);
                 assertThat(consumer.unsettled).isEqualTo(unsettled[0]);
                 if (consumer.activity == ConsumerState.Activity.IDLE && !state.groups.isPaused()) {
                     assertThat(consumer.ready.deliverable())

@@ -22,6 +22,7 @@ import io.mpreg.engine.queue.spi.QueueStore;
 import io.mpreg.engine.queue.spi.StoredHead;
 import io.mpreg.engine.queue.spi.StoredMessage;
 import io.mpreg.engine.queue.spi.StoredQueue;
+import io.mpreg.engine.queue.spi.client.ConsumerEnd;
 import io.mpreg.engine.queue.state.ConsumerState.Seat;
 import io.mpreg.engine.time.Deadlines;
 import java.lang.reflect.Proxy;
@@ -253,7 +254,12 @@ final class RandomHistory {
 
         @Override
         protected DeliveryState newDelivery(Copy copy, long number) {
-            return new DeliveryState(this, copy, number) {
+            return new DeliveryState(copy, number) {
+                @Override
+                protected ConsumerState consumer() {
+                    return Member.this;
+                }
+
                 @Override
                 protected int heapBytes() {
                     return 0;

@@ -1,8 +1,9 @@
 package io.mpreg.engine.queue.cluster.consume;
 
 import io.mpreg.api.queue.ConsumerSpec;
-import io.mpreg.api.queue.DeliveryListener;
 import io.mpreg.engine.queue.live.LocalConsumer;
+import io.mpreg.engine.queue.spi.client.DeliverySink;
+import io.mpreg.engine.queue.spi.client.NodeDelivery;
 import java.lang.reflect.Type;
 
 /**
@@ -15,4 +16,4 @@ public record ConsumerRequest(
         String id,
         LocalConsumer.Client client,
         Type type,
-        DeliveryListener<Object> listener) {}
+        DeliverySink<NodeDelivery> listener) {}

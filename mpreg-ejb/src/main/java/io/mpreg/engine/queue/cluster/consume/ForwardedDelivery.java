@@ -14,6 +14,7 @@ import io.mpreg.engine.queue.live.QueueArguments;
 import io.mpreg.engine.queue.live.QueueEvents;
 import io.mpreg.engine.queue.live.Settlements;
 import io.mpreg.engine.queue.spi.MessageContent;
+import io.mpreg.engine.queue.spi.client.NodeDelivery;
 import io.mpreg.engine.time.Deadlines;
 import io.mpreg.wire.bin.BinaryReader;
 import io.mpreg.wire.bin.BinaryWriter;
@@ -33,7 +34,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p><b>Threads.</b> Thread-safe.
  */
-public final class ForwardedDelivery implements Delivery<Object> {
+public final class ForwardedDelivery implements NodeDelivery {
     private static final Logger LOG = System.getLogger(ForwardedDelivery.class.getName());
     private static final int OVERHEAD = 256;
 
@@ -146,7 +147,7 @@ public final class ForwardedDelivery implements Delivery<Object> {
         }
     }
 
-    /** Returns whether the delivery is settled, as far as this node knows. */
+    @Override
     public boolean isSettled() {
         return settled.get() || attachment.isAbandoned();
     }

@@ -2,7 +2,7 @@ package io.mpreg.engine.queue.cluster.consume;
 
 import io.mpreg.engine.cluster.spi.Member;
 import io.mpreg.engine.queue.live.LocalConsumer;
-import io.mpreg.engine.queue.state.ConsumerEnd;
+import io.mpreg.engine.queue.spi.client.ConsumerEnd;
 import java.util.concurrent.CompletableFuture;
 
 /** The stay of a consumer at one owner of its queue. */

@@ -6,7 +6,7 @@ import io.mpreg.engine.cluster.spi.Member;
 import io.mpreg.engine.queue.cluster.directory.OwnerContext;
 import io.mpreg.engine.queue.cluster.protocol.ArgumentForm;
 import io.mpreg.engine.queue.cluster.protocol.OwnerFrames;
-import io.mpreg.engine.queue.state.ConsumerEnd;
+import io.mpreg.engine.queue.spi.client.ConsumerEnd;
 import io.mpreg.engine.queue.state.ConsumerState.Seat;
 import io.mpreg.engine.time.Timers;
 import io.mpreg.wire.bin.BinaryReader;

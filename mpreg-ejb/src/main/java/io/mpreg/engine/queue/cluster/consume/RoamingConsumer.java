@@ -3,15 +3,15 @@ package io.mpreg.engine.queue.cluster.consume;
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.MpregRequestException;
-import io.mpreg.api.queue.Consumer;
-import io.mpreg.api.queue.Delivery;
 import io.mpreg.engine.cluster.spi.Member;
 import io.mpreg.engine.queue.cluster.directory.OwnerContext;
 import io.mpreg.engine.queue.cluster.directory.QueueLocation;
 import io.mpreg.engine.queue.cluster.directory.StepLoop;
 import io.mpreg.engine.queue.cluster.protocol.OwnerFrames;
 import io.mpreg.engine.queue.live.LiveQueue;
-import io.mpreg.engine.queue.state.ConsumerEnd;
+import io.mpreg.engine.queue.spi.client.ConsumerEnd;
+import io.mpreg.engine.queue.spi.client.NodeConsumer;
+import io.mpreg.engine.queue.spi.client.NodeDelivery;
 import io.mpreg.engine.queue.state.ConsumerState.Seat;
 import io.mpreg.engine.time.Deadlines;
 import java.time.Duration;
@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p><b>Threads.</b> Thread-safe. One loop attaches.
  */
-public final class RoamingConsumer implements Consumer {
+public final class RoamingConsumer implements NodeConsumer {
     private static final Duration POLL = Duration.ofMillis(100);
     private static final Duration GOODBYE = Duration.ofSeconds(2);
 
@@ -129,11 +129,6 @@ public final class RoamingConsumer implements Consumer {
     }
 
     @Override
-    public void close() {
-        end(ConsumerEnd.CLOSED);
-    }
-
-    /** Ends the consumer and waits a bounded time for its listener. */
     public void end(ConsumerEnd how) {
         OwnerAttachment at = leave();
         CompletableFuture<?> known = at == null ? started : at.end(how);
@@ -291,7 +286,7 @@ public final class RoamingConsumer implements Consumer {
         started.complete(true);
     }
 
-    private void deliver(Delivery<Object> delivery) throws Exception {
+    private void deliver(NodeDelivery delivery) throws Exception {
         listening.lock();
         try {
             request.listener().onDelivery(delivery);

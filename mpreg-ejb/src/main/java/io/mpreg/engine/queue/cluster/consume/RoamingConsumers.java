@@ -6,7 +6,7 @@ import io.mpreg.engine.cluster.spi.FrameType;
 import io.mpreg.engine.cluster.spi.Member;
 import io.mpreg.engine.queue.cluster.directory.OwnerContext;
 import io.mpreg.engine.queue.cluster.directory.QueueDirectory;
-import io.mpreg.engine.queue.state.ConsumerEnd;
+import io.mpreg.engine.queue.spi.client.ConsumerEnd;
 import io.mpreg.wire.bin.BinaryReader;
 import java.util.Arrays;
 import java.util.HashMap;

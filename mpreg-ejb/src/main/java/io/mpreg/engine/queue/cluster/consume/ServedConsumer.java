@@ -10,7 +10,7 @@ import io.mpreg.engine.queue.live.LiveQueue;
 import io.mpreg.engine.queue.live.LocalConsumer;
 import io.mpreg.engine.queue.live.LocalDelivery;
 import io.mpreg.engine.queue.live.QueueContext;
-import io.mpreg.engine.queue.state.ConsumerEnd;
+import io.mpreg.engine.queue.spi.client.ConsumerEnd;
 import io.mpreg.engine.queue.state.ConsumerState.Seat;
 import io.mpreg.engine.time.Deadlines;
 import java.util.LinkedHashMap;
@@ -60,7 +60,7 @@ final class ServedConsumer {
                                 Optional.of(channel.node()),
                                 seat),
                         Payload.class,
-                        delivery -> pass((LocalDelivery) delivery));
+                        this::pass);
         long rank = consumer.rank();
         channel.write(ConsumerChannel.RANK, attachment, out -> out.number(rank));
         consumer.ended()

@@ -15,7 +15,7 @@ import io.mpreg.engine.queue.cluster.protocol.ArgumentForm;
 import io.mpreg.engine.queue.cluster.protocol.OwnerFrames;
 import io.mpreg.engine.queue.live.LiveQueue;
 import io.mpreg.engine.queue.live.LocalDelivery;
-import io.mpreg.engine.queue.state.ConsumerEnd;
+import io.mpreg.engine.queue.spi.client.ConsumerEnd;
 import io.mpreg.engine.queue.state.ConsumerState.Seat;
 import io.mpreg.wire.bin.BinaryReader;
 import java.time.Duration;

@@ -1,0 +1,8 @@
+package io.mpreg.engine.queue.spi.client;
+
+/** A listener that knows the class of its deliveries. An exception rejects the delivery. */
+@FunctionalInterface
+public interface DeliverySink<D extends NodeDelivery> {
+
+    void onDelivery(D delivery) throws Exception;
+}

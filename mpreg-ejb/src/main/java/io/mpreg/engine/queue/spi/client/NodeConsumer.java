@@ -1,0 +1,19 @@
+package io.mpreg.engine.queue.spi.client;
+
+import io.mpreg.api.queue.Consumer;
+
+/**
+ * A consumer whose listener runs on this node, wherever its queue is.
+ *
+ * <p><b>Threads.</b> Thread-safe.
+ */
+public interface NodeConsumer extends Consumer {
+
+    /** Ends the consumer and waits a bounded time for its listener. */
+    void end(ConsumerEnd how);
+
+    @Override
+    default void close() {
+        end(ConsumerEnd.CLOSED);
+    }
+}

@@ -1,0 +1,51 @@
+package io.mpreg.engine.queue.spi.client;
+
+import io.mpreg.api.queue.Delivery;
+import java.util.BitSet;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+
+/**
+ * A delivery to a {@link NodeConsumer}.
+ *
+ * <p><b>Threads.</b> Thread-safe.
+ */
+public interface NodeDelivery extends Delivery<Object> {
+
+    /** Returns whether the delivery was settled or has timed out, as far as this node knows. */
+    boolean isSettled();
+
+    /** Drops a large payload from the heap, if this node can read it again on demand. */
+    default void unload() {}
+
+    /**
+     * Acknowledges a batch that begins with this delivery; call it through {@link #ackAll}. The
+     * default acknowledges each delivery singly.
+     */
+    default CompletionStage<BitSet> ackBatch(List<? extends NodeDelivery> batch) {
+        List<CompletableFuture<Boolean>> acks =
+                batch.stream().map(one -> one.ack().toCompletableFuture()).toList();
+        return CompletableFuture.allOf(acks.toArray(CompletableFuture<?>[]::new))
+                .thenApply(
+                        all -> {
+                            BitSet settled = new BitSet(acks.size());
+                            for (int i = 0; i < acks.size(); i++) {
+                                settled.set(i, acks.get(i).join());
+                            }
+                            return settled;
+                        });
+    }
+
+    /**
+     * Acknowledges deliveries of any queues.
+     *
+     * @return the indexes of the deliveries that this call settled, once all are durable; fails if
+     *     one cannot be stored
+     */
+    static CompletionStage<BitSet> ackAll(List<? extends NodeDelivery> batch) {
+        return batch.isEmpty()
+                ? CompletableFuture.completedFuture(new BitSet())
+                : batch.get(0).ackBatch(batch);
+    }
+}

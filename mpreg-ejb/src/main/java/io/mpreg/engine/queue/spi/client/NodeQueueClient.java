@@ -1,0 +1,36 @@
+package io.mpreg.engine.queue.spi.client;
+
+import io.mpreg.api.Ulid;
+import io.mpreg.api.queue.ConsumerSpec;
+import io.mpreg.api.queue.DeadLetter;
+import io.mpreg.api.queue.QueueClient;
+import io.mpreg.api.queue.WaitingMessage;
+import java.util.Collection;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/**
+ * A queue client inside the node.
+ *
+ * <p><b>Threads.</b> Thread-safe.
+ */
+public interface NodeQueueClient extends QueueClient {
+
+    /** Starts a consumer of raw payloads, with the checks of {@code consume}. */
+    NodeConsumer attach(ConsumerSpec spec, DeliverySink<NodeDelivery> listener);
+
+    /**
+     * Lists a page of waiting messages.
+     *
+     * @param sink returns false if the message does not fit; it must accept the first one
+     * @return the next cursor; empty after the last page
+     */
+    Optional<String> browse(QueuePage page, Predicate<WaitingMessage> sink);
+
+    /**
+     * Lists a page of dead letters, as {@link #browse(QueuePage, Predicate)} does.
+     *
+     * @param ids the message ids to list; empty for all
+     */
+    Optional<String> deadLetters(QueuePage page, Collection<Ulid> ids, Predicate<DeadLetter> sink);
+}
