@@ -19,6 +19,7 @@ import io.mpreg.engine.cluster.spi.Standing;
 import io.mpreg.engine.memory.MemoryBudget;
 import io.mpreg.engine.time.HybridClock;
 import io.mpreg.engine.time.Platform;
+import io.mpreg.engine.time.Scheduler;
 import io.mpreg.engine.time.Timers;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -52,6 +53,7 @@ public final class Cluster implements AutoCloseable {
     private final Group group;
     private final Member self;
     private final Timers timers;
+    private final Scheduler workers;
     private final HybridClock clock;
     private final MemberLinks links;
     private final MemberRequests requests;
@@ -80,15 +82,11 @@ public final class Cluster implements AutoCloseable {
         self = group.self();
         members = List.of(self);
         timers = platform.timers();
+        workers = new Scheduler(group.workers(), platform, closed::get);
         clock = new HybridClock(platform.clock());
         links =
                 new MemberLinks(
-                        group,
-                        group.workers(),
-                        clock,
-                        memory,
-                        settings.laneBytes(),
-                        this::interrupted);
+                        group, workers, clock, memory, settings.laneBytes(), this::interrupted);
         requests = new MemberRequests(links, timers, memory);
         catalog = new ReplicatedCatalog(self, settings, platform, links, memory);
         offsets = new ClockOffsets(requests, platform.clock());
@@ -169,8 +167,8 @@ public final class Cluster implements AutoCloseable {
     }
 
     /** Returns the threads for the work between members; they must run no application code. */
-    public Executor workers() {
-        return group.workers();
+    public Scheduler workers() {
+        return workers;
     }
 
     /** Returns what this node may conclude. Ask again at each use: it is set during the start. */

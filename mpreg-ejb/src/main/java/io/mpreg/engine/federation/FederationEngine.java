@@ -148,12 +148,7 @@ public final class FederationEngine implements FederationPort, AutoCloseable {
 
     @Override
     public void start(LinkDialler dialler) {
-        dialler.threads()
-                .ifPresent(
-                        threads -> {
-                            host.linkLoop.runOn(threads);
-                            host.storeLoop.runOn(threads);
-                        });
+        dialler.threads().ifPresent(host::runOn);
         announcer.blockWith(dialler::await);
         relay.start(dialler);
     }
@@ -243,6 +238,7 @@ public final class FederationEngine implements FederationPort, AutoCloseable {
 
     @Override
     public void close() {
+        host.stopping();
         announcer.close();
         relay.close();
         host.storeLoop.close();

@@ -8,7 +8,6 @@ import java.util.EnumMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.Executor;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.LongAdder;
 
 /** The services and counters that all links of a node share. */
@@ -36,14 +35,5 @@ final class LinkContext {
 
     LongAdder counter(LinkCounter counter) {
         return Objects.requireNonNull(counters.get(counter));
-    }
-
-    /** Runs a task on a worker, or here if the pool refuses it. */
-    void execute(Runnable task) {
-        try {
-            workers.execute(task);
-        } catch (RejectedExecutionException e) {
-            task.run();
-        }
     }
 }

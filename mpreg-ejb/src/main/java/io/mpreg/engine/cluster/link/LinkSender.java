@@ -83,7 +83,7 @@ final class LinkSender {
                 return;
             }
         }
-        context.execute(waiter);
+        context.workers.execute(waiter);
     }
 
     private void sent() {
@@ -115,12 +115,12 @@ final class LinkSender {
             context.counter(LinkCounter.BATCHES_OUT).increment();
             context.counter(LinkCounter.BYTES_OUT).add(batch.size());
             context.group.send(to, bytes, batch.size(), done);
-            waiters.forEach(context::execute);
+            waiters.forEach(context.workers::execute);
             if (!isLaterStep()) {
                 return;
             }
         }
-        context.execute(this::drain);
+        context.workers.execute(this::drain);
     }
 
     private @Nullable LaneQueue nextLane() {
@@ -148,7 +148,7 @@ final class LinkSender {
                 waiters.addAll(queue.dueWaiters());
             }
         }
-        waiters.forEach(context::execute);
+        waiters.forEach(context.workers::execute);
     }
 
     /**

@@ -121,7 +121,7 @@ public final class MemberLinks {
     public void whenWritable(Member to, Lane lane, Runnable task) {
         Ends link = links.get(to);
         if (link == null) {
-            context.execute(task);
+            context.workers.execute(task);
         } else {
             link.sender.whenWritable(lane, task);
         }

@@ -1,7 +1,8 @@
 package io.mpreg.engine.consensus.raft;
 
-import io.mpreg.concurrent.SerialExecutor;
 import io.mpreg.engine.time.Platform;
+import io.mpreg.engine.time.Scheduler;
+import io.mpreg.engine.time.SerialLoop;
 import io.mpreg.engine.time.Worker;
 import java.time.Duration;
 import java.util.Objects;
@@ -21,7 +22,7 @@ final class ReplicaThread implements Executor {
 
     private final AtomicReference<@Nullable Runnable> turn = new AtomicReference<>();
     private final @Nullable Worker worker;
-    private final SerialExecutor<Runnable> serial;
+    private final SerialLoop serial;
     private volatile boolean stopped;
 
     ReplicaThread(Platform platform, boolean dedicated) {
@@ -36,12 +37,7 @@ final class ReplicaThread implements Executor {
                         };
         // Frames are bounded before they become tasks, and each other source has few tasks at a
         // time.
-        serial =
-                new SerialExecutor<>(
-                        executor,
-                        TASKS_PER_TURN,
-                        Integer.MAX_VALUE,
-                        new SerialExecutor.Handler<>() {});
+        serial = new Scheduler(executor, platform, () -> stopped).loop(TASKS_PER_TURN);
         if (own != null) {
             own.start();
         }
@@ -49,12 +45,12 @@ final class ReplicaThread implements Executor {
 
     @Override
     public void execute(Runnable task) {
-        serial.offer(task);
+        serial.execute(task);
     }
 
     /** Runs a task on the calling thread if no other one runs. */
     void executeHere(Runnable task) {
-        serial.offerHere(task);
+        serial.executeHere(task);
     }
 
     /** Drops the waiting tasks, and ends the thread after the running one. */

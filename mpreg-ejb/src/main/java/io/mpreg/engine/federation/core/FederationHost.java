@@ -15,11 +15,15 @@ import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.memory.MemoryAccount;
 import io.mpreg.engine.time.Clock;
+import io.mpreg.engine.time.Scheduler;
+import io.mpreg.engine.time.SerialLoop;
 import io.mpreg.wire.bin.BinaryException;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The settings and services of one node's federation.
@@ -27,6 +31,8 @@ import java.util.function.BooleanSupplier;
  * <p><b>Threads.</b> Safe for use by any number of threads.
  */
 public final class FederationHost {
+
+    private static final int TASKS_PER_TURN = 1024;
 
     public final FederationSettings settings;
     public final FederatedNode node;
@@ -39,10 +45,13 @@ public final class FederationHost {
     public final FederationEvents events;
 
     /** The loop of links and routes. Its tasks never wait. */
-    public final EventLoop linkLoop;
+    public final SerialLoop linkLoop;
 
     /** The loop of link queues, guaranteed arrivals and offers. Its tasks may wait for a store. */
-    public final EventLoop storeLoop;
+    public final SerialLoop storeLoop;
+
+    private volatile @Nullable Executor threads;
+    private volatile boolean stopping;
 
     public FederationHost(
             FederationSettings settings, FederatedNode node, BooleanSupplier forwardingWatched) {
@@ -53,10 +62,29 @@ public final class FederationHost {
         memory = node.memory().account("federation");
         events = new FederationEvents(node, forwardingWatched);
         linkLoop =
-                new EventLoop(
-                        node.cluster().map(Cluster::workers).orElse(node.platform().workers()),
-                        node.platform().timers());
-        storeLoop = new EventLoop(node.platform().workers(), node.platform().timers());
+                loop(
+                        node.cluster()
+                                .<Executor>map(Cluster::workers)
+                                .orElse(node.platform().workers()));
+        storeLoop = loop(node.platform().workers());
+    }
+
+    private SerialLoop loop(Executor usual) {
+        return new Scheduler(
+                        task -> Objects.requireNonNullElse(threads, usual).execute(task),
+                        node.platform(),
+                        () -> stopping)
+                .loop(TASKS_PER_TURN);
+    }
+
+    /** Moves both loops to other threads. */
+    public void runOn(Executor other) {
+        threads = other;
+    }
+
+    /** Lets the loops do their last tasks on the calling thread if their own have ended. */
+    public void stopping() {
+        stopping = true;
     }
 
     /** Returns the time that another cluster has to answer. */

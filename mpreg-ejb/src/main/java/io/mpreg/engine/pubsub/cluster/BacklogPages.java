@@ -42,7 +42,7 @@ final class BacklogPages {
                     BacklogQuery query = BacklogQuery.of(body);
                     long end = Math.min(query.end(), backlog.end());
                     return CompletableFuture.supplyAsync(
-                            () -> page(latest(query, end), end), peers::execute);
+                            () -> page(latest(query, end), end), peers.workers);
                 });
     }
 
@@ -57,7 +57,7 @@ final class BacklogPages {
         } finally {
             peers.shared.sequencer.unlock();
         }
-        return CompletableFuture.supplyAsync(() -> page(select(query, end), end), peers::execute);
+        return CompletableFuture.supplyAsync(() -> page(select(query, end), end), peers.workers);
     }
 
     private List<BacklogEntry> select(BacklogQuery query, long end) {

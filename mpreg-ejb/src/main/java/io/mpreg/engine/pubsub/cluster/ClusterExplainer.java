@@ -40,7 +40,7 @@ final class ClusterExplainer {
                                                         lines(
                                                                 local(ExplainQuery.of(body)),
                                                                 peers.self))),
-                                peers::execute));
+                                peers.workers));
     }
 
     private Explanation local(ExplainQuery query) {

@@ -111,7 +111,7 @@ final class ClusterReplay {
                                 handle.open(
                                         replay.wanted(
                                                 BacklogMerge.replay(local, fetched), subscribedAt)),
-                        peers::execute);
+                        peers.workers);
     }
 
     /* Static, so that the timer does not keep the subscription. */

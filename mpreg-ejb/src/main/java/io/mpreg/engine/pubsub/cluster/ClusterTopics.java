@@ -71,7 +71,7 @@ public final class ClusterTopics implements ClusterRouting, OtherNodes, AutoClos
                         cluster.settings().maxInterests(),
                         cluster.catalog(),
                         local.shared(),
-                        peers::execute);
+                        peers.workers);
         interests = new RemoteInterests(cluster.catalog(), local.shared());
         waits = new WaitLeases(peers);
         relay = new GroupRelay(peers);

@@ -208,7 +208,7 @@ public final class MovingNames implements NameWatcher {
                 Objects.requireNonNullElse(
                         gatherings.put(name, own), CompletableFuture.completedFuture(0));
         var unused =
-                before.thenComposeAsync(replayed -> next(name, replayed, ATTEMPTS), peers::execute)
+                before.thenComposeAsync(replayed -> next(name, replayed, ATTEMPTS), peers.workers)
                         .thenAccept(
                                 replayed -> {
                                     if (gatherings.remove(name, own)) {
@@ -238,16 +238,14 @@ public final class MovingNames implements NameWatcher {
                                 failure == null
                                         ? next(name, now, attempts)
                                         : failed(name, replayed, attempts - 1, failure),
-                        peers::execute)
+                        peers.workers)
                 .thenCompose(rest -> rest);
     }
 
     private CompletableFuture<Integer> failed(
             String name, int replayed, int attempts, Throwable failure) {
         if (attempts > 0 && !peers.shared.isClosed()) {
-            CompletableFuture<Void> paused = new CompletableFuture<>();
-            peers.later(PAUSE, () -> paused.complete(null));
-            return paused.thenCompose(later -> next(name, replayed, attempts));
+            return peers.workers.pause(PAUSE).thenCompose(later -> next(name, replayed, attempts));
         }
         if (peers.shared.events.warnings.allows()) {
             LOG.log(
@@ -256,7 +254,7 @@ public final class MovingNames implements NameWatcher {
                     LogText.of(DurableNames.plain(name)),
                     LogText.of(Futures.unwrap(failure).getMessage()));
         }
-        peers.later(LONG_PAUSE, () -> review(name));
+        peers.workers.after(LONG_PAUSE, () -> review(name));
         return CompletableFuture.completedFuture(replayed);
     }
 

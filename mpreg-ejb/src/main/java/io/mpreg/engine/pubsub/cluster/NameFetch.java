@@ -79,7 +79,7 @@ final class NameFetch {
                         arrived ->
                                 names.with(name, this::merge)
                                         .orElseThrow(() -> NameOffers.changed(name)),
-                        peers::execute)
+                        peers.workers)
                 .whenComplete((replayed, failure) -> discard())
                 .thenCompose(replayed -> ask(FrameType.NAME_TAKEN, 0).thenApply(gone -> replayed));
     }
@@ -92,7 +92,7 @@ final class NameFetch {
     }
 
     private CompletableFuture<Void> pages(long first) {
-        return ask(FrameType.NAME_PAGE, first).thenComposeAsync(this::received, peers::execute);
+        return ask(FrameType.NAME_PAGE, first).thenComposeAsync(this::received, peers.workers);
     }
 
     private CompletableFuture<Void> received(byte[] page) {
@@ -121,7 +121,7 @@ final class NameFetch {
             forced.add(write.saved());
         }
         return CompletableFuture.allOf(forced.toArray(CompletableFuture<?>[]::new))
-                .thenRunAsync(() -> page.replaceAll(disk::spill), peers::execute);
+                .thenRunAsync(() -> page.replaceAll(disk::spill), peers.workers);
     }
 
     private int merge(Subscriber present) {

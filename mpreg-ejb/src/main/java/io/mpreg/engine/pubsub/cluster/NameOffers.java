@@ -83,7 +83,7 @@ final class NameOffers {
                                             .orElseThrow(() -> changed(name));
                             return TopicFrames.body(out -> out.number(number));
                         },
-                        peers::execute);
+                        peers.workers);
     }
 
     private Subscriber giveWay(String name, Subscriber subscriber, NameClaim rival) {
@@ -107,7 +107,7 @@ final class NameOffers {
         // A stopping node has emptied its buffers, but not its store.
         peers.shared.checkOpen();
         offers.put(name, new Offer(number, messages, subscriber.persistence()));
-        peers.later(
+        peers.workers.after(
                 LIFETIME,
                 () ->
                         offers.computeIfPresent(

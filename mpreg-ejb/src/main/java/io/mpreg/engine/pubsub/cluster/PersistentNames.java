@@ -106,8 +106,8 @@ final class PersistentNames {
                                             new NameHolder(terms, peers.self, 1).toBytes())));
             registry.offer(NameHolder.KIND, found);
         }
-        peers.cluster.onLost(member -> peers.execute(this::reviewAll));
-        registry.onCurrent(() -> peers.execute(this::reviewAll));
+        peers.cluster.onLost(member -> peers.workers.execute(this::reviewAll));
+        registry.onCurrent(() -> peers.workers.execute(this::reviewAll));
     }
 
     /** Notes that this node has a persistent copy of a name. */
@@ -161,7 +161,7 @@ final class PersistentNames {
                                             name,
                                             present -> heldHere(name, present, version));
                         },
-                        peers::execute);
+                        peers.workers);
     }
 
     private Optional<byte[]> heldHere(
@@ -233,7 +233,7 @@ final class PersistentNames {
             turn.complete(null);
             return turn.thenRun(() -> requireCollected(topic));
         }
-        peers.later(POLL, () -> turn.complete(null));
+        peers.workers.after(POLL, () -> turn.complete(null));
         return turn.thenCompose(later -> poll(topic, left - 1));
     }
 
@@ -302,7 +302,7 @@ final class PersistentNames {
     /* A step that was taken may have failed, or may have made another one due. */
     private void review(String name) {
         if (!peers.shared.isClosed() && reviewing.add(name)) {
-            peers.execute(
+            peers.workers.execute(
                     () -> {
                         reviewing.remove(name);
                         Optional<Supplier<CompletableFuture<?>>> step = step(name);
@@ -328,7 +328,7 @@ final class PersistentNames {
     }
 
     private void again(String name, Duration pause) {
-        peers.later(
+        peers.workers.after(
                 pause,
                 () -> {
                     reviewing.remove(name);
@@ -399,7 +399,7 @@ final class PersistentNames {
                 heir.equals(peers.self)
                         ? CompletableFuture.completedFuture(
                                         BinaryReader.record(name.holder.terms()))
-                                .thenComposeAsync(copies::adopt, peers::execute)
+                                .thenComposeAsync(copies::adopt, peers.workers)
                         : peers.ask(heir, FrameType.NAME_ADOPT, name.holder.terms());
         return heirs.hasNext()
                 ? adopted.exceptionallyCompose(refused -> adopt(name, heirs))

@@ -102,7 +102,7 @@ final class RunReceiver {
             Arrival arrival =
                     new Arrival(
                             from, new RunReader(copy, 0, length, peers.names, now), now, stored);
-            from.inbound.offer(() -> context.execute(arrival));
+            from.inbound.execute(() -> context.execute(arrival));
         }
     }
 
@@ -195,7 +195,7 @@ final class RunReceiver {
             if (blocked.isEmpty()) {
                 answer.run();
             } else {
-                shared.sequencer.defer(() -> peers.executeBlocking(answer));
+                shared.sequencer.defer(() -> peers.blocking.execute(answer));
             }
         }
 

@@ -164,7 +164,7 @@ final class TopicLink {
 
     private void flushSoon() {
         if (peers.clock.nanos() - flushedNanos < BUSY_NANOS && hasFewMessages()) {
-            peers.execute(flush);
+            peers.workers.execute(flush);
         } else {
             flush();
         }
@@ -183,7 +183,7 @@ final class TopicLink {
             budget -= Math.max(run.cost(), RUN_BYTES);
             if (budget <= 0) {
                 // This thread has other work, and publishers could keep it here for good.
-                peers.execute(flush);
+                peers.workers.execute(flush);
                 break;
             }
         }
@@ -199,7 +199,7 @@ final class TopicLink {
                     to,
                     Lane.MESSAGES,
                     () ->
-                            peers.execute(
+                            peers.workers.execute(
                                     () -> {
                                         if (offer(run)) {
                                             flush();
@@ -240,7 +240,7 @@ final class TopicLink {
         if (!probing && !isOpen()) {
             probing = true;
             long before = credited;
-            peers.later(PATIENCE, () -> probe(before));
+            peers.workers.after(PATIENCE, () -> probe(before));
         }
     }
 

@@ -2,10 +2,10 @@ package io.mpreg.engine.pubsub.cluster;
 
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
-import io.mpreg.concurrent.SerialExecutor;
 import io.mpreg.engine.cluster.spi.Member;
 import io.mpreg.engine.pubsub.deliver.StorageReport;
 import io.mpreg.engine.pubsub.spi.SubscriptionTerms;
+import io.mpreg.engine.time.SerialLoop;
 import io.mpreg.engine.time.Timers;
 import java.time.Duration;
 import java.util.Map;
@@ -34,7 +34,7 @@ final class TopicPeer {
     final TopicLink link;
 
     /** Handles the node's runs in order; the sender's window bounds them. */
-    final SerialExecutor<Runnable> inbound;
+    final SerialLoop inbound;
 
     /**
      * The subscriptions that get this node's messages by replay until its seam comes, by replay id.
@@ -52,12 +52,7 @@ final class TopicPeer {
         this.peers = peers;
         this.member = member;
         this.link = new TopicLink(peers, member);
-        this.inbound =
-                new SerialExecutor<>(
-                        peers::execute,
-                        RUNS_PER_TURN,
-                        Integer.MAX_VALUE,
-                        new SerialExecutor.Handler<Runnable>() {});
+        this.inbound = peers.workers.loop(RUNS_PER_TURN);
     }
 
     /**
@@ -135,7 +130,7 @@ final class TopicPeer {
     CompletableFuture<Void> handled() {
         CompletableFuture<Void> done = new CompletableFuture<>();
         peers.shared.platform.timers().schedule(HANDOVER_TIME, () -> done.complete(null));
-        inbound.offerHere(() -> done.complete(null));
+        inbound.executeHere(() -> done.complete(null));
         return done;
     }
 

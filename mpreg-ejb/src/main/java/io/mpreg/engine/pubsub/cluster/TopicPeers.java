@@ -10,14 +10,13 @@ import io.mpreg.engine.pubsub.cluster.protocol.RunReader;
 import io.mpreg.engine.pubsub.cluster.protocol.TopicFrames;
 import io.mpreg.engine.pubsub.deliver.ExchangeContext;
 import io.mpreg.engine.time.Clock;
-import io.mpreg.engine.time.Timers;
+import io.mpreg.engine.time.Scheduler;
 import io.mpreg.wire.bin.BinaryReader;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Function;
@@ -28,13 +27,18 @@ import java.util.function.Function;
  * <p><b>Threads.</b> Safe for use by any number of threads.
  */
 final class TopicPeers {
-    private static final Duration RETRY = Duration.ofMillis(50);
 
     final Cluster cluster;
     final Member self;
     final ExchangeContext shared;
     final Clock clock;
     final RunReader.Names names;
+
+    /** The workers of the cluster. */
+    final Scheduler workers;
+
+    /** The workers of the node, for tasks that wait for a subscriber. */
+    final Scheduler blocking;
 
     /** The bytes that wait for other nodes. */
     final MemoryAccount account;
@@ -59,6 +63,8 @@ final class TopicPeers {
         this.cluster = cluster;
         this.self = cluster.self();
         this.shared = shared;
+        this.workers = cluster.workers();
+        this.blocking = new Scheduler(shared.platform.workers(), shared.platform, shared::isClosed);
         this.clock = shared.platform.clock();
         this.names = new RunReader.Names(shared.node.cluster());
         this.account = memory.account("pubsub.cluster");
@@ -118,34 +124,7 @@ final class TopicPeers {
                 type,
                 (from, body) ->
                         CompletableFuture.completedFuture(BinaryReader.record(body))
-                                .thenComposeAsync(handler, this::execute));
-    }
-
-    /** Runs a task on a worker of the cluster, as soon as there is one. */
-    void execute(Runnable task) {
-        execute(cluster.workers(), task);
-    }
-
-    /** Runs a task that waits for a subscriber, on a worker of the node. */
-    void executeBlocking(Runnable task) {
-        execute(shared.platform.workers(), task);
-    }
-
-    private void execute(Executor workers, Runnable task) {
-        try {
-            workers.execute(task);
-        } catch (RuntimeException noThread) {
-            if (shared.isClosed()) {
-                task.run();
-            } else {
-                shared.platform.timers().schedule(RETRY, () -> execute(workers, task));
-            }
-        }
-    }
-
-    /** Runs a task on a worker after a delay. */
-    Timers.Timer later(Duration delay, Runnable task) {
-        return shared.platform.timers().schedule(delay, () -> execute(task));
+                                .thenComposeAsync(handler, workers));
     }
 
     /** Waits until a future is done, however it ends. */

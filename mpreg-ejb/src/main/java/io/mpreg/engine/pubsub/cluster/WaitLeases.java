@@ -66,7 +66,7 @@ final class WaitLeases {
         }
         if (!renewing) {
             renewing = true;
-            peers.later(RENEWAL, this::renew);
+            peers.workers.after(RENEWAL, this::renew);
         }
     }
 
@@ -93,7 +93,7 @@ final class WaitLeases {
         renewing = !own.isEmpty() && !peers.shared.isClosed();
         if (renewing) {
             tell(new WaitList(true, List.copyOf(own.keySet()), List.of()));
-            peers.later(RENEWAL, this::renew);
+            peers.workers.after(RENEWAL, this::renew);
         }
     }
 
@@ -134,7 +134,7 @@ final class WaitLeases {
             if (waits.patterns.isEmpty()) {
                 held.remove(from);
             } else {
-                waits.expiry = peers.later(LEASE, () -> forget(from));
+                waits.expiry = peers.workers.after(LEASE, () -> forget(from));
             }
         }
     }

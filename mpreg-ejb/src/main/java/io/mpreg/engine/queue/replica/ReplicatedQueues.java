@@ -4,7 +4,6 @@ import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.MpregTimeoutException;
 import io.mpreg.api.MpregUnavailableException;
-import io.mpreg.concurrent.SerialExecutor;
 import io.mpreg.engine.cluster.Cluster;
 import io.mpreg.engine.cluster.spi.Member;
 import io.mpreg.engine.consensus.ConsensusGroups;
@@ -21,6 +20,7 @@ import io.mpreg.engine.queue.live.LiveQueue;
 import io.mpreg.engine.queue.live.QueueContext;
 import io.mpreg.engine.queue.live.QueueReplication;
 import io.mpreg.engine.queue.spi.StoredQueue;
+import io.mpreg.engine.time.SerialLoop;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
@@ -60,7 +60,7 @@ public final class ReplicatedQueues implements QueueReplication {
 
     private volatile boolean previews;
 
-    private final SerialExecutor<Runnable> attaching;
+    private final SerialLoop attaching;
     private final Map<String, LedQueues> led = new ConcurrentHashMap<>();
 
     /** Creates the replication, which {@link ConsensusGroups#start} starts. */
@@ -69,12 +69,7 @@ public final class ReplicatedQueues implements QueueReplication {
         this.shared = shared;
         this.cluster = cluster;
         this.memory = shared.memory.account("replicas");
-        this.attaching =
-                new SerialExecutor<>(
-                        cluster.workers(),
-                        16,
-                        Integer.MAX_VALUE,
-                        new SerialExecutor.Handler<>() {});
+        this.attaching = cluster.workers().loop(16);
         this.groups =
                 new ConsensusGroups(
                         cluster,
@@ -113,7 +108,7 @@ public final class ReplicatedQueues implements QueueReplication {
                         shared,
                         new ReplicatedStore(shared, groups, identity, leadership, contents),
                         contents.highestNumber(),
-                        attaching::offer);
+                        attaching);
         led.put(identity.group(), queues);
         queues.attach(leadership);
         return queues;

@@ -65,7 +65,7 @@ final class Currency implements Standing {
     Currency(RegistryContext context, LeaderFollower follower) {
         this.context = context;
         this.follower = follower;
-        this.held = new HeldRequests(context::execute);
+        this.held = new HeldRequests(context.workers);
         this.startedAt = context.now();
         this.currentAt = startedAt;
         this.settledRun = context.lineage().map(Lineage::run).orElse(0L);

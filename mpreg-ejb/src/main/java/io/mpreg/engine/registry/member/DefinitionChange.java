@@ -9,6 +9,7 @@ import io.mpreg.engine.registry.spi.Registry;
 import io.mpreg.engine.registry.state.DefinitionKey;
 import io.mpreg.engine.registry.state.Proposal;
 import io.mpreg.engine.time.Deadlines;
+import io.mpreg.engine.time.Scheduler;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -121,7 +122,8 @@ final class DefinitionChange {
                             if (failure != null) {
                                 failed(update, Futures.unwrap(failure));
                             } else if (answer.refused().isEmpty()) {
-                                context.until(
+                                context.workers
+                                        .untilAnswered(
                                                 () ->
                                                         CompletableFuture.completedFuture(
                                                                 context.copy.agreed().index()
@@ -171,7 +173,7 @@ final class DefinitionChange {
 
     private void again() {
         if (context.now() < deadline + RegistryMember.TICK.toMillis()) {
-            context.schedule(RegistryContext.RETRY, this::attempt);
+            context.workers.after(Scheduler.POLL, this::attempt);
             return;
         }
         String obstacle = member.currency.obstacle();

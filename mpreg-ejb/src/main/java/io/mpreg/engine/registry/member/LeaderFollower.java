@@ -5,6 +5,7 @@ import io.mpreg.engine.cluster.spi.Member;
 import io.mpreg.engine.registry.state.Delta;
 import io.mpreg.engine.registry.state.Lineage;
 import io.mpreg.engine.registry.state.Renewal;
+import io.mpreg.engine.time.Scheduler;
 import io.mpreg.wire.bin.BinaryReader;
 import java.lang.System.Logger;
 import java.time.Duration;
@@ -197,8 +198,8 @@ final class LeaderFollower {
                 || renewal.run() != mine.map(Lineage::run).orElse(0L)
                 || renewal.index() != context.copy.agreed().index()) {
             synced = false;
-            resumeAt = context.now() + RegistryContext.RETRY.toMillis();
-            context.schedule(RegistryContext.RETRY, context::wake);
+            resumeAt = context.now() + Scheduler.POLL.toMillis();
+            context.workers.after(Scheduler.POLL, context::wake);
         } else if (from.lineage.run() == renewal.run() && delta.index() < renewal.index()) {
             synced = false;
             founding.recoverFromOlder(from.member.node());

@@ -2,7 +2,6 @@ package io.mpreg.engine.registry.member;
 
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
-import io.mpreg.concurrent.SerialExecutor;
 import io.mpreg.engine.cluster.Cluster;
 import io.mpreg.engine.cluster.spi.FrameType;
 import io.mpreg.engine.cluster.spi.Lane;
@@ -13,10 +12,10 @@ import io.mpreg.engine.registry.copy.RegistryCopy;
 import io.mpreg.engine.registry.spi.Definition;
 import io.mpreg.engine.registry.spi.RegistrySettings;
 import io.mpreg.engine.registry.state.Lineage;
-import io.mpreg.engine.time.Deadlines;
 import io.mpreg.engine.time.Platform;
+import io.mpreg.engine.time.Scheduler;
+import io.mpreg.engine.time.SerialLoop;
 import io.mpreg.engine.time.Timers;
-import io.mpreg.engine.time.Timers.Timer;
 import io.mpreg.engine.time.UlidSource;
 import java.time.Duration;
 import java.util.Map;
@@ -24,9 +23,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.Supplier;
 
 /**
  * The services that the parts of a member's registry share.
@@ -34,18 +30,17 @@ import java.util.function.Supplier;
  * <p><b>Threads.</b> Thread-safe. The parts decide in the steps of one loop.
  */
 public final class RegistryContext {
-    /** The pause between two attempts to reach a leader. */
-    static final Duration RETRY = Duration.ofMillis(25);
-
     public final Cluster cluster;
+    public final Scheduler workers;
     public final RegistrySettings settings;
     public final RegistryCopy copy;
     public final VotingGroups groups;
     private final Platform platform;
     private final UlidSource ulids;
-    private final Runnable step;
-    private final SerialExecutor<Runnable> loop;
-    private final AtomicBoolean due = new AtomicBoolean();
+
+    private final Runnable decide;
+    private final SerialLoop loop;
+    private final SerialLoop.Step step;
     private final Map<FrameType, RequestHandler> handlers = new ConcurrentHashMap<>();
     private volatile boolean closed;
 
@@ -63,14 +58,16 @@ public final class RegistryContext {
         this.settings = settings;
         this.copy = copy;
         this.groups = groups;
-        this.step = step;
+        this.workers = cluster.workers();
         // Each source has one task at a time.
-        this.loop =
-                new SerialExecutor<>(
-                        cluster.workers(),
-                        64,
-                        Integer.MAX_VALUE,
-                        new SerialExecutor.Handler<>() {});
+        this.loop = workers.loop();
+        this.decide =
+                () -> {
+                    if (!closed) {
+                        step.run();
+                    }
+                };
+        this.step = loop.step(decide);
     }
 
     /** Returns the monotonic time in milliseconds. */
@@ -96,58 +93,16 @@ public final class RegistryContext {
 
     /** Has the loop take a step soon. */
     public void wake() {
-        if (due.compareAndSet(false, true)) {
-            inLoop(() -> due.set(false));
-        }
+        step.wake();
     }
 
     /** Runs a task in the loop, and then a step. */
     public void inLoop(Runnable task) {
-        loop.offer(
+        loop.execute(
                 () -> {
                     task.run();
-                    if (!closed) {
-                        step.run();
-                    }
+                    decide.run();
                 });
-    }
-
-    /** Runs a task on a worker of the cluster, or on the calling thread if there is none. */
-    void execute(Runnable task) {
-        try {
-            cluster.workers().execute(task);
-        } catch (RejectedExecutionException e) {
-            task.run();
-        }
-    }
-
-    public Timer schedule(Duration delay, Runnable task) {
-        return platform.timers().schedule(delay, () -> execute(task));
-    }
-
-    /** Polls a condition. The result is false if it has not come true within the limit. */
-    public CompletableFuture<Boolean> until(
-            Supplier<CompletableFuture<Boolean>> condition, Duration limit) {
-        CompletableFuture<Boolean> result = new CompletableFuture<>();
-        poll(condition, Deadlines.after(now(), limit), result);
-        return result;
-    }
-
-    private void poll(
-            Supplier<CompletableFuture<Boolean>> condition,
-            long end,
-            CompletableFuture<Boolean> result) {
-        condition
-                .get()
-                .exceptionally(failure -> false)
-                .thenAccept(
-                        met -> {
-                            if (met || now() >= end) {
-                                result.complete(met);
-                            } else {
-                                schedule(RETRY, () -> poll(condition, end, result));
-                            }
-                        });
     }
 
     /** Registers the handler of a request that this node may also {@link #ask} itself. */
@@ -183,7 +138,7 @@ public final class RegistryContext {
         } else {
             reply = cluster.ask(to, Lane.CONTROL, type, request, timeout);
         }
-        return reply.whenCompleteAsync((body, failure) -> {}, this::execute);
+        return reply.whenCompleteAsync((body, failure) -> {}, workers);
     }
 
     public boolean isClosed() {

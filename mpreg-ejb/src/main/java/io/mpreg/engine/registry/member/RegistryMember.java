@@ -145,7 +145,7 @@ public final class RegistryMember {
         long now = context.now();
         if (now >= tickAt || now + pause.toMillis() < tickAt) {
             tickAt = now + pause.toMillis();
-            context.schedule(pause, context::wake);
+            context.workers.after(pause, context::wake);
         }
     }
 
@@ -171,7 +171,7 @@ public final class RegistryMember {
                                                 importing = false;
                                             } else {
                                                 reportTooLarge(part, failure);
-                                                context.schedule(
+                                                context.workers.after(
                                                         TICK,
                                                         () ->
                                                                 context.inLoop(
@@ -229,7 +229,7 @@ public final class RegistryMember {
         }
         CompletableFuture<Void> passed = new CompletableFuture<>();
         Timer leasesEnd =
-                context.schedule(
+                context.workers.after(
                         Duration.ofMillis(
                                 Math.max(
                                         0,

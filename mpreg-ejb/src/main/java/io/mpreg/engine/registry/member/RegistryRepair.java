@@ -63,7 +63,7 @@ public final class RegistryRepair {
                 .orElseGet(() -> CompletableFuture.completedFuture(new byte[0]))
                 .thenCompose(
                         begun ->
-                                context.until(
+                                context.workers.untilAnswered(
                                         () ->
                                                 CompletableFuture.completedFuture(
                                                         member.leader().isPresent()

@@ -43,7 +43,8 @@ public final class Retirement {
                 member.founding.hasMajority()
                         ? context.now() + 2 * ELECTION_MS
                         : context.now() - ELECTION_MS;
-        if (Boolean.FALSE.equals(context.cluster.await(context.until(this::isSpared, HAND_OVER)))) {
+        if (Boolean.FALSE.equals(
+                context.cluster.await(context.workers.untilAnswered(this::isSpared, HAND_OVER)))) {
             LOG.log(
                     Logger.Level.WARNING,
                     "this node stops before the registry''s voters have changed; the registry may need it to return");
@@ -77,7 +78,7 @@ public final class Retirement {
         if (context.cluster.members().size() > 1 && member.follower.leader().isPresent()) {
             context.inLoop(() -> member.follower.stage(LeaderFollower.Stage.CLOSING));
             context.cluster.await(
-                    context.until(
+                    context.workers.untilAnswered(
                             () ->
                                     CompletableFuture.completedFuture(
                                             member.follower.stage() == LeaderFollower.Stage.CLOSING

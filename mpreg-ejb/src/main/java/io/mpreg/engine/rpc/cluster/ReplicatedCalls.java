@@ -3,7 +3,6 @@ package io.mpreg.engine.rpc.cluster;
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.rpc.RpcResult;
-import io.mpreg.concurrent.SerialExecutor;
 import io.mpreg.engine.cluster.Cluster;
 import io.mpreg.engine.cluster.spi.FrameType;
 import io.mpreg.engine.cluster.spi.Lane;
@@ -61,13 +60,7 @@ final class ReplicatedCalls implements CallStore {
         host = kept.services().host();
         replicas = leaders.configuredReplicas(CallQueues.OWN);
         // Serial, to keep the order of submissions; their senders' memory bounds it.
-        SerialExecutor<Runnable> serial =
-                new SerialExecutor<>(
-                        cluster.workers(),
-                        64,
-                        Integer.MAX_VALUE,
-                        new SerialExecutor.Handler<>() {});
-        storing = serial::offer;
+        storing = cluster.workers().loop();
         keeper = new CallKeeper(cluster, leaders, kept.services());
         handlers =
                 Map.of(
