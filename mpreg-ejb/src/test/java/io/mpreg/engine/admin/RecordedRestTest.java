@@ -1,0 +1,253 @@
+package io.mpreg.engine.admin;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.mpreg.engine.admin.inquiry.Row;
+import io.mpreg.engine.node.SimulatedFederation;
+import io.mpreg.engine.system.NodeIdentity;
+import io.mpreg.engine.system.NodeSettings;
+import io.mpreg.wire.json.Json;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.UnaryOperator;
+import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.FieldSource;
+
+/**
+ * Replays the files in {@code src/test/resources/rest}, and compares each response with the
+ * recorded one, byte by byte.
+ *
+ * <p>A line with {@code >} is a request, lines with {@code <} are its response, and any other line
+ * prepares the nodes, see {@link #prepare}. {@code $name} stands for the last value of that header
+ * or field. To add a route, add its request and take the response from {@code target/rest}. A
+ * recorded response may gain fields, and must not change otherwise.
+ */
+class RecordedRestTest extends RestFixture {
+    static final List<String> FILES =
+            List.of("queues", "systems", "permissions", "cluster", "repair", "federation");
+
+    private static final Pattern ULID = Pattern.compile("(?<![0-9A-Z])0[0-9A-HJKMNP-TV-Z]{25}");
+    private static final Pattern VARIABLE = Pattern.compile("(?<!\")\\$(\\w+)");
+    private static final Pattern REMEMBERED =
+            Pattern.compile("\"(cursor|session|task)\":\"([^\"]+)\"");
+    private static final String TEXT = "\"(?:[^\"\\\\]|\\\\.)*+\"";
+    private static final String VALUE = "(?:" + TEXT + "|-?[0-9][0-9.E-]*)";
+    private static final Pattern FIELD =
+            Pattern.compile(TEXT + ":(?:" + TEXT + "|\\[(?:" + TEXT + "|,)*]|[^,}]+)");
+    private static final Pattern FLAT_OBJECT = Pattern.compile("\\{(?:" + TEXT + "|[^{}\"])*+}");
+
+    /** The objects that come from hash tables, whose order differs from one JVM to the next. */
+    private static final Pattern UNORDERED =
+            Pattern.compile(
+                    "(?:\"(?:details|headers|registry|edges|routes|groups|nodes)\":\\[?|^(?=.*\"emptied\"))"
+                            + FLAT_OBJECT
+                            + "(?:,"
+                            + FLAT_OBJECT
+                            + ")*");
+
+    /** The values that depend on the random delays of the simulated network. */
+    private static final String TIMED =
+            "\\w+At|at|time|since|timestamp|\\w+PerSecond|perSecond|latencyNs"
+                    + "|(oldest|uptime|duration|start|latency|clockOffset|estimatedLatency|\\w*[pP]\\d\\d)Ms";
+
+    private final List<String> ids = new ArrayList<>();
+    private final Map<String, String> variables = new HashMap<>();
+    private List<String> masked = List.of();
+    private boolean timed;
+    private SimulatedFederation clusters;
+
+    @ParameterizedTest
+    @FieldSource("FILES")
+    void everyResponseIsAsRecorded(String name) throws IOException {
+        keys.put("mpreg.node.memory", "64MiB");
+        List<String> recorded = lines(name);
+        List<String> actual = new ArrayList<>();
+        for (String line : recorded) {
+            if (!line.startsWith("<")) {
+                actual.add(line);
+            }
+            if (line.startsWith("> ")) {
+                actual.addAll(exchange(filled(line.substring(2))));
+            } else if (line.matches("[a-z].*")) {
+                prepare(filled(line));
+            }
+        }
+        Files.write(Files.createDirectories(Path.of("target/rest")).resolve(name + ".txt"), actual);
+        for (int i = 0; i < Math.min(actual.size(), recorded.size()); i++) {
+            assertThat(actual.get(i)).as("%s.txt:%d", name, i + 1).isEqualTo(recorded.get(i));
+        }
+        assertThat(actual).hasSameSizeAs(recorded);
+    }
+
+    @Test
+    void everyRouteHasARecordedSuccess() throws IOException {
+        start();
+        Set<String> missing = new HashSet<>();
+        for (Object path : API.document().row("paths").values()) {
+            Row.of(path).values().forEach(one -> missing.add(Row.of(one).text("operationId")));
+        }
+        for (String name : FILES) {
+            List<String> lines = lines(name);
+            for (int i = 1; i < lines.size(); i++) {
+                if (lines.get(i).startsWith("< 20")) {
+                    String[] request =
+                            lines.get(i - 1).replace("$Location", "/tasks/t").split("[ ?]", -1);
+                    missing.remove(API.match(request[1], request[2]).id());
+                }
+            }
+        }
+        assertThat(missing).isEmpty();
+    }
+
+    @AfterEach
+    void stopClusters() {
+        if (clusters != null) {
+            clusters.close();
+        }
+    }
+
+    private static List<String> lines(String name) throws IOException {
+        try (InputStream file =
+                RecordedRestTest.class.getResourceAsStream("/rest/" + name + ".txt")) {
+            return new String(file.readAllBytes(), StandardCharsets.UTF_8).lines().toList();
+        }
+    }
+
+    private String filled(String line) {
+        return replace(VARIABLE, line, name -> variables.get(name.substring(1)));
+    }
+
+    private void prepare(String line) {
+        String[] words = line.split(" ", 3);
+        String[] names = Arrays.stream(line.split(" ", -1)).skip(1).toArray(String[]::new);
+        switch (words[0]) {
+            case "set" -> keys.put(words[1], words[2]);
+            case "start" -> {
+                start(names);
+                pass(9_500);
+            }
+            case "federate" -> federate(words[1], words[2]);
+            case "join" -> nodes.start(names);
+            case "pause" -> nodes.network().pause(words[1]);
+            case "kill" -> {
+                doors.get(words[1]).close();
+                nodes.kill(words[1]);
+            }
+            case "wait" -> pass(Long.parseLong(words[1]));
+            case "at" -> at = words[1];
+            case "as" -> caller = user(words[1].replace("-", ""), words[2]);
+            case "header" -> conditions = Map.of(words[1], words[2]);
+            case "connect" ->
+                    connect(words[1], words[2].substring(1, words[2].length() - 1).split("} \\{"));
+            case "dead-letters" -> kill(words[1], words[2].split(" ", -1));
+            case "network-times" -> timed = true;
+            case "mask" -> masked = List.of(names);
+            default -> throw new IllegalArgumentException(line);
+        }
+    }
+
+    private void federate(String own, String other) {
+        start();
+        clusters = new SimulatedFederation(1);
+        clusters.start(own, SimulatedFederation.linked(other));
+        clusters.start(other, SimulatedFederation.linked(own));
+        clusters.advance(5_000);
+        doors.put(
+                own,
+                new Administration(
+                        clusters.node(own),
+                        NodeSettings.defaults(new NodeIdentity(own, own), data),
+                        nodes.network().group(own).platform(),
+                        List.of()));
+    }
+
+    /* Each request takes the same time, so that one more step within it moves no later time. */
+    @Override
+    protected Row send(String line) {
+        Row answer = super.send(line);
+        pass(200 - nodes.network().time().millis() % 200);
+        return answer;
+    }
+
+    private List<String> exchange(String request) {
+        send(request);
+        conditions = Map.of();
+        if (clusters != null) {
+            clusters.advance(1_000);
+        }
+        String body = last.body().text();
+        variables.putAll(last.headers());
+        REMEMBERED
+                .matcher(body)
+                .results()
+                .forEach(one -> variables.put(one.group(1), one.group(2)));
+        List<String> response = new ArrayList<>();
+        response.add(last.status() + " " + last.body().contentType());
+        new TreeMap<>(last.headers()).forEach((name, value) -> response.add(name + ": " + value));
+        if (Arrays.equals(last.body().bytes(), Json.write(API.document()))) {
+            response.add("(the document)");
+        } else if (!body.isEmpty()) {
+            response.add(body);
+        }
+        return response.stream().map(line -> "< " + mask(line)).toList();
+    }
+
+    /* Random ids are numbered, which still shows where two are the same. */
+    private String mask(String line) {
+        List<String> fields = new ArrayList<>(masked);
+        fields.add("diskFreeBytes|memoryBytes" + (timed ? "|" + TIMED : ""));
+        String text =
+                ULID.matcher(
+                                replace(
+                                        UNORDERED,
+                                        line,
+                                        all -> replace(FLAT_OBJECT, all, RecordedRestTest::sorted)))
+                        .replaceAll(
+                                id ->
+                                        id.group().startsWith("01MA7S850V")
+                                                ? id.group()
+                                                : number(id.group()))
+                        .replaceAll("\\b3-\\d+-[0-9a-z]{5,}", "GROUP")
+                        .replaceAll("~[0-9a-f]+\"", "~*\"")
+                        .replaceAll("(\"(?:" + String.join("|", fields) + ")\":)" + VALUE, "$1*");
+        // The second half of an entity tag is a digest of the body, with its times.
+        return timed ? text.replaceAll("^(ETag: .*\\.).*\"", "$1*\"") : text;
+    }
+
+    private static String sorted(String object) {
+        return FIELD.matcher(object)
+                .results()
+                .map(MatchResult::group)
+                .sorted()
+                .collect(Collectors.joining(",", "{", "}"));
+    }
+
+    private static String replace(Pattern pattern, String text, UnaryOperator<String> change) {
+        return pattern.matcher(text)
+                .replaceAll(found -> Matcher.quoteReplacement(change.apply(found.group())));
+    }
+
+    private String number(String id) {
+        if (!ids.contains(id)) {
+            ids.add(id);
+        }
+        return "ID" + (ids.indexOf(id) + 1);
+    }
+}
