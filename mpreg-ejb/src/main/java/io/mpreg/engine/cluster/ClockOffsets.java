@@ -1,19 +1,19 @@
 package io.mpreg.engine.cluster;
 
-import io.mpreg.engine.cluster.link.MemberRequests;
+import io.mpreg.engine.cluster.spi.BodyCodec;
 import io.mpreg.engine.cluster.spi.FrameType;
 import io.mpreg.engine.cluster.spi.Lane;
 import io.mpreg.engine.cluster.spi.Member;
+import io.mpreg.engine.cluster.spi.MemberQuestion;
+import io.mpreg.engine.cluster.spi.Nothing;
 import io.mpreg.engine.time.Clock;
 import io.mpreg.wire.bin.BinaryReader;
-import io.mpreg.wire.bin.BinaryWriter;
 import io.mpreg.wire.text.LogText;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.Map;
 import java.util.OptionalLong;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
@@ -25,20 +25,24 @@ import java.util.concurrent.ConcurrentHashMap;
 final class ClockOffsets {
     private static final Logger LOG = System.getLogger(ClockOffsets.class.getName());
     private static final Duration MAX_ROUND_TRIP = Duration.ofSeconds(1);
+    private static final MemberQuestion<Nothing, Long> TIME =
+            MemberQuestion.of(
+                            FrameType.CLOCK_TIME,
+                            BodyCodec.NOTHING,
+                            BodyCodec.<Long>binary(
+                                    (millis, out) -> out.number(millis), BinaryReader::number))
+                    .in(Lane.CONTROL)
+                    .within(MAX_ROUND_TRIP);
     private static final long WARN_MILLIS = 5_000;
 
-    private final MemberRequests requests;
+    private final Questions questions;
     private final Clock clock;
     private final Map<Member, OptionalLong> offsets = new ConcurrentHashMap<>();
 
-    ClockOffsets(MemberRequests requests, Clock clock) {
-        this.requests = requests;
+    ClockOffsets(Questions questions, Clock clock) {
+        this.questions = questions;
         this.clock = clock;
-        requests.onRequest(
-                FrameType.CLOCK_TIME,
-                (from, request) ->
-                        CompletableFuture.completedFuture(
-                                BinaryWriter.record(out -> out.number(clock.millis()))));
+        questions.answer(TIME, Runnable::run, nothing -> clock.millis());
     }
 
     void add(Member member) {
@@ -66,17 +70,13 @@ final class ClockOffsets {
     private void measure(Member member) {
         long start = clock.nanos();
         var unused =
-                requests.ask(
-                                member,
-                                Lane.CONTROL,
-                                FrameType.CLOCK_TIME,
-                                new byte[0],
-                                MAX_ROUND_TRIP)
+                questions
+                        .ask(member, TIME, Nothing.VALUE)
                         .thenAccept(
-                                reply ->
+                                millis ->
                                         measured(
                                                 member,
-                                                BinaryReader.record(reply).number(),
+                                                millis,
                                                 Duration.ofNanos(clock.nanos() - start)));
     }
 

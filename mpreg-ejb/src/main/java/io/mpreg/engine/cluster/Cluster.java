@@ -57,6 +57,7 @@ public final class Cluster implements AutoCloseable {
     private final HybridClock clock;
     private final MemberLinks links;
     private final MemberRequests requests;
+    private final Questions questions;
     private final ReplicatedCatalog catalog;
     private final ClockOffsets offsets;
     private final List<Consumer<Member>> joinListeners = new CopyOnWriteArrayList<>();
@@ -88,8 +89,9 @@ public final class Cluster implements AutoCloseable {
                 new MemberLinks(
                         group, workers, clock, memory, settings.laneBytes(), this::interrupted);
         requests = new MemberRequests(links, timers, memory);
+        questions = new Questions(self, this);
         catalog = new ReplicatedCatalog(self, settings, platform, links, memory);
-        offsets = new ClockOffsets(requests, platform.clock());
+        offsets = new ClockOffsets(questions, platform.clock());
         catalog.put(NODE, "version", version.getBytes(StandardCharsets.UTF_8));
     }
 
@@ -232,15 +234,24 @@ public final class Cluster implements AutoCloseable {
         links.onFrame(type, handler);
     }
 
+    /** Returns the way to ask members and to answer them. */
+    public Questions questions() {
+        return questions;
+    }
+
+    MemberRequests requests() {
+        return requests;
+    }
+
     /**
-     * Sends a request. It fails with the handler's error, or with {@code TIMED_OUT}, {@code
-     * UNAVAILABLE} for a lost member, or {@code LIMIT_REACHED} for a full lane.
+     * Sends the bytes of a request on a hot path. It fails as one of the {@link #questions} does.
      */
     public CompletableFuture<byte[]> ask(
             Member to, Lane lane, FrameType type, byte[] body, Duration timeout) {
         return requests.ask(to, lane, type, body, timeout);
     }
 
+    /** Sets the handler for the bytes of a request on a hot path. */
     public void onRequest(FrameType type, RequestHandler handler) {
         requests.onRequest(type, handler);
     }

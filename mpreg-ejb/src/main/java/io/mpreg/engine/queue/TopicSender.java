@@ -9,10 +9,10 @@ import io.mpreg.api.queue.Durability;
 import io.mpreg.api.queue.RoutedReceipt;
 import io.mpreg.api.queue.SendReceipt;
 import io.mpreg.api.queue.SendStrategy;
+import io.mpreg.engine.cluster.spi.ErrorCodec;
 import io.mpreg.engine.gate.Action;
 import io.mpreg.engine.gate.Permissions;
 import io.mpreg.engine.queue.cluster.ClusterQueues;
-import io.mpreg.engine.queue.cluster.protocol.OwnerFrames;
 import io.mpreg.engine.queue.cluster.send.SendOptions;
 import io.mpreg.engine.queue.live.BindingInterest;
 import io.mpreg.engine.queue.live.QueueContext;
@@ -188,7 +188,7 @@ final class TopicSender {
                 outcomes.get(i).join();
                 reached.add(queues.get(i).name());
             } catch (CompletionException e) {
-                failures.put(queues.get(i).name(), OwnerFrames.typed(e));
+                failures.put(queues.get(i).name(), ErrorCodec.typed(e));
             }
         }
         for (MpregException failure : failures.values()) {

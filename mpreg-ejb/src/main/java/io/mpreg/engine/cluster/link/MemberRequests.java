@@ -2,7 +2,7 @@ package io.mpreg.engine.cluster.link;
 
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
-import io.mpreg.concurrent.Futures;
+import io.mpreg.engine.cluster.spi.ErrorCodec;
 import io.mpreg.engine.cluster.spi.FrameType;
 import io.mpreg.engine.cluster.spi.Lane;
 import io.mpreg.engine.cluster.spi.Member;
@@ -71,14 +71,7 @@ public final class MemberRequests {
         }
         long id = ids.incrementAndGet();
         open.put(id, request);
-        Timers.Timer timer =
-                timers.schedule(
-                        timeout,
-                        () ->
-                                fail(
-                                        request,
-                                        ErrorCode.TIMED_OUT,
-                                        "no reply within " + timeout.toMillis() + " ms"));
+        Timers.Timer timer = expire(to, type, request.reply, timeout);
         var unused =
                 request.reply.whenComplete(
                         (reply, failure) -> {
@@ -97,6 +90,20 @@ public final class MemberRequests {
         return request.reply;
     }
 
+    /** Schedules the failure of a reply that is not there in time. */
+    public Timers.Timer expire(
+            Member to, FrameType type, CompletableFuture<?> reply, Duration timeout) {
+        return timers.schedule(
+                timeout,
+                () ->
+                        reply.completeExceptionally(
+                                error(
+                                        to,
+                                        type,
+                                        ErrorCode.TIMED_OUT,
+                                        "no reply within " + timeout.toMillis() + " ms")));
+    }
+
     /** Fails the open requests to a member. */
     public void lost(Member member) {
         for (Open request : List.copyOf(open.values())) {
@@ -107,15 +114,12 @@ public final class MemberRequests {
     }
 
     private static void fail(Open request, ErrorCode code, String reason) {
-        request.reply.completeExceptionally(
-                MpregException.of(
-                        code,
-                        "request '"
-                                + request.type
-                                + "' to node '"
-                                + request.to.node()
-                                + "' failed: "
-                                + reason));
+        request.reply.completeExceptionally(error(request.to, request.type, code, reason));
+    }
+
+    private static MpregException error(Member to, FrameType type, ErrorCode code, String reason) {
+        return MpregException.of(
+                code, "request '" + type + "' to node '" + to.node() + "' failed: " + reason);
     }
 
     private void requested(Member from, BinaryReader in) {
@@ -130,11 +134,7 @@ public final class MemberRequests {
                                                 from,
                                                 lane,
                                                 failure == null
-                                                        ? BinaryWriter.record(
-                                                                out ->
-                                                                        out.number(id)
-                                                                                .text("")
-                                                                                .sized(body))
+                                                        ? success(id, body)
                                                         : refusal(id, failure)));
     }
 
@@ -155,15 +155,12 @@ public final class MemberRequests {
         }
     }
 
+    private static byte[] success(long id, byte[] body) {
+        return BinaryWriter.record(out -> out.number(id).text("").sized(body));
+    }
+
     private static byte[] refusal(long id, Throwable failure) {
-        Throwable cause = Futures.unwrap(failure);
-        String code =
-                (cause instanceof MpregException typed ? typed.code() : ErrorCode.INTERNAL).id();
-        String text =
-                cause instanceof MpregException typed
-                        ? String.valueOf(typed.getMessage())
-                        : cause.toString();
-        return BinaryWriter.record(out -> out.number(id).text(code).text(text));
+        return BinaryWriter.record(out -> ErrorCodec.write(out.number(id), failure));
     }
 
     /* A reply waits for a full lane while the memory budget allows; otherwise the request times out. */
@@ -189,8 +186,7 @@ public final class MemberRequests {
         if (code.isEmpty()) {
             request.reply.complete(in.sized());
         } else {
-            request.reply.completeExceptionally(
-                    MpregException.of(ErrorCode.of(code).orElse(ErrorCode.INTERNAL), in.text()));
+            request.reply.completeExceptionally(ErrorCodec.read(code, in));
         }
     }
 }

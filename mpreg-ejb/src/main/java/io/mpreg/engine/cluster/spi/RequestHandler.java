@@ -5,6 +5,9 @@ import java.util.concurrent.CompletionStage;
 /** The receiver of one type of request. */
 @FunctionalInterface
 public interface RequestHandler {
-    /** Answers a request without blocking. A failure reaches the sender with its code and text. */
+    /**
+     * Answers a request without blocking. A failure reaches the sender with its code, text and
+     * details.
+     */
     CompletionStage<byte[]> answer(Member from, byte[] request);
 }

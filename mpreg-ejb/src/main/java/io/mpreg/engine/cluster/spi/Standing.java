@@ -27,4 +27,9 @@ public interface Standing {
 
     /** Returns the nodes that are not in the view. They may hold what no member has. */
     Set<String> away();
+
+    /** Returns the nodes that are away without an orderly stop. A listing names them as silent. */
+    default Set<String> missing() {
+        return away();
+    }
 }

@@ -4,6 +4,7 @@ import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.codec.Codecs;
 import io.mpreg.api.queue.RedriveSpec;
+import io.mpreg.engine.cluster.spi.ErrorCodec;
 import io.mpreg.engine.cluster.spi.FrameType;
 import io.mpreg.engine.cluster.spi.Lane;
 import io.mpreg.engine.cluster.spi.Member;
@@ -13,7 +14,6 @@ import io.mpreg.engine.queue.cluster.directory.OwnerContext;
 import io.mpreg.engine.queue.cluster.directory.QueueDirectory;
 import io.mpreg.engine.queue.cluster.directory.QueueLocation;
 import io.mpreg.engine.queue.cluster.protocol.ArgumentForm;
-import io.mpreg.engine.queue.cluster.protocol.OwnerFrames;
 import io.mpreg.engine.queue.live.LiveQueue;
 import io.mpreg.wire.bin.BinaryReader;
 import io.mpreg.wire.bin.BinaryWriter;
@@ -72,7 +72,7 @@ public final class OwnerRequests {
                                                 failure ->
                                                         BinaryWriter.record(
                                                                 out ->
-                                                                        OwnerFrames.putFailure(
+                                                                        ErrorCodec.write(
                                                                                 out.octet(FAILED),
                                                                                 failure))));
     }
@@ -99,7 +99,7 @@ public final class OwnerRequests {
                                 return result.map(CompletableFuture::completedFuture)
                                         .orElseGet(() -> again(call, since, uncertain));
                             }
-                            MpregException why = OwnerFrames.typed(failure);
+                            MpregException why = ErrorCodec.typed(failure);
                             // An error that names a queue is about another one, such as the target
                             // of a redrive.
                             if (why.code() != ErrorCode.UNAVAILABLE
@@ -163,7 +163,7 @@ public final class OwnerRequests {
                             BinaryReader in = BinaryReader.record(reply);
                             return switch (in.octet()) {
                                 case DONE -> Optional.of(ArgumentForm.read(in, call.result));
-                                case FAILED -> throw OwnerFrames.failure(in);
+                                case FAILED -> throw ErrorCodec.read(in);
                                 default -> Optional.empty();
                             };
                         });

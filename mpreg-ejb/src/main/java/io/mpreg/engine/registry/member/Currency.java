@@ -145,6 +145,14 @@ final class Currency implements Standing {
         return nodes;
     }
 
+    @Override
+    public Set<String> missing() {
+        Map<String, NodeRecord> known = context.copy.agreed().nodes();
+        Set<String> nodes = away();
+        nodes.removeIf(node -> known.getOrDefault(node, NodeRecord.NONE).stopping());
+        return nodes;
+    }
+
     void onCurrent(Runnable listener) {
         listeners.add(listener);
     }

@@ -1,6 +1,5 @@
 package io.mpreg.engine.pubsub.cluster.protocol;
 
-import io.mpreg.api.ErrorCode;
 import io.mpreg.api.Guarantee;
 import io.mpreg.api.Headers;
 import io.mpreg.api.MpregException;
@@ -8,6 +7,7 @@ import io.mpreg.api.MpregSystem;
 import io.mpreg.api.Payload;
 import io.mpreg.api.Priority;
 import io.mpreg.api.Ulid;
+import io.mpreg.engine.cluster.spi.ErrorCodec;
 import io.mpreg.engine.pubsub.deliver.StorageReport;
 import io.mpreg.engine.pubsub.publish.TopicNameCache;
 import io.mpreg.engine.route.MessageKind;
@@ -17,12 +17,9 @@ import io.mpreg.engine.time.Deadlines;
 import io.mpreg.engine.topic.TopicName;
 import io.mpreg.wire.bin.BinaryReader;
 import io.mpreg.wire.bin.StringCache;
-import io.mpreg.wire.json.Json;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -184,14 +181,6 @@ public final class RunReader {
 
     private @Nullable MpregException failure() {
         String code = in.name();
-        if (code.isEmpty()) {
-            return null;
-        }
-        String text = in.text();
-        Map<String, Object> details = new LinkedHashMap<>();
-        if (Json.parse(in.bytes(in.number())) instanceof Map<?, ?> given) {
-            given.forEach((name, value) -> details.put(String.valueOf(name), value));
-        }
-        return MpregException.of(ErrorCode.of(code).orElse(ErrorCode.INTERNAL), text, details);
+        return code.isEmpty() ? null : ErrorCodec.read(code, in);
     }
 }

@@ -1,12 +1,11 @@
 package io.mpreg.engine.pubsub.cluster.protocol;
 
 import io.mpreg.api.MpregException;
+import io.mpreg.engine.cluster.spi.ErrorCodec;
 import io.mpreg.engine.pubsub.deliver.StorageReport;
 import io.mpreg.engine.route.UnifiedMessage;
 import io.mpreg.wire.bin.BinaryWriter;
-import io.mpreg.wire.json.Json;
 import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -109,12 +108,11 @@ public final class RunWriter {
                 .number(report.outcomes().size());
         for (StorageReport.Outcome outcome : report.outcomes()) {
             MpregException why = outcome.failure();
-            out.text(outcome.place().name())
-                    .text(outcome.name())
-                    .text(why == null ? "" : why.code().id());
-            if (why != null) {
-                out.text(String.valueOf(why.getMessage()))
-                        .text(new String(Json.write(why.details()), StandardCharsets.UTF_8));
+            out.text(outcome.place().name()).text(outcome.name());
+            if (why == null) {
+                out.text("");
+            } else {
+                ErrorCodec.write(out, why);
             }
         }
         out.end();

@@ -2,10 +2,10 @@ package io.mpreg.engine.queue.cluster.consume;
 
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
+import io.mpreg.engine.cluster.spi.ErrorCodec;
 import io.mpreg.engine.cluster.spi.FrameType;
 import io.mpreg.engine.cluster.spi.Member;
 import io.mpreg.engine.queue.cluster.directory.OwnerContext;
-import io.mpreg.engine.queue.cluster.protocol.OwnerFrames;
 import io.mpreg.wire.bin.BinaryReader;
 import io.mpreg.wire.bin.BinaryWriter;
 import java.util.Map;
@@ -70,13 +70,13 @@ final class OwnerLink {
                                 .ifPresent(to -> to.ranked(in.number()));
                 case ConsumerChannel.ENDED ->
                         Optional.ofNullable(attachments.get(subject))
-                                .ifPresent(to -> to.fail(OwnerFrames.failure(in)));
+                                .ifPresent(to -> to.fail(ErrorCodec.read(in)));
                 case ConsumerChannel.ANSWER ->
                         Optional.ofNullable(open.remove(subject))
                                 .ifPresent(to -> to.complete(in.octet() != 0));
                 case ConsumerChannel.FAILURE ->
                         Optional.ofNullable(open.remove(subject))
-                                .ifPresent(to -> to.completeExceptionally(OwnerFrames.failure(in)));
+                                .ifPresent(to -> to.completeExceptionally(ErrorCodec.read(in)));
                 case ConsumerChannel.RESET -> {
                     return false;
                 }

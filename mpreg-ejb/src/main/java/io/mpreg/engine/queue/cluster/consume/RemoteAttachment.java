@@ -2,10 +2,10 @@ package io.mpreg.engine.queue.cluster.consume;
 
 import io.mpreg.api.MpregException;
 import io.mpreg.concurrent.CooperativeTask;
+import io.mpreg.engine.cluster.spi.ErrorCodec;
 import io.mpreg.engine.cluster.spi.Member;
 import io.mpreg.engine.queue.cluster.directory.OwnerContext;
 import io.mpreg.engine.queue.cluster.protocol.ArgumentForm;
-import io.mpreg.engine.queue.cluster.protocol.OwnerFrames;
 import io.mpreg.engine.queue.spi.client.ConsumerEnd;
 import io.mpreg.engine.queue.state.ConsumerState.Seat;
 import io.mpreg.engine.time.Timers;
@@ -89,7 +89,7 @@ final class RemoteAttachment implements OwnerAttachment, CooperativeTask {
                     timer.cancel();
                     accepted = failure == null && taken;
                     if (!accepted) {
-                        fail(failure == null ? link.unavailable() : OwnerFrames.typed(failure));
+                        fail(failure == null ? link.unavailable() : ErrorCodec.typed(failure));
                     }
                 });
     }

@@ -2,9 +2,9 @@ package io.mpreg.engine.queue.cluster.consume;
 
 import io.mpreg.api.Payload;
 import io.mpreg.api.queue.ConsumerSpec;
+import io.mpreg.engine.cluster.spi.ErrorCodec;
 import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.queue.cluster.directory.OwnerContext;
-import io.mpreg.engine.queue.cluster.protocol.OwnerFrames;
 import io.mpreg.engine.queue.live.Completions;
 import io.mpreg.engine.queue.live.LiveQueue;
 import io.mpreg.engine.queue.live.LocalConsumer;
@@ -70,7 +70,7 @@ final class ServedConsumer {
                                         ConsumerChannel.ENDED,
                                         attachment,
                                         out ->
-                                                OwnerFrames.putFailure(
+                                                ErrorCodec.write(
                                                         out,
                                                         failure == null
                                                                 ? OwnerContext.stopping()

@@ -4,6 +4,7 @@ import io.mpreg.api.codec.Codecs;
 import io.mpreg.api.queue.ConsumerSpec;
 import io.mpreg.api.queue.Refusal;
 import io.mpreg.concurrent.SerialExecutor;
+import io.mpreg.engine.cluster.spi.ErrorCodec;
 import io.mpreg.engine.cluster.spi.FrameType;
 import io.mpreg.engine.cluster.spi.Member;
 import io.mpreg.engine.gate.Action;
@@ -12,7 +13,6 @@ import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.queue.cluster.directory.OwnerContext;
 import io.mpreg.engine.queue.cluster.directory.QueueDirectory;
 import io.mpreg.engine.queue.cluster.protocol.ArgumentForm;
-import io.mpreg.engine.queue.cluster.protocol.OwnerFrames;
 import io.mpreg.engine.queue.live.LiveQueue;
 import io.mpreg.engine.queue.live.LocalDelivery;
 import io.mpreg.engine.queue.spi.client.ConsumerEnd;
@@ -196,8 +196,7 @@ final class ServedMember {
         if (failure == null) {
             channel.write(ConsumerChannel.ANSWER, ticket, out -> out.octet(value ? 1 : 0));
         } else {
-            channel.write(
-                    ConsumerChannel.FAILURE, ticket, out -> OwnerFrames.putFailure(out, failure));
+            channel.write(ConsumerChannel.FAILURE, ticket, out -> ErrorCodec.write(out, failure));
         }
     }
 }

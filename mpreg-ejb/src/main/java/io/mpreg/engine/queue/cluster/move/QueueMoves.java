@@ -2,6 +2,7 @@ package io.mpreg.engine.queue.cluster.move;
 
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
+import io.mpreg.engine.cluster.spi.ErrorCodec;
 import io.mpreg.engine.cluster.spi.FrameType;
 import io.mpreg.engine.cluster.spi.Lane;
 import io.mpreg.engine.cluster.spi.Member;
@@ -196,7 +197,7 @@ public final class QueueMoves {
                                         "queue ''{0}'' has not moved to node ''{1}'', and its remaining messages stay here: {2}",
                                         name,
                                         LogText.of(to.node()),
-                                        LogText.of(OwnerFrames.typed(failure).getMessage()));
+                                        LogText.of(ErrorCodec.typed(failure).getMessage()));
                                 if (merge || directory.hosts().successors().contains(to)) {
                                     context.schedule(AFTER_FAILURE, again);
                                 } else {

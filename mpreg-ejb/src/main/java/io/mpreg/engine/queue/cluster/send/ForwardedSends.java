@@ -3,12 +3,12 @@ package io.mpreg.engine.queue.cluster.send;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.MpregLimitException;
 import io.mpreg.api.queue.SendReceipt;
+import io.mpreg.engine.cluster.spi.ErrorCodec;
 import io.mpreg.engine.queue.capacity.BoundedCounter;
 import io.mpreg.engine.queue.cluster.directory.OwnerContext;
 import io.mpreg.engine.queue.cluster.directory.QueueCreation;
 import io.mpreg.engine.queue.cluster.directory.QueueDirectory;
 import io.mpreg.engine.queue.cluster.directory.QueueLoads;
-import io.mpreg.engine.queue.cluster.protocol.OwnerFrames;
 import io.mpreg.engine.queue.live.LiveQueue;
 import io.mpreg.engine.queue.live.QueueArguments;
 import io.mpreg.engine.queue.live.QueueSend;
@@ -189,7 +189,7 @@ public final class ForwardedSends {
                             if (failure == null) {
                                 confirm(send, send.send.receipt(receipt.durability(), true));
                             } else {
-                                fail(send, OwnerFrames.typed(failure));
+                                fail(send, ErrorCodec.typed(failure));
                             }
                         });
     }

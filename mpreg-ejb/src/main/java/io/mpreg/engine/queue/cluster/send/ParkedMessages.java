@@ -3,11 +3,11 @@ package io.mpreg.engine.queue.cluster.send;
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.queue.SendReceipt;
+import io.mpreg.engine.cluster.spi.ErrorCodec;
 import io.mpreg.engine.cluster.spi.Member;
 import io.mpreg.engine.queue.cluster.directory.OwnerContext;
 import io.mpreg.engine.queue.cluster.directory.QueueLocation;
 import io.mpreg.engine.queue.cluster.directory.StepLoop;
-import io.mpreg.engine.queue.cluster.protocol.OwnerFrames;
 import io.mpreg.engine.queue.live.LiveQueue;
 import io.mpreg.engine.queue.live.QueueSend;
 import io.mpreg.engine.queue.live.WriteResult;
@@ -176,7 +176,7 @@ final class ParkedMessages {
                                 .thenCompose(Supplier::get)
                                 .exceptionally(
                                         failure -> {
-                                            stall(OwnerFrames.typed(failure));
+                                            stall(ErrorCodec.typed(failure));
                                             return false;
                                         }));
     }

@@ -2,12 +2,12 @@ package io.mpreg.engine.queue.cluster.send;
 
 import io.mpreg.api.ErrorCode;
 import io.mpreg.concurrent.SerialExecutor;
+import io.mpreg.engine.cluster.spi.ErrorCodec;
 import io.mpreg.engine.cluster.spi.FrameType;
 import io.mpreg.engine.cluster.spi.Lane;
 import io.mpreg.engine.cluster.spi.Member;
 import io.mpreg.engine.queue.cluster.directory.OwnerContext;
 import io.mpreg.engine.queue.cluster.directory.QueueDirectory;
-import io.mpreg.engine.queue.cluster.protocol.OwnerFrames;
 import io.mpreg.engine.queue.live.LiveQueue;
 import io.mpreg.wire.bin.BinaryReader;
 import io.mpreg.wire.bin.BinaryWriter;
@@ -58,7 +58,7 @@ final class SendCarrier {
                 .exceptionally(
                         failure ->
                                 run.all(
-                                        OwnerFrames.typed(failure).code() == ErrorCode.LIMIT_REACHED
+                                        ErrorCodec.typed(failure).code() == ErrorCode.LIMIT_REACHED
                                                 ? SendOutcome.NOT_TAKEN
                                                 : SendOutcome.UNKNOWN));
     }

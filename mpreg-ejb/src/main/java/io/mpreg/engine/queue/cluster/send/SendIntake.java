@@ -2,7 +2,7 @@ package io.mpreg.engine.queue.cluster.send;
 
 import io.mpreg.api.Ulid;
 import io.mpreg.api.queue.SendReceipt;
-import io.mpreg.engine.queue.cluster.protocol.OwnerFrames;
+import io.mpreg.engine.cluster.spi.ErrorCodec;
 import io.mpreg.engine.queue.live.LiveQueue;
 import io.mpreg.engine.queue.spi.SendOrigin;
 import io.mpreg.engine.queue.state.QueueContents;
@@ -81,11 +81,11 @@ final class SendIntake {
                             outcomes[index] =
                                     failure == null
                                             ? SendOutcome.of(receipt)
-                                            : SendOutcome.of(OwnerFrames.typed(failure), true);
+                                            : SendOutcome.of(ErrorCodec.typed(failure), true);
                             done.run();
                         });
             } catch (RuntimeException e) {
-                outcomes[i] = SendOutcome.of(OwnerFrames.typed(e), false);
+                outcomes[i] = SendOutcome.of(ErrorCodec.typed(e), false);
                 if (run.parked() || outcomes[i].refusal() == null) {
                     endEpoch(run);
                     break;

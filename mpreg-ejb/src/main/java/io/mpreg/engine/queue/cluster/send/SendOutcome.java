@@ -4,7 +4,7 @@ import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.queue.Durability;
 import io.mpreg.api.queue.SendReceipt;
-import io.mpreg.engine.queue.cluster.protocol.OwnerFrames;
+import io.mpreg.engine.cluster.spi.ErrorCodec;
 import io.mpreg.engine.queue.live.QueueSend;
 import io.mpreg.wire.bin.BinaryReader;
 import io.mpreg.wire.bin.BinaryWriter;
@@ -50,7 +50,7 @@ record SendOutcome(
                 out.ulid(receipt.messageId()).text(receipt.correlationId());
             }
         } else if (refusal != null) {
-            OwnerFrames.putFailure(out.octet(REFUSED), refusal);
+            ErrorCodec.write(out.octet(REFUSED), refusal);
         } else {
             out.octet(OPEN).octet(uncertain ? 1 : 0);
         }
@@ -63,7 +63,7 @@ record SendOutcome(
                 Durability level = LEVELS.get(in.octet());
                 yield of(new SendReceipt(in.ulid(), in.text(), true, level));
             }
-            case REFUSED -> of(OwnerFrames.failure(in), false);
+            case REFUSED -> of(ErrorCodec.read(in), false);
             default -> in.octet() != 0 ? UNKNOWN : NOT_TAKEN;
         };
     }
