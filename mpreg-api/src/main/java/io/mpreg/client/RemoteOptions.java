@@ -9,6 +9,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Consumer;
 import javax.net.ssl.SSLContext;
 
 /**
@@ -82,7 +83,7 @@ public record RemoteOptions(
     }
 
     public RemoteOptions application(String name) {
-        return new RemoteOptions(urls, name, credentials, tls, timeout, patience, codec, packFrom);
+        return with(next -> next.application = name);
     }
 
     /** Authenticates with a name and a password. */
@@ -97,38 +98,26 @@ public record RemoteOptions(
 
     /** Authenticates with credentials that are requested for every connection. */
     public RemoteOptions credentials(Credentials shown) {
-        return new RemoteOptions(
-                urls, application, Optional.of(shown), tls, timeout, patience, codec, packFrom);
+        return with(next -> next.credentials = Optional.of(shown));
     }
 
     /**
      * Uses the trust store and client certificate of a TLS context for {@code wss} and {@code tls}.
      */
     public RemoteOptions tls(SSLContext context) {
-        return new RemoteOptions(
-                urls,
-                application,
-                credentials,
-                Optional.of(context),
-                timeout,
-                patience,
-                codec,
-                packFrom);
+        return with(next -> next.tls = Optional.of(context));
     }
 
     public RemoteOptions timeout(Duration time) {
-        return new RemoteOptions(
-                urls, application, credentials, tls, time, patience, codec, packFrom);
+        return with(next -> next.timeout = time);
     }
 
     public RemoteOptions patience(Duration time) {
-        return new RemoteOptions(
-                urls, application, credentials, tls, timeout, time, codec, packFrom);
+        return with(next -> next.patience = time);
     }
 
     public RemoteOptions codec(ValueCodec own) {
-        return new RemoteOptions(
-                urls, application, credentials, tls, timeout, patience, Optional.of(own), packFrom);
+        return with(next -> next.codec = Optional.of(own));
     }
 
     /** Returns a description that omits the credentials. */
@@ -139,7 +128,31 @@ public record RemoteOptions(
 
     /** Compresses messages of at least this size, in both directions; 0 turns compression off. */
     public RemoteOptions packFrom(int bytes) {
+        return with(next -> next.packFrom = bytes);
+    }
+
+    private RemoteOptions with(Consumer<Draft> change) {
+        Draft next = new Draft();
+        change.accept(next);
         return new RemoteOptions(
-                urls, application, credentials, tls, timeout, patience, codec, bytes);
+                urls,
+                next.application,
+                next.credentials,
+                next.tls,
+                next.timeout,
+                next.patience,
+                next.codec,
+                next.packFrom);
+    }
+
+    /** A mutable copy of the components that the copy methods change. */
+    private final class Draft {
+        String application = application();
+        Optional<Credentials> credentials = credentials();
+        Optional<SSLContext> tls = tls();
+        Duration timeout = timeout();
+        Duration patience = patience();
+        Optional<ValueCodec> codec = codec();
+        int packFrom = packFrom();
     }
 }

@@ -6,6 +6,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.function.Consumer;
 
 /**
  * The settings of a cache region. Empty settings take the node's defaults.
@@ -166,93 +167,80 @@ public record RegionSpec(
     }
 
     public RegionSpec mode(Mode value) {
-        return new RegionSpec(
-                value,
-                policy,
-                maxEntries,
-                maxBytes,
-                timeToLive,
-                maxIdle,
-                conflict,
-                refreshAfter,
-                plus(chosen, Choice.MODE));
+        return with(
+                next -> {
+                    next.mode = value;
+                    next.chosen = plus(chosen, Choice.MODE);
+                });
     }
 
     public RegionSpec policy(Policy value) {
-        return new RegionSpec(
-                mode,
-                value,
-                maxEntries,
-                maxBytes,
-                timeToLive,
-                maxIdle,
-                conflict,
-                refreshAfter,
-                plus(chosen, Choice.POLICY));
+        return with(
+                next -> {
+                    next.policy = value;
+                    next.chosen = plus(chosen, Choice.POLICY);
+                });
     }
 
     public RegionSpec maxEntries(long entries) {
-        return with(OptionalLong.of(entries), maxBytes, timeToLive, maxIdle);
+        return with(next -> next.maxEntries = OptionalLong.of(entries));
     }
 
     public RegionSpec maxBytes(long bytes) {
-        return with(maxEntries, OptionalLong.of(bytes), timeToLive, maxIdle);
+        return with(next -> next.maxBytes = OptionalLong.of(bytes));
     }
 
     public RegionSpec timeToLive(Duration life) {
-        return with(maxEntries, maxBytes, Optional.of(life), maxIdle);
+        return with(next -> next.timeToLive = Optional.of(life));
     }
 
     public RegionSpec maxIdle(Duration idle) {
-        return with(maxEntries, maxBytes, timeToLive, Optional.of(idle));
+        return with(next -> next.maxIdle = Optional.of(idle));
     }
 
     public RegionSpec conflict(Conflict rule) {
-        return new RegionSpec(
-                mode,
-                policy,
-                maxEntries,
-                maxBytes,
-                timeToLive,
-                maxIdle,
-                rule,
-                refreshAfter,
-                plus(chosen, Choice.CONFLICT));
+        return with(
+                next -> {
+                    next.conflict = rule;
+                    next.chosen = plus(chosen, Choice.CONFLICT);
+                });
     }
 
     public RegionSpec refreshAfter(Duration age) {
-        return new RegionSpec(
-                mode,
-                policy,
-                maxEntries,
-                maxBytes,
-                timeToLive,
-                maxIdle,
-                conflict,
-                Optional.of(age),
-                chosen);
-    }
-
-    private RegionSpec with(
-            OptionalLong maxEntries,
-            OptionalLong maxBytes,
-            Optional<Duration> timeToLive,
-            Optional<Duration> maxIdle) {
-        return new RegionSpec(
-                mode,
-                policy,
-                maxEntries,
-                maxBytes,
-                timeToLive,
-                maxIdle,
-                conflict,
-                refreshAfter,
-                chosen);
+        return with(next -> next.refreshAfter = Optional.of(age));
     }
 
     private static Set<Choice> plus(Set<Choice> chosen, Choice choice) {
         Set<Choice> all = EnumSet.of(choice);
         all.addAll(chosen);
         return Set.copyOf(all);
+    }
+
+    private RegionSpec with(Consumer<Draft> change) {
+        Draft next = new Draft();
+        change.accept(next);
+        return new RegionSpec(
+                next.mode,
+                next.policy,
+                next.maxEntries,
+                next.maxBytes,
+                next.timeToLive,
+                next.maxIdle,
+                next.conflict,
+                next.refreshAfter,
+                next.chosen);
+    }
+
+    /** A mutable copy of the components that the copy methods change. */
+    private final class Draft {
+        Mode mode = mode();
+        Policy policy = policy();
+        OptionalLong maxEntries = maxEntries();
+        OptionalLong maxBytes = maxBytes();
+        Optional<Duration> timeToLive = timeToLive();
+        Optional<Duration> maxIdle = maxIdle();
+        Conflict conflict = conflict();
+        Optional<Duration> refreshAfter = refreshAfter();
+        Set<Choice> chosen = chosen();
     }
 }

@@ -4,6 +4,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Consumer;
 
 /**
  * A rule that lets traffic leave for other clusters. For each target, the first matching rule by
@@ -58,50 +59,32 @@ public record FederationRule(
 
     /** Returns a copy for these target clusters. */
     public FederationRule to(String... clusters) {
-        return new FederationRule(
-                id,
-                pattern,
-                Set.copyOf(List.of(clusters)),
-                kinds,
-                priority,
-                enabled,
-                strategy,
-                stripPrefix,
-                addPrefix);
+        return with(next -> next.targets = Set.copyOf(List.of(clusters)));
     }
 
     public FederationRule kinds(FederationKind first, FederationKind... more) {
-        return new FederationRule(
-                id,
-                pattern,
-                targets,
-                EnumSet.of(first, more),
-                priority,
-                enabled,
-                strategy,
-                stripPrefix,
-                addPrefix);
+        return with(next -> next.kinds = EnumSet.of(first, more));
     }
 
     public FederationRule priority(int rank) {
-        return new FederationRule(
-                id, pattern, targets, kinds, rank, enabled, strategy, stripPrefix, addPrefix);
+        return with(next -> next.priority = rank);
     }
 
     public FederationRule enabled(boolean applies) {
-        return new FederationRule(
-                id, pattern, targets, kinds, priority, applies, strategy, stripPrefix, addPrefix);
+        return with(next -> next.enabled = applies);
     }
 
     public FederationRule strategy(HopStrategy choice) {
-        return new FederationRule(
-                id, pattern, targets, kinds, priority, enabled, choice, stripPrefix, addPrefix);
+        return with(next -> next.strategy = choice);
     }
 
     /** Returns a copy that replaces the leading segments of names; either prefix may be empty. */
     public FederationRule mapPrefix(String strip, String add) {
-        return new FederationRule(
-                id, pattern, targets, kinds, priority, enabled, strategy, strip, add);
+        return with(
+                next -> {
+                    next.stripPrefix = strip;
+                    next.addPrefix = add;
+                });
     }
 
     /** Returns whether the rule is enabled and includes a kind. */
@@ -119,5 +102,31 @@ public record FederationRule(
         }
         String rest = stripPrefix.isEmpty() ? name : name.substring(stripPrefix.length() + 1);
         return addPrefix.isEmpty() ? rest : addPrefix + '.' + rest;
+    }
+
+    private FederationRule with(Consumer<Draft> change) {
+        Draft next = new Draft();
+        change.accept(next);
+        return new FederationRule(
+                id,
+                pattern,
+                next.targets,
+                next.kinds,
+                next.priority,
+                next.enabled,
+                next.strategy,
+                next.stripPrefix,
+                next.addPrefix);
+    }
+
+    /** A mutable copy of the components that the copy methods change. */
+    private final class Draft {
+        Set<String> targets = targets();
+        Set<FederationKind> kinds = kinds();
+        int priority = priority();
+        boolean enabled = enabled();
+        HopStrategy strategy = strategy();
+        String stripPrefix = stripPrefix();
+        String addPrefix = addPrefix();
     }
 }

@@ -3,6 +3,7 @@ package io.mpreg.api.monitor;
 import io.mpreg.api.MpregSystem;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /**
  * The conditions of a search. An event must meet all that are present.
@@ -55,54 +56,74 @@ public record EventQuery(
 
     /** Returns a copy for the events of one system. */
     public EventQuery system(MpregSystem value) {
-        return new EventQuery(
-                Optional.of(value), type, topic, success, node, since, until, limit, cursor);
+        return with(next -> next.system = Optional.of(value));
     }
 
     /** Returns a copy for an event type or a pattern of types. */
     public EventQuery type(String value) {
-        return new EventQuery(
-                system, Optional.of(value), topic, success, node, since, until, limit, cursor);
+        return with(next -> next.type = Optional.of(value));
     }
 
     /** Returns a copy for the events whose topic matches a pattern. */
     public EventQuery topic(String value) {
-        return new EventQuery(
-                system, type, Optional.of(value), success, node, since, until, limit, cursor);
+        return with(next -> next.topic = Optional.of(value));
     }
 
     /** Returns a copy for successes or for failures. */
     public EventQuery success(boolean value) {
-        return new EventQuery(
-                system, type, topic, Optional.of(value), node, since, until, limit, cursor);
+        return with(next -> next.success = Optional.of(value));
     }
 
     /** Returns a copy for the events of one node. */
     public EventQuery node(String value) {
-        return new EventQuery(
-                system, type, topic, success, Optional.of(value), since, until, limit, cursor);
+        return with(next -> next.node = Optional.of(value));
     }
 
     /** Returns a copy for the events at or after a time. */
     public EventQuery since(Instant value) {
-        return new EventQuery(
-                system, type, topic, success, node, Optional.of(value), until, limit, cursor);
+        return with(next -> next.since = Optional.of(value));
     }
 
     /** Returns a copy for the events at or before a time. */
     public EventQuery until(Instant value) {
-        return new EventQuery(
-                system, type, topic, success, node, since, Optional.of(value), limit, cursor);
+        return with(next -> next.until = Optional.of(value));
     }
 
     /** Returns a copy with another page size. */
     public EventQuery limit(int value) {
-        return new EventQuery(system, type, topic, success, node, since, until, value, cursor);
+        return with(next -> next.limit = value);
     }
 
     /** Returns a copy that continues after a page. */
     public EventQuery cursor(String value) {
+        return with(next -> next.cursor = Optional.of(value));
+    }
+
+    private EventQuery with(Consumer<Draft> change) {
+        Draft next = new Draft();
+        change.accept(next);
         return new EventQuery(
-                system, type, topic, success, node, since, until, limit, Optional.of(value));
+                next.system,
+                next.type,
+                next.topic,
+                next.success,
+                next.node,
+                next.since,
+                next.until,
+                next.limit,
+                next.cursor);
+    }
+
+    /** A mutable copy of the components that the copy methods change. */
+    private final class Draft {
+        Optional<MpregSystem> system = system();
+        Optional<String> type = type();
+        Optional<String> topic = topic();
+        Optional<Boolean> success = success();
+        Optional<String> node = node();
+        Optional<Instant> since = since();
+        Optional<Instant> until = until();
+        int limit = limit();
+        Optional<String> cursor = cursor();
     }
 }

@@ -183,41 +183,11 @@ public record QueueMessage(
     }
 
     public QueueMessage topic(String value) {
-        return new QueueMessage(
-                payload,
-                Optional.of(value),
-                headers,
-                messageId,
-                guarantee,
-                priority,
-                delay,
-                timeToLive,
-                dedupeId,
-                orderingKey,
-                requiredAcks,
-                deliverAt,
-                transactions,
-                guaranteeSet,
-                park);
+        return withNames(Optional.of(value), headers, messageId, dedupeId, orderingKey);
     }
 
     public QueueMessage headers(Headers all) {
-        return new QueueMessage(
-                payload,
-                topic,
-                all,
-                messageId,
-                guarantee,
-                priority,
-                delay,
-                timeToLive,
-                dedupeId,
-                orderingKey,
-                requiredAcks,
-                deliverAt,
-                transactions,
-                guaranteeSet,
-                park);
+        return withNames(topic, all, messageId, dedupeId, orderingKey);
     }
 
     public QueueMessage header(String name, String value) {
@@ -230,174 +200,39 @@ public record QueueMessage(
     }
 
     public QueueMessage messageId(Ulid id) {
-        return new QueueMessage(
-                payload,
-                topic,
-                headers,
-                Optional.of(id),
-                guarantee,
-                priority,
-                delay,
-                timeToLive,
-                dedupeId,
-                orderingKey,
-                requiredAcks,
-                deliverAt,
-                transactions,
-                guaranteeSet,
-                park);
+        return withNames(topic, headers, Optional.of(id), dedupeId, orderingKey);
     }
 
     public QueueMessage guarantee(Guarantee promise) {
-        return new QueueMessage(
-                payload,
-                topic,
-                headers,
-                messageId,
-                promise,
-                priority,
-                delay,
-                timeToLive,
-                dedupeId,
-                orderingKey,
-                requiredAcks,
-                deliverAt,
-                transactions,
-                true,
-                park);
+        return withDelivery(promise, requiredAcks, transactions, true, park);
     }
 
     public QueueMessage priority(int value) {
-        return new QueueMessage(
-                payload,
-                topic,
-                headers,
-                messageId,
-                guarantee,
-                value,
-                delay,
-                timeToLive,
-                dedupeId,
-                orderingKey,
-                requiredAcks,
-                deliverAt,
-                transactions,
-                guaranteeSet,
-                park);
+        return withSchedule(value, delay, timeToLive, deliverAt);
     }
 
     public QueueMessage delay(Duration wait) {
-        return new QueueMessage(
-                payload,
-                topic,
-                headers,
-                messageId,
-                guarantee,
-                priority,
-                wait,
-                timeToLive,
-                dedupeId,
-                orderingKey,
-                requiredAcks,
-                deliverAt,
-                transactions,
-                guaranteeSet,
-                park);
+        return withSchedule(priority, wait, timeToLive, deliverAt);
     }
 
     public QueueMessage timeToLive(Duration life) {
-        return new QueueMessage(
-                payload,
-                topic,
-                headers,
-                messageId,
-                guarantee,
-                priority,
-                delay,
-                Optional.of(life),
-                dedupeId,
-                orderingKey,
-                requiredAcks,
-                deliverAt,
-                transactions,
-                guaranteeSet,
-                park);
+        return withSchedule(priority, delay, Optional.of(life), deliverAt);
     }
 
     public QueueMessage dedupeId(String id) {
-        return new QueueMessage(
-                payload,
-                topic,
-                headers,
-                messageId,
-                guarantee,
-                priority,
-                delay,
-                timeToLive,
-                Optional.of(id),
-                orderingKey,
-                requiredAcks,
-                deliverAt,
-                transactions,
-                guaranteeSet,
-                park);
+        return withNames(topic, headers, messageId, Optional.of(id), orderingKey);
     }
 
     public QueueMessage orderingKey(String key) {
-        return new QueueMessage(
-                payload,
-                topic,
-                headers,
-                messageId,
-                guarantee,
-                priority,
-                delay,
-                timeToLive,
-                dedupeId,
-                Optional.of(key),
-                requiredAcks,
-                deliverAt,
-                transactions,
-                guaranteeSet,
-                park);
+        return withNames(topic, headers, messageId, dedupeId, Optional.of(key));
     }
 
     public QueueMessage requiredAcks(int receivers) {
-        return new QueueMessage(
-                payload,
-                topic,
-                headers,
-                messageId,
-                guarantee,
-                priority,
-                delay,
-                timeToLive,
-                dedupeId,
-                orderingKey,
-                receivers,
-                deliverAt,
-                transactions,
-                guaranteeSet,
-                park);
+        return withDelivery(guarantee, receivers, transactions, guaranteeSet, park);
     }
 
     public QueueMessage deliverAt(Instant time) {
-        return new QueueMessage(
-                payload,
-                topic,
-                headers,
-                messageId,
-                guarantee,
-                priority,
-                delay,
-                timeToLive,
-                dedupeId,
-                orderingKey,
-                requiredAcks,
-                Optional.of(time),
-                transactions,
-                guaranteeSet,
-                park);
+        return withSchedule(priority, delay, timeToLive, Optional.of(time));
     }
 
     /**
@@ -405,22 +240,7 @@ public record QueueMessage(
      * mode.
      */
     public QueueMessage transactions(TransactionMode mode) {
-        return new QueueMessage(
-                payload,
-                topic,
-                headers,
-                messageId,
-                guarantee,
-                priority,
-                delay,
-                timeToLive,
-                dedupeId,
-                orderingKey,
-                requiredAcks,
-                deliverAt,
-                Optional.of(mode),
-                guaranteeSet,
-                park);
+        return withDelivery(guarantee, requiredAcks, Optional.of(mode), guaranteeSet, park);
     }
 
     /**
@@ -429,6 +249,18 @@ public record QueueMessage(
      * @since 0.1
      */
     public QueueMessage park(boolean value) {
+        return withDelivery(guarantee, requiredAcks, transactions, guaranteeSet, value);
+    }
+
+    // No draft as in other records: this one is copied for each message, and the JIT compiler does
+    // not remove the allocation of a draft this large.
+
+    private QueueMessage withNames(
+            Optional<String> topic,
+            Headers headers,
+            Optional<Ulid> messageId,
+            Optional<String> dedupeId,
+            Optional<String> orderingKey) {
         return new QueueMessage(
                 payload,
                 topic,
@@ -444,6 +276,53 @@ public record QueueMessage(
                 deliverAt,
                 transactions,
                 guaranteeSet,
-                value);
+                park);
+    }
+
+    private QueueMessage withSchedule(
+            int priority,
+            Duration delay,
+            Optional<Duration> timeToLive,
+            Optional<Instant> deliverAt) {
+        return new QueueMessage(
+                payload,
+                topic,
+                headers,
+                messageId,
+                guarantee,
+                priority,
+                delay,
+                timeToLive,
+                dedupeId,
+                orderingKey,
+                requiredAcks,
+                deliverAt,
+                transactions,
+                guaranteeSet,
+                park);
+    }
+
+    private QueueMessage withDelivery(
+            Guarantee guarantee,
+            int requiredAcks,
+            Optional<TransactionMode> transactions,
+            boolean guaranteeSet,
+            boolean park) {
+        return new QueueMessage(
+                payload,
+                topic,
+                headers,
+                messageId,
+                guarantee,
+                priority,
+                delay,
+                timeToLive,
+                dedupeId,
+                orderingKey,
+                requiredAcks,
+                deliverAt,
+                transactions,
+                guaranteeSet,
+                park);
     }
 }

@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.function.Consumer;
 
 /**
  * Limits on the routes of messages. The first matching policy, by {@code order}, applies: receivers
@@ -68,91 +69,62 @@ public record RoutePolicy(
     }
 
     public RoutePolicy kinds(RouteKind first, RouteKind... more) {
-        Draft draft = new Draft(this);
-        draft.kinds = EnumSet.of(first, more);
-        return draft.build();
+        return with(next -> next.kinds = EnumSet.of(first, more));
     }
 
     public RoutePolicy priorities(Priority first, Priority... more) {
-        Draft draft = new Draft(this);
-        draft.priorities = EnumSet.of(first, more);
-        return draft.build();
+        return with(next -> next.priorities = EnumSet.of(first, more));
     }
 
     public RoutePolicy preferLocal(boolean local) {
-        Draft draft = new Draft(this);
-        draft.preferLocal = local;
-        return draft.build();
+        return with(next -> next.preferLocal = local);
     }
 
     public RoutePolicy maxHops(int clusters) {
-        Draft draft = new Draft(this);
-        draft.maxHops = OptionalInt.of(clusters);
-        return draft.build();
+        return with(next -> next.maxHops = OptionalInt.of(clusters));
     }
 
     public RoutePolicy maxLatency(Duration longest) {
-        Draft draft = new Draft(this);
-        draft.maxLatency = Optional.of(longest);
-        return draft.build();
+        return with(next -> next.maxLatency = Optional.of(longest));
     }
 
     public RoutePolicy maxCost(double most) {
-        Draft draft = new Draft(this);
-        draft.maxCost = OptionalDouble.of(most);
-        return draft.build();
+        return with(next -> next.maxCost = OptionalDouble.of(most));
     }
 
     public RoutePolicy minReliability(double least) {
-        Draft draft = new Draft(this);
-        draft.minReliability = OptionalDouble.of(least);
-        return draft.build();
+        return with(next -> next.minReliability = OptionalDouble.of(least));
     }
 
     public RoutePolicy order(int place) {
-        Draft draft = new Draft(this);
-        draft.order = place;
-        return draft.build();
+        return with(next -> next.order = place);
     }
 
-    /** A mutable copy, so that each method names only the components that it changes. */
-    private static final class Draft {
-        String name;
-        String pattern;
-        Set<RouteKind> kinds;
-        Set<Priority> priorities;
-        boolean preferLocal;
-        OptionalInt maxHops;
-        Optional<Duration> maxLatency;
-        OptionalDouble maxCost;
-        OptionalDouble minReliability;
-        int order;
+    private RoutePolicy with(Consumer<Draft> change) {
+        Draft next = new Draft();
+        change.accept(next);
+        return new RoutePolicy(
+                name,
+                pattern,
+                next.kinds,
+                next.priorities,
+                next.preferLocal,
+                next.maxHops,
+                next.maxLatency,
+                next.maxCost,
+                next.minReliability,
+                next.order);
+    }
 
-        Draft(RoutePolicy from) {
-            name = from.name;
-            pattern = from.pattern;
-            kinds = from.kinds;
-            priorities = from.priorities;
-            preferLocal = from.preferLocal;
-            maxHops = from.maxHops;
-            maxLatency = from.maxLatency;
-            maxCost = from.maxCost;
-            minReliability = from.minReliability;
-            order = from.order;
-        }
-
-        RoutePolicy build() {
-            return new RoutePolicy(
-                    name,
-                    pattern,
-                    kinds,
-                    priorities,
-                    preferLocal,
-                    maxHops,
-                    maxLatency,
-                    maxCost,
-                    minReliability,
-                    order);
-        }
+    /** A mutable copy of the components that the copy methods change. */
+    private final class Draft {
+        Set<RouteKind> kinds = kinds();
+        Set<Priority> priorities = priorities();
+        boolean preferLocal = preferLocal();
+        OptionalInt maxHops = maxHops();
+        Optional<Duration> maxLatency = maxLatency();
+        OptionalDouble maxCost = maxCost();
+        OptionalDouble minReliability = minReliability();
+        int order = order();
     }
 }

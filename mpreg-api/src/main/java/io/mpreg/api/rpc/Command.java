@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -83,32 +84,12 @@ public record Command(
 
     /** Returns a copy with all named arguments replaced. */
     public Command kwargs(Map<String, @Nullable Object> all) {
-        return new Command(
-                name,
-                function,
-                args,
-                all,
-                resources,
-                version,
-                functionId,
-                targetCluster,
-                timeout,
-                after);
+        return with(next -> next.kwargs = all);
     }
 
     /** Returns a copy that requires a provider with all these resources. */
     public Command resources(String... required) {
-        return new Command(
-                name,
-                function,
-                args,
-                kwargs,
-                Set.of(required),
-                version,
-                functionId,
-                targetCluster,
-                timeout,
-                after);
+        return with(next -> next.resources = Set.of(required));
     }
 
     /**
@@ -116,80 +97,57 @@ public record Command(
      * version is called.
      */
     public Command version(String constraint) {
-        return new Command(
-                name,
-                function,
-                args,
-                kwargs,
-                resources,
-                constraint,
-                functionId,
-                targetCluster,
-                timeout,
-                after);
+        return with(next -> next.version = constraint);
     }
 
     /** Returns a copy that requires a function with this id. */
     public Command functionId(String id) {
-        return new Command(
-                name,
-                function,
-                args,
-                kwargs,
-                resources,
-                version,
-                Optional.of(id),
-                targetCluster,
-                timeout,
-                after);
+        return with(next -> next.functionId = Optional.of(id));
     }
 
     /**
      * Returns a copy that requires a provider with this cluster id. Only the node's own id matches.
      */
     public Command targetCluster(String cluster) {
-        return new Command(
-                name,
-                function,
-                args,
-                kwargs,
-                resources,
-                version,
-                functionId,
-                Optional.of(cluster),
-                timeout,
-                after);
+        return with(next -> next.targetCluster = Optional.of(cluster));
     }
 
     /** Returns a copy with a timeout. The request's timeout applies as well. */
     public Command timeout(Duration time) {
-        return new Command(
-                name,
-                function,
-                args,
-                kwargs,
-                resources,
-                version,
-                functionId,
-                targetCluster,
-                Optional.of(time),
-                after);
+        return with(next -> next.timeout = Optional.of(time));
     }
 
     /** Returns a copy that waits for one more event before it starts. */
     public Command after(EventDependency event) {
         List<EventDependency> more = new ArrayList<>(after);
         more.add(event);
+        return with(next -> next.after = more);
+    }
+
+    private Command with(Consumer<Draft> change) {
+        Draft next = new Draft();
+        change.accept(next);
         return new Command(
                 name,
                 function,
                 args,
-                kwargs,
-                resources,
-                version,
-                functionId,
-                targetCluster,
-                timeout,
-                more);
+                next.kwargs,
+                next.resources,
+                next.version,
+                next.functionId,
+                next.targetCluster,
+                next.timeout,
+                next.after);
+    }
+
+    /** A mutable copy of the components that the copy methods change. */
+    private final class Draft {
+        Map<String, @Nullable Object> kwargs = kwargs();
+        Set<String> resources = resources();
+        String version = version();
+        Optional<String> functionId = functionId();
+        Optional<String> targetCluster = targetCluster();
+        Optional<Duration> timeout = timeout();
+        List<EventDependency> after = after();
     }
 }

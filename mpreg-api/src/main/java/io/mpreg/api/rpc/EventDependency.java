@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -169,56 +170,17 @@ public record EventDependency(
 
     /** Returns a copy that takes its value from this path in the payload. */
     public EventDependency field(String path) {
-        return new EventDependency(
-                name,
-                type,
-                pattern,
-                filter,
-                path,
-                strategy,
-                conditions,
-                delay,
-                batchCount,
-                batchTime,
-                timeout,
-                required,
-                defaultValue);
+        return with(next -> next.field = path);
     }
 
     /** Returns a copy with a timeout instead of the node's default. */
     public EventDependency timeout(Duration time) {
-        return new EventDependency(
-                name,
-                type,
-                pattern,
-                filter,
-                field,
-                strategy,
-                conditions,
-                delay,
-                batchCount,
-                batchTime,
-                Optional.of(time),
-                required,
-                defaultValue);
+        return with(next -> next.timeout = Optional.of(time));
     }
 
     /** Returns a copy that accepts only events with these header values. */
     public EventDependency filter(Map<String, String> headers) {
-        return new EventDependency(
-                name,
-                type,
-                pattern,
-                headers,
-                field,
-                strategy,
-                conditions,
-                delay,
-                batchCount,
-                batchTime,
-                timeout,
-                required,
-                defaultValue);
+        return with(next -> next.filter = headers);
     }
 
     /**
@@ -226,20 +188,11 @@ public record EventDependency(
      * batch.
      */
     public EventDependency delayed(Duration time) {
-        return new EventDependency(
-                name,
-                type,
-                pattern,
-                filter,
-                field,
-                strategy == Strategy.BATCH ? strategy : Strategy.DELAYED,
-                conditions,
-                time,
-                batchCount,
-                batchTime,
-                timeout,
-                required,
-                defaultValue);
+        return with(
+                next -> {
+                    next.strategy = strategy == Strategy.BATCH ? strategy : Strategy.DELAYED;
+                    next.delay = time;
+                });
     }
 
     /**
@@ -249,20 +202,12 @@ public record EventDependency(
      * @param time the time from the first event; zero for no limit
      */
     public EventDependency batch(int count, Duration time) {
-        return new EventDependency(
-                name,
-                type,
-                pattern,
-                filter,
-                field,
-                Strategy.BATCH,
-                conditions,
-                delay,
-                count,
-                time,
-                timeout,
-                required,
-                defaultValue);
+        return with(
+                next -> {
+                    next.strategy = Strategy.BATCH;
+                    next.batchCount = count;
+                    next.batchTime = time;
+                });
     }
 
     /**
@@ -275,37 +220,53 @@ public record EventDependency(
     public EventDependency when(String path, Operator operator, @Nullable Object operand) {
         List<Condition> all = new ArrayList<>(conditions);
         all.add(new Condition(path, operator, operand));
-        return new EventDependency(
-                name,
-                type,
-                pattern,
-                filter,
-                field,
-                strategy == Strategy.IMMEDIATE ? Strategy.CONDITIONAL : strategy,
-                all,
-                delay,
-                batchCount,
-                batchTime,
-                timeout,
-                required,
-                defaultValue);
+        return with(
+                next -> {
+                    next.strategy =
+                            strategy == Strategy.IMMEDIATE ? Strategy.CONDITIONAL : strategy;
+                    next.conditions = all;
+                });
     }
 
     /** Returns a copy that uses this value if the event does not arrive in time. */
     public EventDependency orElse(@Nullable Object value) {
+        return with(
+                next -> {
+                    next.required = false;
+                    next.defaultValue = value;
+                });
+    }
+
+    private EventDependency with(Consumer<Draft> change) {
+        Draft next = new Draft();
+        change.accept(next);
         return new EventDependency(
                 name,
                 type,
                 pattern,
-                filter,
-                field,
-                strategy,
-                conditions,
-                delay,
-                batchCount,
-                batchTime,
-                timeout,
-                false,
-                value);
+                next.filter,
+                next.field,
+                next.strategy,
+                next.conditions,
+                next.delay,
+                next.batchCount,
+                next.batchTime,
+                next.timeout,
+                next.required,
+                next.defaultValue);
+    }
+
+    /** A mutable copy of the components that the copy methods change. */
+    private final class Draft {
+        Map<String, String> filter = filter();
+        String field = field();
+        Strategy strategy = strategy();
+        List<Condition> conditions = conditions();
+        Duration delay = delay();
+        int batchCount = batchCount();
+        Duration batchTime = batchTime();
+        Optional<Duration> timeout = timeout();
+        boolean required = required();
+        @Nullable Object defaultValue = defaultValue();
     }
 }

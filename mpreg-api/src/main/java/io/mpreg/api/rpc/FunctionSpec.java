@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 
 /**
  * The name and options of a function to register.
@@ -126,72 +127,27 @@ public record FunctionSpec(
 
     /** Returns a copy with an explicit function id. */
     public FunctionSpec functionId(String id) {
-        return with(
-                Optional.of(id),
-                version,
-                resources,
-                tags,
-                idempotent,
-                concurrency,
-                description,
-                parameters,
-                result);
+        return with(next -> next.functionId = Optional.of(id));
     }
 
     /** Returns a copy with another version. */
     public FunctionSpec version(String value) {
-        return with(
-                functionId,
-                value,
-                resources,
-                tags,
-                idempotent,
-                concurrency,
-                description,
-                parameters,
-                result);
+        return with(next -> next.version = value);
     }
 
     /** Returns a copy with these provider resources. */
     public FunctionSpec resources(String... held) {
-        return with(
-                functionId,
-                version,
-                Set.of(held),
-                tags,
-                idempotent,
-                concurrency,
-                description,
-                parameters,
-                result);
+        return with(next -> next.resources = Set.of(held));
     }
 
     /** Returns a copy with keywords for finding the function. */
     public FunctionSpec tags(String... words) {
-        return with(
-                functionId,
-                version,
-                resources,
-                Set.of(words),
-                idempotent,
-                concurrency,
-                description,
-                parameters,
-                result);
+        return with(next -> next.tags = Set.of(words));
     }
 
     /** Returns a copy that allows or forbids a retry when a provider is lost. */
     public FunctionSpec idempotent(boolean harmless) {
-        return with(
-                functionId,
-                version,
-                resources,
-                tags,
-                harmless,
-                concurrency,
-                description,
-                parameters,
-                result);
+        return with(next -> next.idempotent = harmless);
     }
 
     /**
@@ -199,60 +155,24 @@ public record FunctionSpec(
      * refused if too many wait.
      */
     public FunctionSpec concurrency(int invocations) {
-        return with(
-                functionId,
-                version,
-                resources,
-                tags,
-                idempotent,
-                invocations,
-                description,
-                parameters,
-                result);
+        return with(next -> next.concurrency = invocations);
     }
 
     /** Returns a copy with a description. */
     public FunctionSpec description(String text) {
-        return with(
-                functionId,
-                version,
-                resources,
-                tags,
-                idempotent,
-                concurrency,
-                text,
-                parameters,
-                result);
+        return with(next -> next.description = text);
     }
 
     /** Returns a copy with one more parameter description appended. */
     public FunctionSpec parameter(String parameter, String text) {
         Map<String, String> more = new LinkedHashMap<>(parameters);
         more.put(parameter, text);
-        return with(
-                functionId,
-                version,
-                resources,
-                tags,
-                idempotent,
-                concurrency,
-                description,
-                more,
-                result);
+        return with(next -> next.parameters = more);
     }
 
     /** Returns a copy with a description of the result. */
     public FunctionSpec result(String text) {
-        return with(
-                functionId,
-                version,
-                resources,
-                tags,
-                idempotent,
-                concurrency,
-                description,
-                parameters,
-                text);
+        return with(next -> next.result = text);
     }
 
     /**
@@ -267,20 +187,7 @@ public record FunctionSpec(
 
     /** Returns a copy whose results are cached for requests that accept cached results. */
     public FunctionSpec cacheable(Cacheability results) {
-        return new FunctionSpec(
-                name,
-                functionId,
-                version,
-                resources,
-                tags,
-                idempotent,
-                concurrency,
-                description,
-                parameters,
-                result,
-                Optional.of(results),
-                topics,
-                publishTo);
+        return with(next -> next.cacheable = Optional.of(results));
     }
 
     /**
@@ -288,54 +195,46 @@ public record FunctionSpec(
      * the payload as its only argument. The providers share the publications.
      */
     public FunctionSpec topics(String... patterns) {
-        return calledBy(List.of(patterns), publishTo);
+        return with(next -> next.topics = List.of(patterns));
     }
 
     /** Returns a copy that publishes the results of topic-triggered calls on the given topic. */
     public FunctionSpec publishTo(String topic) {
-        return calledBy(topics, Optional.of(topic));
+        return with(next -> next.publishTo = Optional.of(topic));
     }
 
-    private FunctionSpec calledBy(List<String> patterns, Optional<String> resultTopic) {
+    private FunctionSpec with(Consumer<Draft> change) {
+        Draft next = new Draft();
+        change.accept(next);
         return new FunctionSpec(
                 name,
-                functionId,
-                version,
-                resources,
-                tags,
-                idempotent,
-                concurrency,
-                description,
-                parameters,
-                result,
-                cacheable,
-                patterns,
-                resultTopic);
+                next.functionId,
+                next.version,
+                next.resources,
+                next.tags,
+                next.idempotent,
+                next.concurrency,
+                next.description,
+                next.parameters,
+                next.result,
+                next.cacheable,
+                next.topics,
+                next.publishTo);
     }
 
-    private FunctionSpec with(
-            Optional<String> functionId,
-            String version,
-            Set<String> resources,
-            Set<String> tags,
-            boolean idempotent,
-            int concurrency,
-            String description,
-            Map<String, String> parameters,
-            String result) {
-        return new FunctionSpec(
-                name,
-                functionId,
-                version,
-                resources,
-                tags,
-                idempotent,
-                concurrency,
-                description,
-                parameters,
-                result,
-                cacheable,
-                topics,
-                publishTo);
+    /** A mutable copy of the components that the copy methods change. */
+    private final class Draft {
+        Optional<String> functionId = functionId();
+        String version = version();
+        Set<String> resources = resources();
+        Set<String> tags = tags();
+        boolean idempotent = idempotent();
+        int concurrency = concurrency();
+        String description = description();
+        Map<String, String> parameters = parameters();
+        String result = result();
+        Optional<Cacheability> cacheable = cacheable();
+        List<String> topics = topics();
+        Optional<String> publishTo = publishTo();
     }
 }

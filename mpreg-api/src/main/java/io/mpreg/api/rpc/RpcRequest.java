@@ -207,114 +207,53 @@ public record RpcRequest(
     public RpcRequest command(Command more) {
         List<Command> all = new ArrayList<>(commands);
         all.add(more);
-        return with(
-                all, requestId, correlationId, timeout, intermediate, summary, progress, delivery);
+        return withContent(all, requestId, correlationId, headers);
     }
 
     /** Returns a copy with an id by which it can be cancelled, monitored and repeated. */
     public RpcRequest requestId(String id) {
-        return with(
-                commands,
-                Optional.of(id),
-                correlationId,
-                timeout,
-                intermediate,
-                summary,
-                progress,
-                delivery);
+        return withContent(commands, Optional.of(id), correlationId, headers);
     }
 
     /** Returns a copy with the given correlation id. */
     public RpcRequest correlationId(String id) {
-        return with(
-                commands,
-                requestId,
-                Optional.of(id),
-                timeout,
-                intermediate,
-                summary,
-                progress,
-                delivery);
+        return withContent(commands, requestId, Optional.of(id), headers);
     }
 
     /** Returns a copy with a timeout, after which unfinished commands time out. */
     public RpcRequest timeout(Duration time) {
-        return with(
-                commands,
-                requestId,
-                correlationId,
-                Optional.of(time),
-                intermediate,
-                summary,
-                progress,
-                delivery);
+        return withTerms(Optional.of(time), delivery, cacheable, priority, deadline, transactions);
     }
 
     /** Returns a copy with the results of each level turned on or off. */
     public RpcRequest intermediate(boolean reported) {
-        return with(
-                commands, requestId, correlationId, timeout, reported, summary, progress, delivery);
+        return withReports(reported, summary, progress, progressOptions);
     }
 
     /** Returns a copy with the timing summary turned on or off. */
     public RpcRequest summary(boolean reported) {
-        return with(
-                commands,
-                requestId,
-                correlationId,
-                timeout,
-                intermediate,
-                reported,
-                progress,
-                delivery);
+        return withReports(intermediate, reported, progress, progressOptions);
     }
 
     /**
      * Returns a copy with progress events, such as {@code mpreg.rpc.command.*.*}, turned on or off.
      */
     public RpcRequest progress(boolean published) {
-        return (published ? this : progress(ProgressOptions.DEFAULTS))
-                .with(
-                        commands,
-                        requestId,
-                        correlationId,
-                        timeout,
-                        intermediate,
-                        summary,
-                        published,
-                        delivery);
+        return withReports(
+                intermediate,
+                summary,
+                published,
+                published ? progressOptions : ProgressOptions.DEFAULTS);
     }
 
     /** Returns a copy with another guarantee. */
     public RpcRequest delivery(Guarantee guarantee) {
-        return with(
-                commands,
-                requestId,
-                correlationId,
-                timeout,
-                intermediate,
-                summary,
-                progress,
-                guarantee);
+        return withTerms(timeout, guarantee, cacheable, priority, deadline, transactions);
     }
 
     /** Returns a copy that does or does not accept cached results. */
     public RpcRequest cacheable(boolean content) {
-        return new RpcRequest(
-                commands,
-                requestId,
-                correlationId,
-                timeout,
-                intermediate,
-                summary,
-                progress,
-                delivery,
-                content,
-                priority,
-                deadline,
-                transactions,
-                progressOptions,
-                headers);
+        return withTerms(timeout, delivery, content, priority, deadline, transactions);
     }
 
     /**
@@ -322,66 +261,12 @@ public record RpcRequest(
      * provider.
      */
     public RpcRequest priority(Priority urgency) {
-        return new RpcRequest(
-                commands,
-                requestId,
-                correlationId,
-                timeout,
-                intermediate,
-                summary,
-                progress,
-                delivery,
-                cacheable,
-                urgency,
-                deadline,
-                transactions,
-                progressOptions,
-                headers);
+        return withTerms(timeout, delivery, cacheable, urgency, deadline, transactions);
     }
 
     /** Returns a copy with a deadline. */
     public RpcRequest deadline(Instant end) {
-        return new RpcRequest(
-                commands,
-                requestId,
-                correlationId,
-                timeout,
-                intermediate,
-                summary,
-                progress,
-                delivery,
-                cacheable,
-                priority,
-                Optional.of(end),
-                transactions,
-                progressOptions,
-                headers);
-    }
-
-    private RpcRequest with(
-            List<Command> commands,
-            Optional<String> requestId,
-            Optional<String> correlationId,
-            Optional<Duration> timeout,
-            boolean intermediate,
-            boolean summary,
-            boolean progress,
-            Guarantee delivery) {
-        return new RpcRequest(
-                commands,
-                requestId,
-                correlationId,
-                timeout,
-                intermediate,
-                summary,
-                progress,
-                delivery,
-                cacheable,
-                priority,
-                deadline,
-                transactions,
-                progressOptions,
-                headers);
+        return withTerms(timeout, delivery, cacheable, priority, Optional.of(end), transactions);
     }
 
     /**
@@ -389,44 +274,27 @@ public record RpcRequest(
      * mode.
      */
     public RpcRequest transactions(TransactionMode mode) {
-        return new RpcRequest(
-                commands,
-                requestId,
-                correlationId,
-                timeout,
-                intermediate,
-                summary,
-                progress,
-                delivery,
-                cacheable,
-                priority,
-                deadline,
-                Optional.of(mode),
-                progressOptions,
-                headers);
+        return withTerms(timeout, delivery, cacheable, priority, deadline, Optional.of(mode));
     }
 
     /** Returns a copy with progress events turned on and shaped. */
     public RpcRequest progress(ProgressOptions options) {
-        return new RpcRequest(
-                commands,
-                requestId,
-                correlationId,
-                timeout,
-                intermediate,
-                summary,
-                true,
-                delivery,
-                cacheable,
-                priority,
-                deadline,
-                transactions,
-                options,
-                headers);
+        return withReports(intermediate, summary, true, options);
     }
 
     /** Returns a copy with the headers that functions find in {@link RpcContext#headers}. */
     public RpcRequest headers(Headers context) {
+        return withContent(commands, requestId, correlationId, context);
+    }
+
+    // No draft as in other records: this one is copied for each call, and the JIT compiler does
+    // not remove the allocation of a draft this large.
+
+    private RpcRequest withContent(
+            List<Command> commands,
+            Optional<String> requestId,
+            Optional<String> correlationId,
+            Headers headers) {
         return new RpcRequest(
                 commands,
                 requestId,
@@ -441,6 +309,52 @@ public record RpcRequest(
                 deadline,
                 transactions,
                 progressOptions,
-                context);
+                headers);
+    }
+
+    private RpcRequest withReports(
+            boolean intermediate,
+            boolean summary,
+            boolean progress,
+            ProgressOptions progressOptions) {
+        return new RpcRequest(
+                commands,
+                requestId,
+                correlationId,
+                timeout,
+                intermediate,
+                summary,
+                progress,
+                delivery,
+                cacheable,
+                priority,
+                deadline,
+                transactions,
+                progressOptions,
+                headers);
+    }
+
+    private RpcRequest withTerms(
+            Optional<Duration> timeout,
+            Guarantee delivery,
+            boolean cacheable,
+            Priority priority,
+            Optional<Instant> deadline,
+            Optional<TransactionMode> transactions) {
+        return new RpcRequest(
+                commands,
+                requestId,
+                correlationId,
+                timeout,
+                intermediate,
+                summary,
+                progress,
+                delivery,
+                cacheable,
+                priority,
+                deadline,
+                transactions,
+                progressOptions,
+                headers);
     }
 }

@@ -96,11 +96,11 @@ public record Publication(
     }
 
     public Publication payload(@Nullable Object value) {
-        return with(value, headers, messageId, guarantee);
+        return withContent(value, headers, messageId);
     }
 
     public Publication headers(Headers all) {
-        return with(payload, all, messageId, guarantee);
+        return withContent(payload, all, messageId);
     }
 
     public Publication header(String name, String value) {
@@ -113,56 +113,23 @@ public record Publication(
     }
 
     public Publication messageId(Ulid id) {
-        return with(payload, headers, Optional.of(id), guarantee);
+        return withContent(payload, headers, Optional.of(id));
     }
 
     public Publication guarantee(Guarantee promise) {
-        return with(payload, headers, messageId, promise);
+        return withTerms(promise, priority, timeToLive, requiredAcks, transactions);
     }
 
     public Publication priority(Priority urgency) {
-        return new Publication(
-                topic,
-                payload,
-                headers,
-                messageId,
-                guarantee,
-                urgency,
-                timeToLive,
-                requiredAcks,
-                transactions);
+        return withTerms(guarantee, urgency, timeToLive, requiredAcks, transactions);
     }
 
     public Publication timeToLive(Duration life) {
-        return new Publication(
-                topic,
-                payload,
-                headers,
-                messageId,
-                guarantee,
-                priority,
-                Optional.of(life),
-                requiredAcks,
-                transactions);
+        return withTerms(guarantee, priority, Optional.of(life), requiredAcks, transactions);
     }
 
     public Publication requiredAcks(int acknowledgements) {
-        return new Publication(
-                topic,
-                payload,
-                headers,
-                messageId,
-                guarantee,
-                priority,
-                timeToLive,
-                acknowledgements,
-                transactions);
-    }
-
-    private Publication with(
-            @Nullable Object value, Headers all, Optional<Ulid> id, Guarantee promise) {
-        return new Publication(
-                topic, value, all, id, promise, priority, timeToLive, requiredAcks, transactions);
+        return withTerms(guarantee, priority, timeToLive, acknowledgements, transactions);
     }
 
     /**
@@ -170,6 +137,14 @@ public record Publication(
      * mode.
      */
     public Publication transactions(TransactionMode mode) {
+        return withTerms(guarantee, priority, timeToLive, requiredAcks, Optional.of(mode));
+    }
+
+    // No draft as in other records: this one is copied for each message, and the JIT compiler does
+    // not remove the allocation of a draft this large.
+
+    private Publication withContent(
+            @Nullable Object payload, Headers headers, Optional<Ulid> messageId) {
         return new Publication(
                 topic,
                 payload,
@@ -179,6 +154,24 @@ public record Publication(
                 priority,
                 timeToLive,
                 requiredAcks,
-                Optional.of(mode));
+                transactions);
+    }
+
+    private Publication withTerms(
+            Guarantee guarantee,
+            Priority priority,
+            Optional<Duration> timeToLive,
+            int requiredAcks,
+            Optional<TransactionMode> transactions) {
+        return new Publication(
+                topic,
+                payload,
+                headers,
+                messageId,
+                guarantee,
+                priority,
+                timeToLive,
+                requiredAcks,
+                transactions);
     }
 }

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.function.Consumer;
 
 /**
  * The patterns and options of a subscription.
@@ -113,113 +114,82 @@ public record SubscriptionSpec(
     }
 
     public SubscriptionSpec id(String value) {
-        Draft draft = new Draft(this);
-        draft.id = Optional.of(value);
-        return draft.build();
+        return with(next -> next.id = Optional.of(value));
     }
 
     public SubscriptionSpec group(String name, GroupChoice member) {
-        Draft draft = new Draft(this);
-        draft.group = Optional.of(name);
-        draft.choice = member;
-        return draft.build();
+        return with(
+                next -> {
+                    next.group = Optional.of(name);
+                    next.choice = member;
+                });
     }
 
     public SubscriptionSpec filter(Map<String, String> headers) {
-        Draft draft = new Draft(this);
-        draft.filter = headers;
-        return draft.build();
+        return with(next -> next.filter = headers);
     }
 
     public SubscriptionSpec backlog(Duration back) {
-        Draft draft = new Draft(this);
-        draft.backlog = back;
-        return draft.build();
+        return with(next -> next.backlog = back);
     }
 
     public SubscriptionSpec since(Ulid messageId) {
-        Draft draft = new Draft(this);
-        draft.since = Optional.of(messageId);
-        return draft.build();
+        return with(next -> next.since = Optional.of(messageId));
     }
 
     public SubscriptionSpec durable(String name) {
-        Draft draft = new Draft(this);
-        draft.durable = Optional.of(name);
-        return draft.build();
+        return with(next -> next.durable = Optional.of(name));
     }
 
     /**
      * Sets whether the durable name stores its messages on disk, so that they survive a restart.
      */
     public SubscriptionSpec persistent(boolean onDisk) {
-        Draft draft = new Draft(this);
-        draft.persistent = onDisk;
-        return draft.build();
+        return with(next -> next.persistent = onDisk);
     }
 
     public SubscriptionSpec credit(int messages) {
-        Draft draft = new Draft(this);
-        draft.credit = OptionalInt.of(messages);
-        return draft.build();
+        return with(next -> next.credit = OptionalInt.of(messages));
     }
 
     public SubscriptionSpec onSlow(SlowConsumerPolicy policy) {
-        Draft draft = new Draft(this);
-        draft.slowPolicy = Optional.of(policy);
-        return draft.build();
+        return with(next -> next.slowPolicy = Optional.of(policy));
     }
 
     public SubscriptionSpec keyHeader(String name) {
-        Draft draft = new Draft(this);
-        draft.keyHeader = Optional.of(name);
-        return draft.build();
+        return with(next -> next.keyHeader = Optional.of(name));
     }
 
-    /** A mutable copy, so that each method names only the components that it changes. */
-    private static final class Draft {
-        Optional<String> id;
-        List<String> patterns;
-        Optional<String> group;
-        GroupChoice choice;
-        Map<String, String> filter;
-        Duration backlog;
-        Optional<Ulid> since;
-        Optional<String> durable;
-        boolean persistent;
-        OptionalInt credit;
-        Optional<SlowConsumerPolicy> slowPolicy;
-        Optional<String> keyHeader;
+    private SubscriptionSpec with(Consumer<Draft> change) {
+        Draft next = new Draft();
+        change.accept(next);
+        return new SubscriptionSpec(
+                next.id,
+                patterns,
+                next.group,
+                next.choice,
+                next.filter,
+                next.backlog,
+                next.since,
+                next.durable,
+                next.persistent,
+                next.credit,
+                next.slowPolicy,
+                next.keyHeader);
+    }
 
-        Draft(SubscriptionSpec from) {
-            id = from.id;
-            patterns = from.patterns;
-            group = from.group;
-            choice = from.choice;
-            filter = from.filter;
-            backlog = from.backlog;
-            since = from.since;
-            durable = from.durable;
-            persistent = from.persistent;
-            credit = from.credit;
-            slowPolicy = from.slowPolicy;
-            keyHeader = from.keyHeader;
-        }
-
-        SubscriptionSpec build() {
-            return new SubscriptionSpec(
-                    id,
-                    patterns,
-                    group,
-                    choice,
-                    filter,
-                    backlog,
-                    since,
-                    durable,
-                    persistent,
-                    credit,
-                    slowPolicy,
-                    keyHeader);
-        }
+    /** A mutable copy of the components that the copy methods change. */
+    private final class Draft {
+        Optional<String> id = id();
+        Optional<String> group = group();
+        GroupChoice choice = choice();
+        Map<String, String> filter = filter();
+        Duration backlog = backlog();
+        Optional<Ulid> since = since();
+        Optional<String> durable = durable();
+        boolean persistent = persistent();
+        OptionalInt credit = credit();
+        Optional<SlowConsumerPolicy> slowPolicy = slowPolicy();
+        Optional<String> keyHeader = keyHeader();
     }
 }
