@@ -108,7 +108,8 @@ public record NodeConfiguration(
                         systems.cache(),
                         systems.monitor(),
                         transport.session(gate, socket, pubSub),
-                        cluster.cluster());
+                        cluster.cluster(),
+                        Optional.empty());
         FederationKeys federation = new FederationKeys(keys, names, node.identity().cluster());
         node = federation.federation(socket.secured()).map(node::federated).orElse(node);
         if (node.federation().isEmpty()) {

@@ -17,17 +17,7 @@ public record GateSettings(int maxPayload, AccessSettings access, TopicBounds to
         }
     }
 
-    /** Creates settings that admit every valid topic. */
-    public GateSettings(int maxPayload, AccessSettings access) {
-        this(maxPayload, access, TopicBounds.WIDEST);
-    }
-
-    /** Creates the settings of an open node without rules. */
-    public GateSettings(int maxPayload) {
-        this(maxPayload, AccessSettings.defaults());
-    }
-
     public static GateSettings defaults() {
-        return new GateSettings(16 << 20);
+        return new GateSettings(16 << 20, AccessSettings.defaults(), TopicBounds.WIDEST);
     }
 }

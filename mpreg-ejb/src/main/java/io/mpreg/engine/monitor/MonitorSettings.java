@@ -55,18 +55,14 @@ public record MonitorSettings(
         }
     }
 
-    /** Creates settings with the default alerts. */
-    public MonitorSettings(
-            int capacity,
-            long maxBytes,
-            Map<MpregSystem, MonitorLevel> levels,
-            Map<MpregSystem, Double> sampling,
-            Duration interval) {
-        this(capacity, maxBytes, levels, sampling, interval, AlertSettings.defaults());
-    }
-
     public static MonitorSettings defaults() {
-        return new MonitorSettings(50_000, 32L << 20, Map.of(), Map.of(), Duration.ofSeconds(5));
+        return new MonitorSettings(
+                50_000,
+                32L << 20,
+                Map.of(),
+                Map.of(),
+                Duration.ofSeconds(5),
+                AlertSettings.defaults());
     }
 
     /** Returns a copy with another level for one system. */

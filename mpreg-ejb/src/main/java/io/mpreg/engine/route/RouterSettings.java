@@ -35,20 +35,9 @@ public record RouterSettings(
         }
     }
 
-    /** Creates settings without policies. */
-    public RouterSettings(
-            boolean topicRpc,
-            boolean queueTopics,
-            Duration federationTimeout,
-            int maxHops,
-            Duration cacheTtl,
-            int cacheRoutes) {
-        this(topicRpc, queueTopics, federationTimeout, maxHops, cacheTtl, cacheRoutes, List.of());
-    }
-
     /** Returns the settings of a node without configuration. */
     public static RouterSettings defaults() {
         return new RouterSettings(
-                true, true, Duration.ofSeconds(5), 10, Duration.ofSeconds(30), 10_000);
+                true, true, Duration.ofSeconds(5), 10, Duration.ofSeconds(30), 10_000, List.of());
     }
 }

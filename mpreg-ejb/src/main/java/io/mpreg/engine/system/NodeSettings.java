@@ -64,38 +64,6 @@ public record NodeSettings(
         Objects.requireNonNull(cluster, "cluster");
     }
 
-    /** Creates the settings of a node without federation. */
-    public NodeSettings(
-            NodeIdentity identity,
-            Path data,
-            long memory,
-            GateSettings gate,
-            RouterSettings router,
-            RpcSettings rpc,
-            PubSubSettings pubSub,
-            QueueEngineSettings queue,
-            JournalSettings journal,
-            CacheSettings cache,
-            MonitorSettings monitor,
-            SessionSettings session,
-            ClusterSettings cluster) {
-        this(
-                identity,
-                data,
-                memory,
-                gate,
-                router,
-                rpc,
-                pubSub,
-                queue,
-                journal,
-                cache,
-                monitor,
-                session,
-                cluster,
-                Optional.empty());
-    }
-
     /** Returns a copy with federation. */
     public NodeSettings federated(FederationSettings with) {
         return new NodeSettings(
@@ -135,6 +103,7 @@ public record NodeSettings(
                 CacheSettings.defaults(),
                 MonitorSettings.defaults(),
                 SessionSettings.defaults(),
-                ClusterSettings.defaults());
+                ClusterSettings.defaults(),
+                Optional.empty());
     }
 }

@@ -1,5 +1,6 @@
 package io.mpreg.engine.cache;
 
+import io.mpreg.engine.RecordCopy;
 import io.mpreg.engine.cache.spi.CacheEvent;
 import io.mpreg.engine.cache.spi.CacheSettings;
 import io.mpreg.engine.cache.spi.CoordinationSettings;
@@ -51,15 +52,12 @@ public final class CacheTestSettings {
             List<EventRule> rules,
             List<InvalidationTrigger> triggers,
             CoordinationSettings coordination) {
-        return new CacheSettings(
-                maxRegions,
-                BASE.maxEntries(),
-                BASE.maxBytes(),
-                BASE.timeToLive(),
-                BASE.loadTimeout(),
-                events,
-                rules,
-                triggers,
-                coordination);
+        return RecordCopy.of(BASE)
+                .with("maxRegions", maxRegions)
+                .with("events", events)
+                .with("rules", rules)
+                .with("triggers", triggers)
+                .with("coordination", coordination)
+                .build();
     }
 }

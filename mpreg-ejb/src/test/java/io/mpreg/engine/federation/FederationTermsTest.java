@@ -8,6 +8,7 @@ import io.mpreg.api.Payload;
 import io.mpreg.api.federation.FederationMode;
 import io.mpreg.api.federation.FederationRule;
 import io.mpreg.api.federation.LinkStatus;
+import io.mpreg.engine.RecordCopy;
 import io.mpreg.engine.federation.spi.FederationPort;
 import io.mpreg.engine.federation.spi.FederationSettings;
 import io.mpreg.engine.federation.spi.NeighbourSettings;
@@ -102,29 +103,23 @@ class FederationTermsTest extends FederationFixture {
                         List.of());
         world.change(
                 s ->
-                        new NodeSettings(
-                                s.identity(),
-                                s.data(),
-                                s.memory(),
-                                new GateSettings(
-                                        1 << 20,
-                                        new AccessSettings(
-                                                false,
-                                                false,
-                                                RoleNames.ALL,
-                                                List.of(denial),
-                                                PublicPage.defaults(),
-                                                10,
-                                                1)),
-                                s.router(),
-                                s.rpc(),
-                                s.pubSub(),
-                                s.queue(),
-                                s.journal(),
-                                s.cache(),
-                                s.monitor(),
-                                s.session(),
-                                s.cluster()));
+                        RecordCopy.of(s)
+                                .with(
+                                        "gate",
+                                        RecordCopy.of(GateSettings.defaults())
+                                                .with("maxPayload", 1 << 20)
+                                                .with(
+                                                        "access",
+                                                        new AccessSettings(
+                                                                false,
+                                                                false,
+                                                                RoleNames.ALL,
+                                                                List.of(denial),
+                                                                PublicPage.defaults(),
+                                                                10,
+                                                                1))
+                                                .build())
+                                .build());
         start("b", "a");
         List<Integer> got = subscribe("b", "quakes.#");
 

@@ -3,6 +3,7 @@ package io.mpreg.engine.federation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.mpreg.api.federation.LinkStatus;
+import io.mpreg.engine.RecordCopy;
 import io.mpreg.engine.federation.graph.Topology;
 import io.mpreg.engine.route.RouterSettings;
 import io.mpreg.engine.system.NodeSettings;
@@ -134,25 +135,14 @@ class TopologySimulationTest extends FederationFixture {
 
     private static NodeSettings withMaxHops(NodeSettings node, int hops) {
         RouterSettings router = node.router();
-        return new NodeSettings(
-                node.identity(),
-                node.data(),
-                node.memory(),
-                node.gate(),
-                new RouterSettings(
-                        true,
-                        true,
-                        router.federationTimeout(),
-                        hops,
-                        router.cacheTtl(),
-                        router.cacheRoutes()),
-                node.rpc(),
-                node.pubSub(),
-                node.queue(),
-                node.journal(),
-                node.cache(),
-                node.monitor(),
-                node.session(),
-                node.cluster());
+        return RecordCopy.of(node)
+                .with(
+                        "router",
+                        RecordCopy.of(router)
+                                .with("topicRpc", true)
+                                .with("queueTopics", true)
+                                .with("maxHops", hops)
+                                .build())
+                .build();
     }
 }

@@ -21,7 +21,7 @@ import io.mpreg.api.topic.Publication;
 import io.mpreg.api.topic.PublishReceipt;
 import io.mpreg.api.topic.Subscription;
 import io.mpreg.api.topic.SubscriptionSpec;
-import io.mpreg.engine.cluster.spi.ClusterSettings;
+import io.mpreg.engine.RecordCopy;
 import io.mpreg.engine.pubsub.PubSubTestSettings;
 import io.mpreg.engine.system.NodeSettings;
 import java.nio.file.Path;
@@ -56,20 +56,9 @@ class GuaranteedPublicationTest {
 
     /** At most four messages under a durable name. */
     private static NodeSettings small(NodeSettings all) {
-        return new NodeSettings(
-                all.identity(),
-                all.data(),
-                all.memory(),
-                all.gate(),
-                all.router(),
-                all.rpc(),
-                PubSubTestSettings.durable(4, Duration.ofHours(1)),
-                all.queue(),
-                all.journal(),
-                all.cache(),
-                all.monitor(),
-                all.session(),
-                ClusterSettings.defaults());
+        return RecordCopy.of(all)
+                .with("pubSub", PubSubTestSettings.durable(4, Duration.ofHours(1)))
+                .build();
     }
 
     @AfterEach

@@ -6,6 +6,7 @@ import io.mpreg.api.rpc.Command;
 import io.mpreg.api.rpc.Ref;
 import io.mpreg.api.rpc.RpcRequest;
 import io.mpreg.api.rpc.RpcResult;
+import io.mpreg.engine.RecordCopy;
 import io.mpreg.engine.rpc.RpcFixture;
 import io.mpreg.engine.rpc.spi.RpcSettings;
 import java.util.ArrayList;
@@ -21,23 +22,7 @@ class LongSkippedChainTest {
     void theWholeChainIsSkipped() {
         RpcSettings d = RpcSettings.defaults();
         RpcFixture fixture =
-                new RpcFixture(
-                        1,
-                        new RpcSettings(
-                                d.maxParallel(),
-                                LENGTH,
-                                d.maxRequests(),
-                                d.requestTimeout(),
-                                d.commandTimeout(),
-                                d.maxAttempts(),
-                                d.concurrency(),
-                                d.maxWaiting(),
-                                d.keyWindow(),
-                                d.keyTime(),
-                                d.progressInterval(),
-                                d.maxEventWaits(),
-                                d.eventTimeout(),
-                                d.durable()));
+                new RpcFixture(1, RecordCopy.of(d).with("maxCommands", LENGTH).build());
         List<Command> commands = new ArrayList<>(List.of(Command.of("c0", "mpreg.fail")));
         for (int i = 1; i < LENGTH; i++) {
             commands.add(Command.of("c" + i, "mpreg.echo", Ref.to("c" + (i - 1))));

@@ -18,7 +18,7 @@ import io.mpreg.api.route.RoutePolicyInfo;
 import io.mpreg.api.topic.Publication;
 import io.mpreg.api.topic.SubscriptionSpec;
 import io.mpreg.ejb.config.NodeConfiguration;
-import io.mpreg.engine.cluster.spi.ClusterSettings;
+import io.mpreg.engine.RecordCopy;
 import io.mpreg.engine.route.MessageKind;
 import io.mpreg.engine.system.NodeSettings;
 import java.nio.file.Path;
@@ -65,20 +65,10 @@ class RoutingPoliciesTest {
         NodeSettings given =
                 NodeConfiguration.read(key -> Optional.ofNullable(read.get(key)), KEYS.keySet())
                         .node();
-        return new NodeSettings(
-                all.identity(),
-                all.data(),
-                all.memory(),
-                all.gate(),
-                given.router(),
-                all.rpc(),
-                all.pubSub(),
-                all.queue(),
-                all.journal(),
-                given.cache(),
-                all.monitor(),
-                all.session(),
-                ClusterSettings.defaults());
+        return RecordCopy.of(all)
+                .with("router", given.router())
+                .with("cache", given.cache())
+                .build();
     }
 
     @AfterEach

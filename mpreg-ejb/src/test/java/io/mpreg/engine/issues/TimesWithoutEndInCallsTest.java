@@ -11,6 +11,7 @@ import io.mpreg.api.rpc.FunctionSpec;
 import io.mpreg.api.rpc.Ref;
 import io.mpreg.api.rpc.RpcRequest;
 import io.mpreg.api.rpc.RpcResult;
+import io.mpreg.engine.RecordCopy;
 import io.mpreg.engine.monitor.Event;
 import io.mpreg.engine.monitor.MonitorSettings;
 import io.mpreg.engine.monitor.NodeMonitor;
@@ -80,12 +81,7 @@ class TimesWithoutEndInCallsTest {
         MonitorSettings preset = MonitorSettings.defaults();
         NodeMonitor monitor =
                 new NodeMonitor(
-                        new MonitorSettings(
-                                preset.capacity(),
-                                preset.maxBytes(),
-                                preset.levels(),
-                                preset.sampling(),
-                                FOREVER),
+                        RecordCopy.of(preset).with("interval", FOREVER).build(),
                         new NodeInfo("n", "c", "v"),
                         new Platform(time, time, Runnable::run, Thread::new),
                         new UlidSource(time, new Random(1)));

@@ -13,7 +13,7 @@ import io.mpreg.api.topic.SlowConsumerPolicy;
 import io.mpreg.api.topic.Subscription;
 import io.mpreg.api.topic.SubscriptionSpec;
 import io.mpreg.api.topic.TopicClient;
-import io.mpreg.engine.cluster.spi.ClusterSettings;
+import io.mpreg.engine.RecordCopy;
 import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.gate.Gate;
@@ -219,19 +219,6 @@ class WaitingMessagesInMemoryTest {
     }
 
     private static NodeSettings small(NodeSettings all) {
-        return new NodeSettings(
-                all.identity(),
-                all.data(),
-                LIMIT,
-                all.gate(),
-                all.router(),
-                all.rpc(),
-                all.pubSub(),
-                all.queue(),
-                all.journal(),
-                all.cache(),
-                all.monitor(),
-                all.session(),
-                ClusterSettings.defaults());
+        return RecordCopy.of(all).with("memory", LIMIT).build();
     }
 }

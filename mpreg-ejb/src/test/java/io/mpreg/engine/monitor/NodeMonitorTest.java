@@ -10,6 +10,7 @@ import io.mpreg.api.monitor.Alert;
 import io.mpreg.api.monitor.HealthReport;
 import io.mpreg.api.monitor.HealthStatus;
 import io.mpreg.api.monitor.MonitorEvent;
+import io.mpreg.engine.RecordCopy;
 import io.mpreg.engine.time.Platform;
 import io.mpreg.engine.time.UlidSource;
 import io.mpreg.engine.time.VirtualTime;
@@ -182,8 +183,11 @@ class NodeMonitorTest {
     void bytesAreBounded() {
         NodeMonitor monitor =
                 monitor(
-                        new MonitorSettings(
-                                10_000, 100_000, Map.of(), Map.of(), Duration.ofSeconds(5)));
+                        RecordCopy.of(MonitorSettings.defaults())
+                                .with("capacity", 10_000)
+                                .with("maxBytes", 100_000)
+                                .with("interval", Duration.ofSeconds(5))
+                                .build());
         for (int i = 0; i < 5_000; i++) {
             monitor.record(
                     new Event(

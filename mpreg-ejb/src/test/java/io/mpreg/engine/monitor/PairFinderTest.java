@@ -7,6 +7,7 @@ import io.mpreg.api.MpregSystem;
 import io.mpreg.api.NodeInfo;
 import io.mpreg.api.monitor.Alert;
 import io.mpreg.api.monitor.SystemPair;
+import io.mpreg.engine.RecordCopy;
 import io.mpreg.engine.time.Platform;
 import io.mpreg.engine.time.UlidSource;
 import io.mpreg.engine.time.VirtualTime;
@@ -21,7 +22,11 @@ class PairFinderTest {
     private final VirtualTime time = new VirtualTime();
     private final NodeMonitor monitor =
             new NodeMonitor(
-                    new MonitorSettings(1_000, 1 << 20, Map.of(), Map.of(), Duration.ofSeconds(5)),
+                    RecordCopy.of(MonitorSettings.defaults())
+                            .with("capacity", 1_000)
+                            .with("maxBytes", 1 << 20)
+                            .with("interval", Duration.ofSeconds(5))
+                            .build(),
                     new NodeInfo("n", "c", "1"),
                     new Platform(time, time, Runnable::run, Thread::new),
                     new UlidSource(time, () -> 1));

@@ -2,7 +2,7 @@ package io.mpreg.engine.node;
 
 import io.mpreg.ejb.executor.ServerPlatform;
 import io.mpreg.ejb.executor.WorkerSettings;
-import io.mpreg.engine.cluster.spi.ClusterSettings;
+import io.mpreg.engine.RecordCopy;
 import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.session.spi.SessionSettings;
 import io.mpreg.engine.system.NodeIdentity;
@@ -34,20 +34,7 @@ final class WireNode implements AutoCloseable {
 
     /** Settings with other limits of sessions. */
     static NodeSettings with(NodeSettings all, SessionSettings session) {
-        return new NodeSettings(
-                all.identity(),
-                all.data(),
-                all.memory(),
-                all.gate(),
-                all.router(),
-                all.rpc(),
-                all.pubSub(),
-                all.queue(),
-                all.journal(),
-                all.cache(),
-                all.monitor(),
-                session,
-                ClusterSettings.defaults());
+        return RecordCopy.of(all).with("session", session).build();
     }
 
     /** A new connection of a remote client. */

@@ -1,5 +1,6 @@
 package io.mpreg.engine.pubsub;
 
+import io.mpreg.engine.RecordCopy;
 import io.mpreg.engine.pubsub.spi.PubSubSettings;
 import java.time.Duration;
 
@@ -11,59 +12,20 @@ public final class PubSubTestSettings {
     private PubSubTestSettings() {}
 
     public static PubSubSettings subscriptions(int maxSubscriptions) {
-        return new PubSubSettings(
-                maxSubscriptions,
-                BASE.maxPatterns(),
-                BASE.buffer(),
-                BASE.bufferBytes(),
-                BASE.blockTime(),
-                BASE.backlogTime(),
-                BASE.backlogMessages(),
-                BASE.backlogBytes(),
-                BASE.durableMessages(),
-                BASE.durableBytes(),
-                BASE.durableTime(),
-                BASE.durability(),
-                BASE.dropLedger(),
-                BASE.quietTime(),
-                BASE.dedupeWindow());
+        return RecordCopy.of(BASE).with("maxSubscriptions", maxSubscriptions).build();
     }
 
     public static PubSubSettings bytes(long bufferBytes, long durableBytes) {
-        return new PubSubSettings(
-                BASE.maxSubscriptions(),
-                BASE.maxPatterns(),
-                BASE.buffer(),
-                bufferBytes,
-                BASE.blockTime(),
-                BASE.backlogTime(),
-                BASE.backlogMessages(),
-                BASE.backlogBytes(),
-                BASE.durableMessages(),
-                durableBytes,
-                BASE.durableTime(),
-                BASE.durability(),
-                BASE.dropLedger(),
-                BASE.quietTime(),
-                BASE.dedupeWindow());
+        return RecordCopy.of(BASE)
+                .with("bufferBytes", bufferBytes)
+                .with("durableBytes", durableBytes)
+                .build();
     }
 
     public static PubSubSettings durable(int durableMessages, Duration durableTime) {
-        return new PubSubSettings(
-                BASE.maxSubscriptions(),
-                BASE.maxPatterns(),
-                BASE.buffer(),
-                BASE.bufferBytes(),
-                BASE.blockTime(),
-                BASE.backlogTime(),
-                BASE.backlogMessages(),
-                BASE.backlogBytes(),
-                durableMessages,
-                BASE.durableBytes(),
-                durableTime,
-                BASE.durability(),
-                BASE.dropLedger(),
-                BASE.quietTime(),
-                BASE.dedupeWindow());
+        return RecordCopy.of(BASE)
+                .with("durableMessages", durableMessages)
+                .with("durableTime", durableTime)
+                .build();
     }
 }

@@ -1,6 +1,7 @@
 package io.mpreg.engine.queue;
 
 import io.mpreg.api.queue.QueueSettings;
+import io.mpreg.engine.RecordCopy;
 import io.mpreg.engine.queue.spi.NoMatch;
 import io.mpreg.engine.queue.spi.QueueEngineSettings;
 
@@ -12,82 +13,26 @@ public final class QueueTestSettings {
     private QueueTestSettings() {}
 
     public static QueueEngineSettings queue(QueueSettings queue) {
-        return new QueueEngineSettings(
-                queue,
-                BASE.maxBackoff(),
-                BASE.maxBytes(),
-                BASE.maxQueues(),
-                BASE.autoCreate(),
-                BASE.prefetch(),
-                BASE.maxFanOut(),
-                BASE.noMatch(),
-                BASE.cacheBytes(),
-                BASE.maxDeadLetters(),
-                BASE.groupTime(),
-                BASE.quietTime());
+        return RecordCopy.of(BASE).with("queue", queue).build();
     }
 
     public static QueueEngineSettings limits(int maxQueues, long maxBytes, int maxDeadLetters) {
-        return new QueueEngineSettings(
-                BASE.queue(),
-                BASE.maxBackoff(),
-                maxBytes,
-                maxQueues,
-                BASE.autoCreate(),
-                BASE.prefetch(),
-                BASE.maxFanOut(),
-                BASE.noMatch(),
-                BASE.cacheBytes(),
-                maxDeadLetters,
-                BASE.groupTime(),
-                BASE.quietTime());
+        return RecordCopy.of(BASE)
+                .with("maxBytes", maxBytes)
+                .with("maxQueues", maxQueues)
+                .with("maxDeadLetters", maxDeadLetters)
+                .build();
     }
 
     public static QueueEngineSettings autoCreate(boolean autoCreate) {
-        return new QueueEngineSettings(
-                BASE.queue(),
-                BASE.maxBackoff(),
-                BASE.maxBytes(),
-                BASE.maxQueues(),
-                autoCreate,
-                BASE.prefetch(),
-                BASE.maxFanOut(),
-                BASE.noMatch(),
-                BASE.cacheBytes(),
-                BASE.maxDeadLetters(),
-                BASE.groupTime(),
-                BASE.quietTime());
+        return RecordCopy.of(BASE).with("autoCreate", autoCreate).build();
     }
 
     public static QueueEngineSettings routing(int maxFanOut, NoMatch noMatch) {
-        return new QueueEngineSettings(
-                BASE.queue(),
-                BASE.maxBackoff(),
-                BASE.maxBytes(),
-                BASE.maxQueues(),
-                BASE.autoCreate(),
-                BASE.prefetch(),
-                maxFanOut,
-                noMatch,
-                BASE.cacheBytes(),
-                BASE.maxDeadLetters(),
-                BASE.groupTime(),
-                BASE.quietTime());
+        return RecordCopy.of(BASE).with("maxFanOut", maxFanOut).with("noMatch", noMatch).build();
     }
 
     public static QueueEngineSettings cache(long cacheBytes) {
-        return new QueueEngineSettings(
-                BASE.queue(),
-                BASE.maxBackoff(),
-                BASE.maxBytes(),
-                BASE.maxQueues(),
-                BASE.autoCreate(),
-                BASE.prefetch(),
-                BASE.maxFanOut(),
-                BASE.noMatch(),
-                cacheBytes,
-                BASE.maxDeadLetters(),
-                BASE.groupTime(),
-                BASE.quietTime());
+        return RecordCopy.of(BASE).with("cacheBytes", cacheBytes).build();
     }
 }

@@ -15,6 +15,7 @@ import io.mpreg.api.topic.PublishReceipt;
 import io.mpreg.api.topic.Subscription;
 import io.mpreg.api.topic.SubscriptionSpec;
 import io.mpreg.ejb.config.NodeConfiguration;
+import io.mpreg.engine.RecordCopy;
 import io.mpreg.engine.cluster.SimulatedGroup;
 import io.mpreg.engine.consensus.HeapDisk;
 import io.mpreg.engine.node.ClusterRepair;
@@ -94,20 +95,11 @@ final class RegistryLab implements AutoCloseable {
                         seed,
                         Path.of("unused"),
                         s ->
-                                new NodeSettings(
-                                        s.identity(),
-                                        s.data(),
-                                        s.memory(),
-                                        s.gate(),
-                                        s.router(),
-                                        s.rpc(),
-                                        s.pubSub(),
-                                        read.queue(),
-                                        s.journal(),
-                                        s.cache(),
-                                        read.monitor(),
-                                        s.session(),
-                                        read.cluster()));
+                                RecordCopy.of(s)
+                                        .with("queue", read.queue())
+                                        .with("monitor", read.monitor())
+                                        .with("cluster", read.cluster())
+                                        .build());
         log.addHandler(collector);
         log.setUseParentHandlers(false);
     }

@@ -3,6 +3,7 @@ package io.mpreg.engine.route;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.mpreg.api.NodeInfo;
+import io.mpreg.engine.RecordCopy;
 import io.mpreg.engine.time.VirtualTime;
 import io.mpreg.engine.topic.TopicName;
 import io.mpreg.engine.topic.TopicPattern;
@@ -68,8 +69,13 @@ class RoutingPropertyTest {
 
         private static RouterSettings endless() {
             RouterSettings d = RouterSettings.defaults();
-            return new RouterSettings(
-                    true, true, d.federationTimeout(), 10, Duration.ofDays(1), 100);
+            return RecordCopy.of(d)
+                    .with("topicRpc", true)
+                    .with("queueTopics", true)
+                    .with("maxHops", 10)
+                    .with("cacheTtl", Duration.ofDays(1))
+                    .with("cacheRoutes", 100)
+                    .build();
         }
 
         void step(boolean tellsOfRemovals) {

@@ -13,6 +13,7 @@ import io.mpreg.api.Priority;
 import io.mpreg.api.Registration;
 import io.mpreg.api.Ulid;
 import io.mpreg.api.route.Explanation;
+import io.mpreg.engine.RecordCopy;
 import io.mpreg.engine.time.VirtualTime;
 import io.mpreg.engine.topic.TopicName;
 import io.mpreg.engine.topic.TopicPattern;
@@ -120,13 +121,7 @@ class UnifiedRouterTest {
         UnifiedRouter plain =
                 new UnifiedRouter(
                         NODE,
-                        new RouterSettings(
-                                false,
-                                false,
-                                d.federationTimeout(),
-                                d.maxHops(),
-                                d.cacheTtl(),
-                                d.cacheRoutes()),
+                        RecordCopy.of(d).with("topicRpc", false).with("queueTopics", false).build(),
                         time);
         plain.add(TopicPattern.of("#"), StubInterest.here(InterestKind.QUEUE_BINDING, "q"));
         plain.add(TopicPattern.of("#"), StubInterest.here(InterestKind.PROVIDER, "p"));
@@ -185,7 +180,12 @@ class UnifiedRouterTest {
         UnifiedRouter small =
                 new UnifiedRouter(
                         NODE,
-                        new RouterSettings(true, true, d.federationTimeout(), 10, d.cacheTtl(), 10),
+                        RecordCopy.of(d)
+                                .with("topicRpc", true)
+                                .with("queueTopics", true)
+                                .with("maxHops", 10)
+                                .with("cacheRoutes", 10)
+                                .build(),
                         time);
         for (int i = 0; i < 1000; i++) {
             small.route(TopicName.of("t." + i), MessageKind.PUBSUB);

@@ -16,6 +16,7 @@ import io.mpreg.api.rpc.RpcClient;
 import io.mpreg.api.rpc.RpcContext;
 import io.mpreg.api.rpc.RpcRequest;
 import io.mpreg.api.rpc.RpcResult;
+import io.mpreg.engine.RecordCopy;
 import io.mpreg.engine.rpc.spi.RpcSettings;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -241,21 +242,16 @@ class OutcomeTest {
         RpcFixture small =
                 new RpcFixture(
                         1,
-                        new RpcSettings(
-                                1,
-                                1,
-                                1,
-                                d.requestTimeout(),
-                                d.commandTimeout(),
-                                1,
-                                1,
-                                0,
-                                0,
-                                d.keyTime(),
-                                d.progressInterval(),
-                                0,
-                                d.eventTimeout(),
-                                d.durable()));
+                        RecordCopy.of(d)
+                                .with("maxParallel", 1)
+                                .with("maxCommands", 1)
+                                .with("maxRequests", 1)
+                                .with("maxAttempts", 1)
+                                .with("concurrency", 1)
+                                .with("maxWaiting", 0)
+                                .with("keyWindow", 0)
+                                .with("maxEventWaits", 0)
+                                .build());
         small.client.register(FunctionSpec.named("slow"), this::pending);
         small.start(RpcRequest.of(Command.of("a", "slow")));
         MpregException error =
@@ -270,21 +266,16 @@ class OutcomeTest {
         RpcFixture small =
                 new RpcFixture(
                         1,
-                        new RpcSettings(
-                                10,
-                                10,
-                                10,
-                                d.requestTimeout(),
-                                d.commandTimeout(),
-                                3,
-                                1,
-                                1,
-                                10,
-                                d.keyTime(),
-                                d.progressInterval(),
-                                0,
-                                d.eventTimeout(),
-                                d.durable()));
+                        RecordCopy.of(d)
+                                .with("maxParallel", 10)
+                                .with("maxCommands", 10)
+                                .with("maxRequests", 10)
+                                .with("maxAttempts", 3)
+                                .with("concurrency", 1)
+                                .with("maxWaiting", 1)
+                                .with("keyWindow", 10)
+                                .with("maxEventWaits", 0)
+                                .build());
         small.client.register(FunctionSpec.named("slow"), this::pending);
         CompletableFuture<RpcResult> result =
                 small.start(

@@ -9,6 +9,7 @@ import io.mpreg.api.rpc.FunctionSpec;
 import io.mpreg.api.rpc.LevelResult;
 import io.mpreg.api.rpc.RpcRequest;
 import io.mpreg.api.rpc.RpcResult;
+import io.mpreg.engine.RecordCopy;
 import io.mpreg.engine.rpc.spi.RpcSettings;
 import java.time.Duration;
 import java.util.List;
@@ -22,21 +23,7 @@ class RandomGraphTest {
 
     private static RpcSettings parallel(int max) {
         RpcSettings d = RpcSettings.defaults();
-        return new RpcSettings(
-                max,
-                d.maxCommands(),
-                d.maxRequests(),
-                d.requestTimeout(),
-                d.commandTimeout(),
-                d.maxAttempts(),
-                d.concurrency(),
-                d.maxWaiting(),
-                d.keyWindow(),
-                d.keyTime(),
-                d.progressInterval(),
-                d.maxEventWaits(),
-                d.eventTimeout(),
-                d.durable());
+        return RecordCopy.of(d).with("maxParallel", max).build();
     }
 
     @Test

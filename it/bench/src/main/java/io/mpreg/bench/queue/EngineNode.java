@@ -12,6 +12,7 @@ import io.mpreg.engine.time.Clock;
 import io.mpreg.engine.time.Platform;
 import io.mpreg.engine.time.ThreadTimers;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
@@ -45,7 +46,8 @@ public final class EngineNode implements AutoCloseable {
                                 preset.cache(),
                                 monitor,
                                 preset.session(),
-                                ClusterSettings.defaults()),
+                                ClusterSettings.defaults(),
+                                Optional.empty()),
                         new Platform(Clock.system(), timers, workers, EngineNode::thread));
     }
 

@@ -41,52 +41,6 @@ public record CacheSettings(
         RegionSpec.Policy policy,
         RegionSpec.Conflict conflict) {
 
-    /** Creates settings without event rules or triggers, and with default coordination. */
-    public CacheSettings(
-            int maxRegions,
-            long maxEntries,
-            long maxBytes,
-            Optional<Duration> timeToLive,
-            Duration loadTimeout,
-            Set<CacheEvent> events) {
-        this(
-                maxRegions,
-                maxEntries,
-                maxBytes,
-                timeToLive,
-                loadTimeout,
-                events,
-                List.of(),
-                List.of(),
-                CoordinationSettings.defaults());
-    }
-
-    /** Creates settings with the built-in mode, policy and conflict rule. */
-    public CacheSettings(
-            int maxRegions,
-            long maxEntries,
-            long maxBytes,
-            Optional<Duration> timeToLive,
-            Duration loadTimeout,
-            Set<CacheEvent> events,
-            List<EventRule> rules,
-            List<InvalidationTrigger> triggers,
-            CoordinationSettings coordination) {
-        this(
-                maxRegions,
-                maxEntries,
-                maxBytes,
-                timeToLive,
-                loadTimeout,
-                events,
-                rules,
-                triggers,
-                coordination,
-                RegionSpec.defaults().mode(),
-                RegionSpec.defaults().policy(),
-                RegionSpec.defaults().conflict());
-    }
-
     public CacheSettings {
         positive("maxRegions", maxRegions);
         positive("maxEntries", maxEntries);
@@ -107,7 +61,13 @@ public record CacheSettings(
                 64L << 20,
                 Optional.empty(),
                 Duration.ofSeconds(30),
-                EnumSet.complementOf(EnumSet.of(CacheEvent.HIT, CacheEvent.MISS)));
+                EnumSet.complementOf(EnumSet.of(CacheEvent.HIT, CacheEvent.MISS)),
+                List.of(),
+                List.of(),
+                CoordinationSettings.defaults(),
+                RegionSpec.defaults().mode(),
+                RegionSpec.defaults().policy(),
+                RegionSpec.defaults().conflict());
     }
 
     /** Fills in the mode, policy and conflict rule that a caller has not chosen. */

@@ -2,6 +2,7 @@ package io.mpreg.engine.journal.spi;
 
 import java.time.Duration;
 import java.util.Objects;
+import java.util.function.Consumer;
 
 /**
  * The sizes and limits of a journal.
@@ -75,47 +76,31 @@ public record JournalSettings(
 
     /** Returns a copy with another segment size and total size. */
     public JournalSettings sizes(int segment, long most) {
-        return new JournalSettings(
-                segment,
-                most,
-                spareSegments,
-                bufferBytes,
-                pendingBytes,
-                pendingRecords,
-                appendWait,
-                liveShare,
-                compactFrom,
-                spin);
+        return with(
+                next -> {
+                    next.segmentBytes = segment;
+                    next.maxBytes = most;
+                });
     }
 
     /** Returns a copy with other limits for pending writes. */
     public JournalSettings pending(long bytes, int records, Duration wait) {
-        return new JournalSettings(
-                segmentBytes,
-                maxBytes,
-                spareSegments,
-                (int) Math.min(bufferBytes, bytes),
-                bytes,
-                records,
-                wait,
-                liveShare,
-                compactFrom,
-                spin);
+        return with(
+                next -> {
+                    next.bufferBytes = (int) Math.min(bufferBytes, bytes);
+                    next.pendingBytes = bytes;
+                    next.pendingRecords = records;
+                    next.appendWait = wait;
+                });
     }
 
     /** Returns a copy with other compaction thresholds. */
     public JournalSettings compaction(double share, int from) {
-        return new JournalSettings(
-                segmentBytes,
-                maxBytes,
-                spareSegments,
-                bufferBytes,
-                pendingBytes,
-                pendingRecords,
-                appendWait,
-                share,
-                from,
-                spin);
+        return with(
+                next -> {
+                    next.liveShare = share;
+                    next.compactFrom = from;
+                });
     }
 
     /** Returns the maximum size of a record's header and body together. */
@@ -128,5 +113,33 @@ public record JournalSettings(
             throw new IllegalArgumentException(
                     name + " must be " + least + " to " + most + ", was " + value);
         }
+    }
+
+    private JournalSettings with(Consumer<Draft> change) {
+        Draft next = new Draft();
+        change.accept(next);
+        return new JournalSettings(
+                next.segmentBytes,
+                next.maxBytes,
+                spareSegments,
+                next.bufferBytes,
+                next.pendingBytes,
+                next.pendingRecords,
+                next.appendWait,
+                next.liveShare,
+                next.compactFrom,
+                spin);
+    }
+
+    /** A mutable copy of the components that the copy methods change. */
+    private final class Draft {
+        int segmentBytes = segmentBytes();
+        long maxBytes = maxBytes();
+        int bufferBytes = bufferBytes();
+        long pendingBytes = pendingBytes();
+        int pendingRecords = pendingRecords();
+        Duration appendWait = appendWait();
+        double liveShare = liveShare();
+        int compactFrom = compactFrom();
     }
 }

@@ -4,6 +4,7 @@ import io.mpreg.api.queue.Durability;
 import io.mpreg.api.topic.SlowConsumerPolicy;
 import java.time.Duration;
 import java.util.Objects;
+import java.util.function.Consumer;
 
 /**
  * The limits of pub/sub.
@@ -43,8 +44,6 @@ public record PubSubSettings(
         Duration dedupeWindow,
         SlowConsumerPolicy onSlow) {
 
-    private static final Duration WINDOW = Duration.ofMinutes(5);
-
     public PubSubSettings {
         atLeast("maxSubscriptions", maxSubscriptions, 1);
         atLeast("maxPatterns", maxPatterns, 1);
@@ -63,76 +62,6 @@ public record PubSubSettings(
         notNegative("dedupeWindow", dedupeWindow);
     }
 
-    /** Creates settings with the default policy for slow subscribers. */
-    public PubSubSettings(
-            int maxSubscriptions,
-            int maxPatterns,
-            int buffer,
-            long bufferBytes,
-            Duration blockTime,
-            Duration backlogTime,
-            int backlogMessages,
-            long backlogBytes,
-            int durableMessages,
-            long durableBytes,
-            Duration durableTime,
-            Durability durability,
-            int dropLedger,
-            Duration quietTime,
-            Duration dedupeWindow) {
-        this(
-                maxSubscriptions,
-                maxPatterns,
-                buffer,
-                bufferBytes,
-                blockTime,
-                backlogTime,
-                backlogMessages,
-                backlogBytes,
-                durableMessages,
-                durableBytes,
-                durableTime,
-                durability,
-                dropLedger,
-                quietTime,
-                dedupeWindow,
-                SlowConsumerPolicy.DROP_OLDEST);
-    }
-
-    /** Creates settings with the default deduplication window. */
-    public PubSubSettings(
-            int maxSubscriptions,
-            int maxPatterns,
-            int buffer,
-            long bufferBytes,
-            Duration blockTime,
-            Duration backlogTime,
-            int backlogMessages,
-            long backlogBytes,
-            int durableMessages,
-            long durableBytes,
-            Duration durableTime,
-            Durability durability,
-            int dropLedger,
-            Duration quietTime) {
-        this(
-                maxSubscriptions,
-                maxPatterns,
-                buffer,
-                bufferBytes,
-                blockTime,
-                backlogTime,
-                backlogMessages,
-                backlogBytes,
-                durableMessages,
-                durableBytes,
-                durableTime,
-                durability,
-                dropLedger,
-                quietTime,
-                WINDOW);
-    }
-
     /** Returns the settings of a node without configuration. */
     public static PubSubSettings defaults() {
         return new PubSubSettings(
@@ -149,23 +78,24 @@ public record PubSubSettings(
                 Duration.ofHours(24),
                 Durability.OS,
                 256,
-                Duration.ofSeconds(30));
+                Duration.ofSeconds(30),
+                Duration.ofMinutes(5),
+                SlowConsumerPolicy.DROP_OLDEST);
     }
 
     /** Returns a copy with another buffer capacity in messages. */
     public PubSubSettings buffer(int messages) {
-        Draft draft = new Draft(this);
-        draft.buffer = messages;
-        return draft.build();
+        return with(next -> next.buffer = messages);
     }
 
     /** Returns a copy with other backlog limits. */
     public PubSubSettings backlog(Duration time, int messages, long bytes) {
-        Draft draft = new Draft(this);
-        draft.backlogTime = time;
-        draft.backlogMessages = messages;
-        draft.backlogBytes = bytes;
-        return draft.build();
+        return with(
+                next -> {
+                    next.backlogTime = time;
+                    next.backlogMessages = messages;
+                    next.backlogBytes = bytes;
+                });
     }
 
     private static void atLeast(String name, long value, long least) {
@@ -182,62 +112,33 @@ public record PubSubSettings(
         }
     }
 
-    /** A mutable copy, so that each method names only the components that it changes. */
-    private static final class Draft {
-        int maxSubscriptions;
-        int maxPatterns;
-        int buffer;
-        long bufferBytes;
-        Duration blockTime;
-        Duration backlogTime;
-        int backlogMessages;
-        long backlogBytes;
-        int durableMessages;
-        long durableBytes;
-        Duration durableTime;
-        Durability durability;
-        int dropLedger;
-        Duration quietTime;
-        Duration dedupeWindow;
-        SlowConsumerPolicy onSlow;
+    private PubSubSettings with(Consumer<Draft> change) {
+        Draft next = new Draft();
+        change.accept(next);
+        return new PubSubSettings(
+                maxSubscriptions,
+                maxPatterns,
+                next.buffer,
+                bufferBytes,
+                blockTime,
+                next.backlogTime,
+                next.backlogMessages,
+                next.backlogBytes,
+                durableMessages,
+                durableBytes,
+                durableTime,
+                durability,
+                dropLedger,
+                quietTime,
+                dedupeWindow,
+                onSlow);
+    }
 
-        Draft(PubSubSettings from) {
-            maxSubscriptions = from.maxSubscriptions;
-            maxPatterns = from.maxPatterns;
-            buffer = from.buffer;
-            bufferBytes = from.bufferBytes;
-            blockTime = from.blockTime;
-            backlogTime = from.backlogTime;
-            backlogMessages = from.backlogMessages;
-            backlogBytes = from.backlogBytes;
-            durableMessages = from.durableMessages;
-            durableBytes = from.durableBytes;
-            durableTime = from.durableTime;
-            durability = from.durability;
-            dropLedger = from.dropLedger;
-            quietTime = from.quietTime;
-            dedupeWindow = from.dedupeWindow;
-            onSlow = from.onSlow;
-        }
-
-        PubSubSettings build() {
-            return new PubSubSettings(
-                    maxSubscriptions,
-                    maxPatterns,
-                    buffer,
-                    bufferBytes,
-                    blockTime,
-                    backlogTime,
-                    backlogMessages,
-                    backlogBytes,
-                    durableMessages,
-                    durableBytes,
-                    durableTime,
-                    durability,
-                    dropLedger,
-                    quietTime,
-                    dedupeWindow,
-                    onSlow);
-        }
+    /** A mutable copy of the components that the copy methods change. */
+    private final class Draft {
+        int buffer = buffer();
+        Duration backlogTime = backlogTime();
+        int backlogMessages = backlogMessages();
+        long backlogBytes = backlogBytes();
     }
 }

@@ -64,69 +64,6 @@ public record QueueEngineSettings(
         atLeast("maxDeadLetters", maxDeadLetters, 1);
     }
 
-    /** Creates settings that replicate no queue by default. */
-    public QueueEngineSettings(
-            QueueSettings queue,
-            Duration maxBackoff,
-            long maxBytes,
-            int maxQueues,
-            boolean autoCreate,
-            int prefetch,
-            int maxFanOut,
-            NoMatch noMatch,
-            long cacheBytes,
-            int maxDeadLetters,
-            Duration groupTime,
-            Duration quietTime) {
-        this(
-                queue,
-                maxBackoff,
-                maxBytes,
-                maxQueues,
-                autoCreate,
-                prefetch,
-                maxFanOut,
-                noMatch,
-                cacheBytes,
-                maxDeadLetters,
-                groupTime,
-                quietTime,
-                ReplicaSettings.PRESET);
-    }
-
-    /** Creates settings with the presets for owners and sends. */
-    public QueueEngineSettings(
-            QueueSettings queue,
-            Duration maxBackoff,
-            long maxBytes,
-            int maxQueues,
-            boolean autoCreate,
-            int prefetch,
-            int maxFanOut,
-            NoMatch noMatch,
-            long cacheBytes,
-            int maxDeadLetters,
-            Duration groupTime,
-            Duration quietTime,
-            ReplicaSettings replication) {
-        this(
-                queue,
-                maxBackoff,
-                maxBytes,
-                maxQueues,
-                autoCreate,
-                prefetch,
-                maxFanOut,
-                noMatch,
-                cacheBytes,
-                maxDeadLetters,
-                groupTime,
-                quietTime,
-                replication,
-                OwnerSettings.PRESET,
-                SendDefaults.PRESET);
-    }
-
     /** Returns the settings of a node without configuration. */
     public static QueueEngineSettings defaults() {
         return new QueueEngineSettings(
@@ -152,7 +89,10 @@ public record QueueEngineSettings(
                 16L << 20,
                 10_000,
                 Duration.ofHours(24),
-                Duration.ofSeconds(30));
+                Duration.ofSeconds(30),
+                ReplicaSettings.PRESET,
+                OwnerSettings.PRESET,
+                SendDefaults.PRESET);
     }
 
     private static void atLeast(String name, long value, long least) {

@@ -59,40 +59,6 @@ public record RpcSettings(
         Objects.requireNonNull(durable, "durable");
     }
 
-    /** Creates settings with the default trigger buffer. */
-    public RpcSettings(
-            int maxParallel,
-            int maxCommands,
-            int maxRequests,
-            Duration requestTimeout,
-            Duration commandTimeout,
-            int maxAttempts,
-            int concurrency,
-            int maxWaiting,
-            int keyWindow,
-            Duration keyTime,
-            Duration progressInterval,
-            int maxEventWaits,
-            Duration eventTimeout,
-            DurableSettings durable) {
-        this(
-                maxParallel,
-                maxCommands,
-                maxRequests,
-                requestTimeout,
-                commandTimeout,
-                maxAttempts,
-                concurrency,
-                maxWaiting,
-                keyWindow,
-                keyTime,
-                progressInterval,
-                maxEventWaits,
-                eventTimeout,
-                durable,
-                100_000);
-    }
-
     public static RpcSettings defaults() {
         return new RpcSettings(
                 256,
@@ -108,7 +74,8 @@ public record RpcSettings(
                 Duration.ofSeconds(1),
                 1000,
                 Duration.ofSeconds(30),
-                DurableSettings.defaults());
+                DurableSettings.defaults(),
+                100_000);
     }
 
     /** Returns the effective timeout of a request. */

@@ -21,6 +21,7 @@ import io.mpreg.api.rpc.RpcRequest;
 import io.mpreg.api.rpc.RpcResult;
 import io.mpreg.api.topic.GroupChoice;
 import io.mpreg.api.topic.SubscriptionSpec;
+import io.mpreg.engine.RecordCopy;
 import io.mpreg.engine.cache.spi.CacheSettings;
 import io.mpreg.engine.cache.spi.Invalidation;
 import io.mpreg.engine.cache.spi.InvalidationTrigger;
@@ -153,31 +154,8 @@ class ClusterReceiversTest extends ThreeNodes {
                                         new InvalidationTrigger(
                                                 TopicPattern.of(on), "r", Invalidation.key("k")))
                         .toList();
-        CacheSettings cache =
-                new CacheSettings(
-                        was.maxRegions(),
-                        was.maxEntries(),
-                        was.maxBytes(),
-                        was.timeToLive(),
-                        was.loadTimeout(),
-                        was.events(),
-                        was.rules(),
-                        rules,
-                        was.coordination());
-        return new NodeSettings(
-                all.identity(),
-                all.data(),
-                all.memory(),
-                all.gate(),
-                all.router(),
-                all.rpc(),
-                all.pubSub(),
-                all.queue(),
-                all.journal(),
-                cache,
-                all.monitor(),
-                all.session(),
-                all.cluster());
+        CacheSettings cache = RecordCopy.of(was).with("triggers", rules).build();
+        return RecordCopy.of(all).with("cache", cache).build();
     }
 
     @Test

@@ -15,6 +15,7 @@ import io.mpreg.api.queue.SendReceipt;
 import io.mpreg.api.queue.SendStrategy;
 import io.mpreg.concurrent.Futures;
 import io.mpreg.ejb.config.NodeConfiguration;
+import io.mpreg.engine.RecordCopy;
 import io.mpreg.engine.cluster.SimulatedGroup;
 import io.mpreg.engine.consensus.HeapDisk;
 import io.mpreg.engine.node.SimulatedNodes;
@@ -56,20 +57,12 @@ public class OwnerLab implements AutoCloseable {
                         seed,
                         Path.of("unused"),
                         s ->
-                                new NodeSettings(
-                                        s.identity(),
-                                        s.data(),
-                                        s.memory(),
-                                        read.gate(),
-                                        s.router(),
-                                        s.rpc(),
-                                        s.pubSub(),
-                                        read.queue(),
-                                        s.journal(),
-                                        s.cache(),
-                                        read.monitor(),
-                                        s.session(),
-                                        read.cluster()));
+                                RecordCopy.of(s)
+                                        .with("gate", read.gate())
+                                        .with("queue", read.queue())
+                                        .with("monitor", read.monitor())
+                                        .with("cluster", read.cluster())
+                                        .build());
         IDS.forEach(this::launch);
         pass(100);
         nodes.settle();
