@@ -3,6 +3,7 @@ package io.mpreg.api;
 import io.mpreg.api.monitor.TraceContext;
 import io.mpreg.api.spi.TraceScope;
 import io.mpreg.wire.rpc.CallScope;
+import io.mpreg.wire.trace.ThreadScope;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -26,12 +27,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Correlation {
 
-    /*
-     * A one-element array, so that reading and replacing the id take one thread-local look-up.
-     */
-    private static final ThreadLocal<@Nullable Object[]> CURRENT =
-            ThreadLocal.withInitial(() -> new Object[1]);
-
     private static final int MAX_LENGTH = 256;
 
     private Correlation() {}
@@ -46,7 +41,7 @@ public final class Correlation {
 
     /** Returns the correlation id of the calling thread, if it has one. */
     public static Optional<String> current() {
-        return Optional.ofNullable(text(CURRENT.get()[0]));
+        return Optional.ofNullable(text(ThreadScope.current()));
     }
 
     /** Runs an action under a correlation id. */
@@ -78,10 +73,7 @@ public final class Correlation {
      * @return the previous value, to be passed to {@link #leave}
      */
     public static @Nullable Object enter(@Nullable Object correlationId) {
-        @Nullable Object[] current = CURRENT.get();
-        Object before = current[0];
-        current[0] = correlationId;
-        return correlationId instanceof TraceScope scope ? scope.activate(before) : before;
+        return ThreadScope.enter(correlationId);
     }
 
     /**
@@ -90,12 +82,12 @@ public final class Correlation {
      * @since 0.1
      */
     public static @Nullable Object capture() {
-        return CURRENT.get()[0];
+        return ThreadScope.current();
     }
 
     private static @Nullable Object inCurrentTrace(String correlationId) {
         Objects.requireNonNull(correlationId, "correlationId");
-        return capture() instanceof TraceScope scope
+        return capture() instanceof ThreadScope.Traced scope
                 ? TraceScope.of(correlationId, TraceScope.current(scope))
                 : correlationId;
     }
@@ -107,15 +99,12 @@ public final class Correlation {
      * @return the previous id, to be passed to {@link #leave} after the series
      */
     public static @Nullable Object enterBatch() {
-        Object before = CURRENT.get()[0];
-        // A store into a new array skips the memory fence of the garbage collector's write barrier.
-        CURRENT.set(new Object[1]);
-        return before;
+        return ThreadScope.enterBatch();
     }
 
     /** Restores the value that {@link #enter} returned. */
     public static void leave(@Nullable Object before) {
-        CURRENT.get()[0] = TraceScope.deactivate(before);
+        ThreadScope.leave(before);
     }
 
     /**
@@ -123,14 +112,14 @@ public final class Correlation {
      * have their own.
      */
     public static Headers onto(Headers given) {
-        Object id = CURRENT.get()[0];
+        Object id = ThreadScope.current();
         TraceContext trace = TraceScope.current(id);
         Headers headers =
                 trace == null || given.values().containsKey(Headers.TRACE_PARENT)
                         ? given
                         : trace.onto(given);
         return withId(
-                TraceScope.withoutTrace(id) instanceof CallScope call
+                ThreadScope.withoutTrace(id) instanceof CallScope call
                         ? CallScope.inherit(call.headers(), headers)
                         : headers,
                 id);

@@ -13,6 +13,8 @@ import static com.tngtech.archunit.library.Architectures.layeredArchitecture;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.tngtech.archunit.core.domain.Dependency;
+import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaPackage;
 import com.tngtech.archunit.core.importer.ImportOption.DoNotIncludeTests;
@@ -27,6 +29,10 @@ import io.mpreg.client.RemoteOptions;
 import java.io.ObjectInputStream;
 import java.io.ObjectOutputStream;
 import java.time.Instant;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
 import java.util.Timer;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ThreadPoolExecutor;
@@ -261,5 +267,38 @@ class ApiRulesTest {
                                 assertThat(p.isAnnotatedWith(NullMarked.class))
                                         .as("package %s is @NullMarked", p.getName())
                                         .isTrue());
+    }
+
+    /** Packages such as {@code api} and {@code wire} use each other, but their files do not. */
+    @ArchTest
+    static void noCircleOfFilesCrossesAPackage(JavaClasses all) {
+        Map<JavaClass, Set<JavaClass>> uses = new HashMap<>();
+        for (JavaClass type : all) {
+            for (Dependency dependency : type.getDirectDependenciesFromSelf()) {
+                uses.computeIfAbsent(file(type), key -> new HashSet<>())
+                        .add(file(dependency.getTargetClass().getBaseComponentType()));
+            }
+        }
+        uses.forEach(
+                (file, used) -> {
+                    Set<JavaClass> reached = new HashSet<>();
+                    used.stream()
+                            .filter(other -> !other.getPackageName().equals(file.getPackageName()))
+                            .forEach(other -> reach(other, uses, reached));
+                    assertThat(reached.contains(file))
+                            .as("%s is part of a circle through another package", file.getName())
+                            .isFalse();
+                });
+    }
+
+    private static JavaClass file(JavaClass type) {
+        return type.getEnclosingClass().map(ApiRulesTest::file).orElse(type);
+    }
+
+    private static void reach(
+            JavaClass file, Map<JavaClass, Set<JavaClass>> uses, Set<JavaClass> reached) {
+        if (reached.add(file)) {
+            uses.getOrDefault(file, Set.of()).forEach(next -> reach(next, uses, reached));
+        }
     }
 }

@@ -1,9 +1,9 @@
 package io.mpreg.api.monitor;
 
-import io.mpreg.api.Correlation;
 import io.mpreg.api.Headers;
 import io.mpreg.api.MpregRequestException;
-import io.mpreg.api.spi.TraceScope;
+import io.mpreg.wire.trace.ThreadScope;
+import io.mpreg.wire.trace.Trace;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -29,7 +29,7 @@ import java.util.stream.Stream;
  *     until it fits
  * @since 0.1
  */
-public record TraceContext(String traceparent, String tracestate) {
+public record TraceContext(String traceparent, String tracestate) implements Trace {
 
     /** The header with the vendors' part of a context. */
     public static final String TRACE_STATE = "tracestate";
@@ -88,16 +88,17 @@ public record TraceContext(String traceparent, String tracestate) {
 
     /** Returns the context of the calling thread, if it has one. */
     public static Optional<TraceContext> current() {
-        return Optional.ofNullable(TraceScope.current(Correlation.capture()));
+        return Optional.ofNullable(
+                (TraceContext) ThreadScope.trace(ThreadScope.current(), TraceContext::new));
     }
 
     /** Runs an action in this context. */
     public void run(Runnable action) {
-        Object before = Correlation.enter(TraceScope.of(Correlation.capture(), this));
+        Object before = ThreadScope.enter(new ThreadScope.Traced(ThreadScope.current(), this));
         try {
             action.run();
         } finally {
-            Correlation.leave(before);
+            ThreadScope.leave(before);
         }
     }
 

@@ -10,8 +10,12 @@ import io.mpreg.api.queue.SendReceipt;
 import io.mpreg.api.queue.SendStrategy;
 import io.mpreg.api.topic.Publication;
 import io.mpreg.api.topic.PublishReceipt;
-import io.mpreg.wire.transaction.DeferredForm;
+import io.mpreg.wire.Fields;
+import io.mpreg.wire.transaction.DeferredFormat;
+import io.mpreg.wire.transaction.DeferredMessages;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -57,9 +61,48 @@ public sealed interface DeferredOperation {
     /** Returns the topic, queue or region, or the request id of a call. */
     String target();
 
+    /** Returns the encoded value or request; JSON null for an invalidation. */
+    Payload payload();
+
+    /** Returns a new map with all but the payload, as the protocol and the stored form have it. */
+    Map<String, Object> fields();
+
+    /**
+     * Creates an operation from its {@link #fields} and its payload.
+     *
+     * @throws MpregRequestException if a field is missing or invalid
+     */
+    static DeferredOperation of(Map<?, ?> object, Payload payload) {
+        Fields fields = new Fields(object, Fields.Source.CLIENT);
+        Ulid id = fields.ulid("operation");
+        String target = fields.text("target");
+        Kind kind =
+                fields.choice("kind", Kind.class)
+                        .orElseThrow(() -> MpregRequestException.field("kind", "it is missing"));
+        return switch (kind) {
+            case PUBLISH -> new Publish(id, DeferredMessages.publication(target, fields, payload));
+            case SEND -> new Send(id, target, DeferredMessages.message(fields, payload));
+            case SEND_VIA ->
+                    new SendVia(
+                            id,
+                            target,
+                            DeferredMessages.message(fields, payload),
+                            fields.choice("strategy", SendStrategy.class, SendStrategy.FANOUT_ALL),
+                            fields.has("strategy"));
+            case INVALIDATE ->
+                    new Invalidate(
+                            id,
+                            target,
+                            fields.choice("scope", Scope.class, Scope.KEY),
+                            fields.text("selector", ""),
+                            fields.optionalText("correlationId"));
+            case CALL -> new Call(id, target, payload);
+        };
+    }
+
     /** Returns the stored form, which all later versions can read. */
     default byte[] toBytes() {
-        return DeferredForm.encode(this);
+        return DeferredFormat.write(fields(), payload());
     }
 
     /**
@@ -68,14 +111,23 @@ public sealed interface DeferredOperation {
      * @throws io.mpreg.api.MpregRequestException if the bytes are damaged or from a later version
      */
     static DeferredOperation fromBytes(byte[] bytes) {
-        return DeferredForm.decode(bytes);
+        return DeferredFormat.read(bytes, DeferredOperation::of);
     }
 
-    private static void requireEncoded(@Nullable Object payload) {
-        if (!(payload instanceof Payload)) {
+    private static Map<String, Object> commonFields(DeferredOperation operation) {
+        Map<String, Object> fields = new LinkedHashMap<>();
+        fields.put("operation", operation.id().toString());
+        fields.put("kind", operation.kind().name());
+        fields.put("target", operation.target());
+        return fields;
+    }
+
+    private static Payload requireEncoded(@Nullable Object payload) {
+        if (!(payload instanceof Payload encoded)) {
             throw MpregRequestException.field(
                     "payload", "it is not encoded; create the operation with DeferredOperations");
         }
+        return encoded;
     }
 
     private static QueueMessage identified(Ulid id, QueueMessage message) {
@@ -107,6 +159,16 @@ public sealed interface DeferredOperation {
             return publication.topic();
         }
 
+        @Override
+        public Payload payload() {
+            return requireEncoded(publication.payload());
+        }
+
+        @Override
+        public Map<String, Object> fields() {
+            return DeferredMessages.describe(id, publication, commonFields(this));
+        }
+
         /** Returns a receipt that awaits the commit, and so names no receivers. */
         public PublishReceipt receipt() {
             return new PublishReceipt(
@@ -136,6 +198,16 @@ public sealed interface DeferredOperation {
         @Override
         public String target() {
             return queue;
+        }
+
+        @Override
+        public Payload payload() {
+            return requireEncoded(message.payload());
+        }
+
+        @Override
+        public Map<String, Object> fields() {
+            return DeferredMessages.describe(id, message, commonFields(this));
         }
 
         /** Returns a receipt that awaits the commit. */
@@ -179,6 +251,20 @@ public sealed interface DeferredOperation {
             return topic;
         }
 
+        @Override
+        public Payload payload() {
+            return requireEncoded(message.payload());
+        }
+
+        @Override
+        public Map<String, Object> fields() {
+            Map<String, Object> fields = commonFields(this);
+            if (strategySet) {
+                fields.put("strategy", strategy.name());
+            }
+            return DeferredMessages.describe(id, message, fields);
+        }
+
         /** Returns a receipt that awaits the commit, and so names no queues. */
         public RoutedReceipt receipt() {
             return new RoutedReceipt(
@@ -216,6 +302,20 @@ public sealed interface DeferredOperation {
         public String target() {
             return region;
         }
+
+        @Override
+        public Payload payload() {
+            return Payload.NULL;
+        }
+
+        @Override
+        public Map<String, Object> fields() {
+            Map<String, Object> fields = commonFields(this);
+            fields.put("scope", scope.name());
+            fields.put("selector", selector);
+            correlationId.ifPresent(value -> fields.put("correlationId", value));
+            return fields;
+        }
     }
 
     /**
@@ -239,6 +339,16 @@ public sealed interface DeferredOperation {
         @Override
         public String target() {
             return requestId;
+        }
+
+        @Override
+        public Payload payload() {
+            return request;
+        }
+
+        @Override
+        public Map<String, Object> fields() {
+            return commonFields(this);
         }
     }
 }

@@ -22,6 +22,7 @@ import io.mpreg.wire.Fields;
 import io.mpreg.wire.Millis;
 import io.mpreg.wire.rpc.CallDenial;
 import io.mpreg.wire.text.LogText;
+import io.mpreg.wire.trace.ThreadScope;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -267,7 +268,7 @@ final class RemoteSubscription<T> implements Subscription, Restorable {
                     "the listener of subscription '" + id + "' failed on " + message.topic(),
                     LogText.of(e));
         } finally {
-            TraceScope.deactivate(before);
+            ThreadScope.restoreSpan(before);
         }
     }
 

@@ -21,7 +21,6 @@ import io.mpreg.engine.gate.RoleNames;
 import io.mpreg.engine.gate.Subject;
 import io.mpreg.engine.metric.Metric;
 import io.mpreg.engine.node.SimulatedFederation;
-import io.mpreg.engine.system.NodeSettings;
 import io.mpreg.engine.topic.TopicPattern;
 import java.net.URI;
 import java.util.HashMap;

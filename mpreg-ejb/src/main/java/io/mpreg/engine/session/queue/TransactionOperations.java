@@ -13,7 +13,6 @@ import io.mpreg.engine.session.core.RequestFields;
 import io.mpreg.engine.session.core.SessionCore;
 import io.mpreg.engine.session.core.WireValues;
 import io.mpreg.engine.transport.SizeEstimate;
-import io.mpreg.wire.Fields;
 import io.mpreg.wire.transaction.DeferredForm;
 import java.util.ArrayList;
 import java.util.List;
@@ -69,7 +68,7 @@ public final class TransactionOperations {
     private static DeferredOperation operation(RequestFields fields) {
         Payload payload = fields.payload("payload");
         try {
-            return DeferredForm.read(new Fields(fields.values(), Fields.Source.CLIENT), payload);
+            return DeferredOperation.of(fields.values(), payload);
         } catch (MpregRequestException e) {
             throw fields.invalid(
                     String.valueOf(e.details().get("field")),

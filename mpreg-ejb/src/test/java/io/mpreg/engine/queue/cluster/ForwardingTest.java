@@ -26,7 +26,6 @@ import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.queue.spi.client.NodeQueueClient;
 import io.mpreg.engine.queue.spi.client.QueuePage;
-import io.mpreg.wire.transaction.DeferredForm;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -254,7 +253,7 @@ class ForwardingTest {
             other.nodes
                     .client("b")
                     .transactions()
-                    .deliver(List.of(DeferredForm.decode(DeferredForm.encode(row))));
+                    .deliver(List.of(DeferredOperation.fromBytes(row.toBytes())));
             other.pass(50);
             assertThat(Stream.concat(one.stream(), two.stream()))
                     .containsExactlyInAnyOrder(1, 1, 2, 3, 4, 4);

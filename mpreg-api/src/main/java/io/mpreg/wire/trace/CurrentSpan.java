@@ -1,12 +1,12 @@
-package io.mpreg.api.spi;
+package io.mpreg.wire.trace;
 
-import io.mpreg.api.monitor.TraceContext;
 import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodHandles;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiConsumer;
+import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -80,10 +80,10 @@ final class CurrentSpan {
     }
 
     /** Returns the context of the current span; null if there is none. */
-    static @Nullable TraceContext context() {
+    static @Nullable Trace context(BiFunction<String, String, Trace> ofSpan) {
         try {
             return API != null && HAS_SPAN != null && (boolean) HAS_SPAN.invokeExact()
-                    ? API.read()
+                    ? API.read(ofSpan)
                     : null;
         } catch (Throwable e) {
             failed(e);
@@ -95,7 +95,7 @@ final class CurrentSpan {
      * Makes a context current, and returns the argument for {@link #restore}; null if nothing has
      * changed.
      */
-    static @Nullable AutoCloseable set(TraceContext trace) {
+    static @Nullable AutoCloseable set(Trace trace) {
         return API == null ? null : API.write(trace);
     }
 
@@ -107,13 +107,14 @@ final class CurrentSpan {
         }
     }
 
-    private TraceContext read() throws ReflectiveOperationException {
+    private Trace read(BiFunction<String, String, Trace> ofSpan)
+            throws ReflectiveOperationException {
         Object context = spanContext.invoke(current.invoke(null));
 
         List<String> state = new ArrayList<>();
         BiConsumer<String, String> entries = (key, value) -> state.add(key + "=" + value);
         forEach.invoke(traceState.invoke(context), entries);
-        return new TraceContext(
+        return ofSpan.apply(
                 "00-"
                         + traceId.invoke(context)
                         + "-"
@@ -122,7 +123,7 @@ final class CurrentSpan {
                 String.join(",", state));
     }
 
-    private @Nullable AutoCloseable write(TraceContext trace) {
+    private @Nullable AutoCloseable write(Trace trace) {
         try {
             Object state = stateBuilder.invoke(null);
             String[] entries = trace.tracestate().split(",", -1);

@@ -1,0 +1,89 @@
+package io.mpreg.wire.trace;
+
+import java.util.function.BiFunction;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The slot in which a thread keeps its scope. A scope is an object whose {@code toString} is the
+ * correlation id, or a {@link Traced} around such an object, or null.
+ *
+ * <p><b>Threads.</b> Each thread has its own slot.
+ */
+public final class ThreadScope {
+
+    /* A one-element array, so that reading and replacing the scope take one thread-local look-up. */
+    private static final ThreadLocal<@Nullable Object[]> SLOT =
+            ThreadLocal.withInitial(() -> new Object[1]);
+
+    private ThreadScope() {}
+
+    /** A scope with a trace context, which replaces any that the correlation has. */
+    public record Traced(@Nullable Object correlation, Trace trace) {
+        public Traced {
+            correlation = withoutTrace(correlation);
+        }
+
+        @Override
+        public String toString() {
+            return correlation == null ? "" : correlation.toString();
+        }
+    }
+
+    /** The scope and the span that a traced scope has replaced. */
+    private record Replaced(@Nullable Object before, AutoCloseable span) {}
+
+    public static @Nullable Object current() {
+        return SLOT.get()[0];
+    }
+
+    /**
+     * Sets the scope, and makes its trace context OpenTelemetry's current span.
+     *
+     * @return the argument for {@link #leave}
+     */
+    public static @Nullable Object enter(@Nullable Object scope) {
+        @Nullable Object[] slot = SLOT.get();
+        Object before = slot[0];
+        slot[0] = scope;
+        AutoCloseable span = scope instanceof Traced traced ? CurrentSpan.set(traced.trace) : null;
+        return span == null ? before : new Replaced(before, span);
+    }
+
+    /** Clears the scope before a series of {@link #enter} calls; returns the previous scope. */
+    public static @Nullable Object enterBatch() {
+        Object before = current();
+        // A store into a new array skips the memory fence of the garbage collector's write barrier.
+        SLOT.set(new Object[1]);
+        return before;
+    }
+
+    /** Undoes {@link #enter}. */
+    public static void leave(@Nullable Object entered) {
+        SLOT.get()[0] = restoreSpan(entered);
+    }
+
+    /** Restores only the span that {@link #enter} has replaced; returns the previous scope. */
+    public static @Nullable Object restoreSpan(@Nullable Object entered) {
+        if (entered instanceof Replaced replaced) {
+            CurrentSpan.restore(replaced.span);
+            return replaced.before;
+        }
+        return entered;
+    }
+
+    /** Returns the correlation inside a traced scope, or any other scope itself. */
+    public static @Nullable Object withoutTrace(@Nullable Object scope) {
+        return scope instanceof Traced traced ? traced.correlation : scope;
+    }
+
+    /**
+     * Returns the context of OpenTelemetry's current span, or else that of a scope.
+     *
+     * @param ofSpan creates a context from the two headers of a span
+     */
+    public static @Nullable Trace trace(
+            @Nullable Object scope, BiFunction<String, String, Trace> ofSpan) {
+        Trace span = CurrentSpan.context(ofSpan);
+        return span == null && scope instanceof Traced traced ? traced.trace : span;
+    }
+}

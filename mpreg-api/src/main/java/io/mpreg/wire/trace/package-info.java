@@ -1,0 +1,8 @@
+/**
+ * The correlation id and trace context of a thread, below the API types that show them. {@code
+ * Correlation} and {@code TraceContext} use it. Start at {@link io.mpreg.wire.trace.ThreadScope}.
+ */
+@NullMarked
+package io.mpreg.wire.trace;
+
+import org.jspecify.annotations.NullMarked;
