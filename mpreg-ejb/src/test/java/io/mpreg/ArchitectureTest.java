@@ -1,17 +1,21 @@
 package io.mpreg;
 
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.fields;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
 import com.tngtech.archunit.base.DescribedPredicate;
+import com.tngtech.archunit.core.domain.Dependency;
 import com.tngtech.archunit.core.domain.JavaCall;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
+import com.tngtech.archunit.lang.ArchCondition;
 import com.tngtech.archunit.lang.ArchRule;
 import jakarta.ejb.Singleton;
 import jakarta.ejb.Stateless;
@@ -23,6 +27,19 @@ import java.util.Set;
 /** The allowed dependencies between packages, as the overview of the internals describes them. */
 @AnalyzeClasses(packages = "io.mpreg", importOptions = ImportOption.DoNotIncludeTests.class)
 class ArchitectureTest {
+
+    private static final String[] MODULE = {
+        "io.mpreg.engine..",
+        "io.mpreg.ejb..",
+        "io.mpreg.config..",
+        "io.mpreg.executor..",
+        "io.mpreg.jmx..",
+        "io.mpreg.network.."
+    };
+
+    private static final String[] CONTAINER = {
+        "jakarta..", "org.eclipse.microprofile..", "io.opentelemetry.."
+    };
 
     /** Methods that ask the machine for the time, by class. */
     private static final Map<String, Set<String>> CLOCKS =
@@ -132,7 +149,7 @@ class ArchitectureTest {
                             "io.mpreg.engine.transport..",
                             "io.mpreg.engine.session..",
                             "io.mpreg.engine.node..",
-                            "io.mpreg.ejb..");
+                            "io.mpreg.engine.system..");
 
     @ArchTest
     static final ArchRule beansLiveWithTheBeans =
@@ -147,12 +164,46 @@ class ArchitectureTest {
                     .beAnnotatedWith(ApplicationScoped.class);
 
     @ArchTest
+    static final ArchRule onlyTheBeansKnowTheContainer =
+            noClasses()
+                    .that()
+                    .resideInAnyPackage(MODULE)
+                    .and()
+                    .resideOutsideOfPackage("io.mpreg.ejb..")
+                    .should()
+                    .dependOnClassesThat(
+                            resideInAnyPackage(CONTAINER).or(resideInAPackage("io.mpreg.ejb..")));
+
+    /* The exceptions serve a class beside them: as its interface, retry signal or guarded loader. */
+    @ArchTest
+    static final ArchRule codeThatNeedsNoContainerLivesOutsideTheBeans =
+            classes()
+                    .that()
+                    .resideInAPackage("io.mpreg.ejb..")
+                    .and()
+                    .areTopLevelClasses()
+                    .and()
+                    .haveNameNotMatching(
+                            ".*\\.(package-info|Vitals|StorageInUseException|Telemetry)")
+                    .should(ArchCondition.from(usesTheContainer()));
+
+    @ArchTest
+    static final ArchRule packagesBesideTheEngineFormNoCycle =
+            slices().matching("io.mpreg.(*)..")
+                    .that(
+                            DescribedPredicate.describe(
+                                    "are in this module",
+                                    slice -> slice.stream().anyMatch(resideInAnyPackage(MODULE))))
+                    .should()
+                    .beFreeOfCycles();
+
+    @ArchTest
     static final ArchRule timeAndThreadsComeFromOutside =
             noClasses()
                     .that()
-                    .resideInAnyPackage("io.mpreg.engine..", "io.mpreg.ejb..")
+                    .resideInAnyPackage(MODULE)
                     .and()
-                    .resideOutsideOfPackages("io.mpreg.engine.time..", "io.mpreg.ejb.executor..")
+                    .resideOutsideOfPackages("io.mpreg.engine.time..", "io.mpreg.executor..")
                     .should()
                     .callMethodWhere(asksForTheTime())
                     .orShould()
@@ -176,9 +227,22 @@ class ArchitectureTest {
                     .areStatic()
                     .and()
                     .areDeclaredInClassesThat()
-                    .resideInAnyPackage("io.mpreg.engine..", "io.mpreg.ejb..")
+                    .resideInAnyPackage(MODULE)
                     .should()
                     .beFinal();
+
+    private static DescribedPredicate<JavaClass> usesTheContainer() {
+        return DescribedPredicate.describe(
+                "use an API of the container",
+                type ->
+                        type.getDirectDependenciesFromSelf().stream()
+                                        .map(Dependency::getTargetClass)
+                                        .anyMatch(resideInAnyPackage(CONTAINER))
+                                || type.getCodeUnits().stream()
+                                        .flatMap(code -> code.getTryCatchBlocks().stream())
+                                        .flatMap(block -> block.getCaughtThrowables().stream())
+                                        .anyMatch(resideInAnyPackage(CONTAINER)));
+    }
 
     private static DescribedPredicate<JavaClass> siblingsOf(String room) {
         String own = "io.mpreg.engine." + room;

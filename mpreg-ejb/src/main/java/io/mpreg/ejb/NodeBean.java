@@ -3,36 +3,37 @@ package io.mpreg.ejb;
 import io.mpreg.api.cdi.config.Configuration;
 import io.mpreg.api.spi.BridgePublication;
 import io.mpreg.api.spi.NodeRegistry;
+import io.mpreg.config.NodeConfiguration;
 import io.mpreg.ejb.admin.AdminPort;
 import io.mpreg.ejb.cluster.Dialler;
-import io.mpreg.ejb.cluster.Fabric;
+import io.mpreg.ejb.cluster.DiallerPolicy;
 import io.mpreg.ejb.cluster.FabricAcceptor;
-import io.mpreg.ejb.cluster.FabricSettings;
-import io.mpreg.ejb.config.NodeConfiguration;
-import io.mpreg.ejb.executor.ServerPlatform;
 import io.mpreg.ejb.federation.FederationAcceptor;
-import io.mpreg.ejb.federation.FederationSockets;
 import io.mpreg.ejb.federation.GuardedDials;
 import io.mpreg.ejb.federation.LinkBreakers;
 import io.mpreg.ejb.health.NodeVitals;
-import io.mpreg.ejb.session.ClusterTickets;
-import io.mpreg.ejb.session.Departure;
-import io.mpreg.ejb.session.EndpointWatch;
-import io.mpreg.ejb.session.ExposureCheck;
 import io.mpreg.ejb.session.SessionAcceptor;
+import io.mpreg.ejb.session.TcpTransport;
 import io.mpreg.ejb.session.TicketIssuer;
-import io.mpreg.ejb.session.User;
 import io.mpreg.ejb.storage.LocalVitals;
 import io.mpreg.ejb.storage.StorageInUseException;
 import io.mpreg.ejb.storage.StorageOpening;
 import io.mpreg.ejb.storage.StorageProbe;
-import io.mpreg.ejb.tcp.TcpTransport;
 import io.mpreg.ejb.telemetry.Telemetry;
 import io.mpreg.engine.cluster.spi.ClusterSettings;
 import io.mpreg.engine.federation.spi.FederationPort;
 import io.mpreg.engine.gate.AccessSettings;
 import io.mpreg.engine.gate.Tickets;
 import io.mpreg.engine.node.LocalNode;
+import io.mpreg.executor.ServerPlatform;
+import io.mpreg.jmx.Departure;
+import io.mpreg.jmx.EndpointWatch;
+import io.mpreg.jmx.ExposureCheck;
+import io.mpreg.network.ClusterTickets;
+import io.mpreg.network.User;
+import io.mpreg.network.fabric.Fabric;
+import io.mpreg.network.fabric.FabricSettings;
+import io.mpreg.network.federation.FederationSockets;
 import jakarta.annotation.PostConstruct;
 import jakarta.annotation.PreDestroy;
 import jakarta.annotation.Resource;
@@ -213,7 +214,7 @@ public class NodeBean {
                     configuration.socket().secured(),
                     configuration.tcp().isOn(),
                     on.platform(),
-                    dialler);
+                    new DiallerPolicy(dialler));
         }
         if (!settings.equals(FabricSettings.defaults())
                 || !configuration.node().cluster().equals(ClusterSettings.defaults())) {

@@ -21,7 +21,7 @@ import io.mpreg.api.topic.SlowConsumerPolicy;
 import io.mpreg.api.topic.Subscription;
 import io.mpreg.api.topic.SubscriptionSpec;
 import io.mpreg.client.connection.ClientSettings;
-import io.mpreg.ejb.config.NodeConfiguration;
+import io.mpreg.config.NodeConfiguration;
 import io.mpreg.engine.node.LocalNode;
 import io.mpreg.engine.pubsub.spi.PubSubSettings;
 import io.mpreg.engine.session.PayloadCodec;

@@ -7,7 +7,7 @@ import io.mpreg.api.cdi.config.ApplicationSettings;
 import io.mpreg.api.cdi.node.Application;
 import io.mpreg.api.codec.ApplicationCodec;
 import io.mpreg.api.codec.Codecs;
-import io.mpreg.ejb.config.NodeConfiguration;
+import io.mpreg.config.NodeConfiguration;
 import io.mpreg.engine.node.LocalNode;
 import io.mpreg.engine.queue.MemoryStore;
 import io.mpreg.engine.system.NodeSettings;

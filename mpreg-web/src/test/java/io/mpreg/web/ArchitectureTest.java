@@ -30,7 +30,10 @@ class ArchitectureTest {
                     .should()
                     .dependOnClassesThat()
                     .resideInAnyPackage(
-                            "io.mpreg.ejb..", "io.mpreg.web.endpoint", "io.mpreg.web.security");
+                            "io.mpreg.ejb..",
+                            "io.mpreg.network..",
+                            "io.mpreg.web.endpoint",
+                            "io.mpreg.web.security");
 
     @ArchTest
     static final ArchRule theWebMakesNoThreadsAndAsksNoClock =

@@ -2,8 +2,8 @@ package io.mpreg.web;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.mpreg.ejb.session.User;
 import io.mpreg.engine.gate.RoleNames;
+import io.mpreg.network.User;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

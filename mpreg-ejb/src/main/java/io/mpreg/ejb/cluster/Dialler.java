@@ -1,8 +1,8 @@
 package io.mpreg.ejb.cluster;
 
-import io.mpreg.ejb.cluster.mesh.DialPolicy;
-import io.mpreg.ejb.cluster.seed.Seed;
-import io.mpreg.ejb.cluster.seed.SeedSource;
+import io.mpreg.network.fabric.mesh.DialPolicy;
+import io.mpreg.network.fabric.seed.Seed;
+import io.mpreg.network.fabric.seed.SeedSource;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.io.IOException;
 import java.net.ConnectException;

@@ -2,11 +2,12 @@ package io.mpreg.ejb.cluster;
 
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
-import io.mpreg.ejb.cluster.mesh.Mesh;
-import io.mpreg.ejb.session.PeerPort;
-import io.mpreg.ejb.session.User;
 import io.mpreg.engine.transport.spi.Channel;
 import io.mpreg.engine.transport.spi.FrameReceiver;
+import io.mpreg.network.PeerPort;
+import io.mpreg.network.User;
+import io.mpreg.network.fabric.Fabric;
+import io.mpreg.network.fabric.mesh.Mesh;
 import jakarta.enterprise.context.ApplicationScoped;
 import org.jspecify.annotations.Nullable;
 

@@ -1,7 +1,7 @@
 /**
- * The fabric, which connects a node with the others of its cluster. The node's bean starts it if
- * the configuration names a cluster, and the endpoint hands it connections. Start at {@link
- * io.mpreg.ejb.cluster.Fabric}.
+ * The beans of the fabric: its dials under MicroProfile Fault Tolerance, and the port of the
+ * endpoint {@code /mpreg/fabric}. The class name of {@link io.mpreg.ejb.cluster.Dialler} is part of
+ * configuration keys; start there.
  */
 @NullMarked
 package io.mpreg.ejb.cluster;

@@ -1,6 +1,6 @@
 package io.mpreg.ejb.federation;
 
-import io.mpreg.ejb.cluster.mesh.DialPolicy.Attempt;
+import io.mpreg.network.fabric.mesh.DialPolicy.Attempt;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.io.IOException;
 import java.net.ConnectException;

@@ -1,8 +1,10 @@
 package io.mpreg.ejb.federation;
 
 import io.mpreg.ejb.cluster.Dialler;
-import io.mpreg.ejb.cluster.mesh.DialPolicy;
+import io.mpreg.network.fabric.mesh.DialPolicy;
+import io.mpreg.network.federation.DialBreakers;
 import java.io.IOException;
+import java.net.SocketTimeoutException;
 import java.net.URI;
 import java.util.ArrayDeque;
 import java.util.Comparator;
@@ -11,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.eclipse.microprofile.faulttolerance.exceptions.CircuitBreakerOpenException;
+import org.eclipse.microprofile.faulttolerance.exceptions.TimeoutException;
 
 /**
  * The assignment of the breakers in {@link GuardedDials} to URLs, and their states. Fault Tolerance
@@ -19,14 +22,14 @@ import org.eclipse.microprofile.faulttolerance.exceptions.CircuitBreakerOpenExce
  *
  * <p><b>Threads.</b> Safe for use by any number of threads.
  */
-public final class LinkBreakers {
+public final class LinkBreakers implements DialBreakers {
 
     private final ArrayDeque<Guard> unused;
     private final Guard withoutBreaker;
     private final Map<String, Map<URI, UrlBreaker>> byCluster = new HashMap<>();
 
     /** A method of a bean's proxy, which applies its annotations. */
-    interface Guard {
+    private interface Guard {
         void dial(DialPolicy.Attempt attempt) throws IOException;
     }
 
@@ -56,7 +59,16 @@ public final class LinkBreakers {
         withoutBreaker = plain::dial;
     }
 
-    synchronized Guard guard(String cluster, URI url) {
+    @Override
+    public void dial(String cluster, URI url, DialPolicy.Attempt attempt) throws IOException {
+        try {
+            guard(cluster, url).dial(attempt);
+        } catch (TimeoutException e) {
+            throw new SocketTimeoutException();
+        }
+    }
+
+    private synchronized Guard guard(String cluster, URI url) {
         return byCluster
                 .computeIfAbsent(cluster, name -> new HashMap<>())
                 .computeIfAbsent(
@@ -66,8 +78,8 @@ public final class LinkBreakers {
                                         unused.isEmpty() ? withoutBreaker : unused.remove()));
     }
 
-    /** Returns the best state among a cluster's URLs. */
-    synchronized String state(String cluster) {
+    @Override
+    public synchronized String state(String cluster) {
         return byCluster.getOrDefault(cluster, Map.of()).values().stream()
                 .map(breaker -> breaker.state)
                 .min(Comparator.naturalOrder())
@@ -75,8 +87,8 @@ public final class LinkBreakers {
                 .name();
     }
 
-    /** Lets the next dial of each of a cluster's URLs through. */
-    synchronized void reset(String cluster) {
+    @Override
+    public synchronized void reset(String cluster) {
         for (UrlBreaker breaker : byCluster.getOrDefault(cluster, Map.of()).values()) {
             breaker.state = State.CLOSED;
             breaker.bypass.set(true);

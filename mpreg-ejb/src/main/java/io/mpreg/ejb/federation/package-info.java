@@ -1,7 +1,7 @@
 /**
- * The sockets between clusters: dialling under MicroProfile Fault Tolerance, credentials, and
- * accepted connections. The node bean and the endpoint {@code /mpreg/federation} use it. Start at
- * {@link io.mpreg.ejb.federation.FederationSockets}.
+ * The beans of the links between clusters: their dials under MicroProfile Fault Tolerance, and the
+ * port of the endpoint {@code /mpreg/federation}. The class name of {@link
+ * io.mpreg.ejb.federation.GuardedDials} is part of configuration keys; start there.
  */
 @NullMarked
 package io.mpreg.ejb.federation;

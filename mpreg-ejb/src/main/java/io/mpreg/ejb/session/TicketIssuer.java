@@ -2,6 +2,9 @@ package io.mpreg.ejb.session;
 
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
+import io.mpreg.network.ClusterTickets;
+import io.mpreg.network.TicketPort;
+import io.mpreg.network.User;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.time.Duration;
 import java.util.Optional;

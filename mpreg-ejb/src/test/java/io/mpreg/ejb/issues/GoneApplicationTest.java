@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.mpreg.api.spi.BridgePublication;
 import io.mpreg.api.spi.MpregNode;
-import io.mpreg.ejb.executor.ServerPlatform;
-import io.mpreg.ejb.executor.WorkerSettings;
 import io.mpreg.engine.node.LocalNode;
 import io.mpreg.engine.system.NodeIdentity;
 import io.mpreg.engine.system.NodeSettings;
+import io.mpreg.executor.ServerPlatform;
+import io.mpreg.executor.WorkerSettings;
 import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodType;

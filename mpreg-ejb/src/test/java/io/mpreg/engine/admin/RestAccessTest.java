@@ -2,7 +2,7 @@ package io.mpreg.engine.admin;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.mpreg.ejb.config.NodeConfiguration;
+import io.mpreg.config.NodeConfiguration;
 import io.mpreg.engine.admin.spi.EffectiveSetting;
 import io.mpreg.wire.Fields;
 import java.util.ArrayList;

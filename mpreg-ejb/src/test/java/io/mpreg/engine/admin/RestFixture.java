@@ -3,7 +3,7 @@ package io.mpreg.engine.admin;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.mpreg.api.queue.ConsumerSpec;
-import io.mpreg.ejb.config.NodeConfiguration;
+import io.mpreg.config.NodeConfiguration;
 import io.mpreg.engine.admin.inquiry.Row;
 import io.mpreg.engine.admin.spi.RestRequest;
 import io.mpreg.engine.admin.spi.RestResponse;

@@ -8,7 +8,7 @@ import io.mpreg.api.monitor.Alert;
 import io.mpreg.api.queue.QueueMessage;
 import io.mpreg.api.queue.QueueSpec;
 import io.mpreg.api.transaction.DeferredOperations;
-import io.mpreg.ejb.config.NodeConfiguration;
+import io.mpreg.config.NodeConfiguration;
 import io.mpreg.engine.node.SimulatedNodes;
 import io.mpreg.engine.queue.replica.ReplicaLab;
 import java.nio.file.Path;

@@ -7,11 +7,11 @@ import io.mpreg.api.spi.BridgePublication;
 import io.mpreg.client.ClientThreads;
 import io.mpreg.client.MpregClients;
 import io.mpreg.client.RemoteMpregClient;
-import io.mpreg.ejb.executor.ServerPlatform;
-import io.mpreg.ejb.executor.WorkerSettings;
 import io.mpreg.engine.node.LocalNode;
 import io.mpreg.engine.system.NodeIdentity;
 import io.mpreg.engine.system.NodeSettings;
+import io.mpreg.executor.ServerPlatform;
+import io.mpreg.executor.WorkerSettings;
 import java.nio.file.Path;
 import java.util.function.UnaryOperator;
 

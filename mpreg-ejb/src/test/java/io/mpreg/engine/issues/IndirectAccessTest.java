@@ -21,7 +21,7 @@ import io.mpreg.api.spi.Identity;
 import io.mpreg.api.topic.Publication;
 import io.mpreg.api.topic.SubscriptionSpec;
 import io.mpreg.api.transaction.DeferredOperations;
-import io.mpreg.ejb.config.NodeConfiguration;
+import io.mpreg.config.NodeConfiguration;
 import io.mpreg.engine.node.SimulatedNodes;
 import io.mpreg.wire.Fields;
 import io.mpreg.wire.json.Json;

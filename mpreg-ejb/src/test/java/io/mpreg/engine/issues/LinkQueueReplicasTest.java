@@ -2,7 +2,7 @@ package io.mpreg.engine.issues;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.mpreg.ejb.config.NodeConfiguration;
+import io.mpreg.config.NodeConfiguration;
 import io.mpreg.engine.federation.FederationFixture;
 import io.mpreg.engine.federation.core.FederationEvents;
 import java.util.ArrayList;

@@ -17,7 +17,7 @@ import io.mpreg.api.route.RoutePolicy;
 import io.mpreg.api.route.RoutePolicyInfo;
 import io.mpreg.api.topic.Publication;
 import io.mpreg.api.topic.SubscriptionSpec;
-import io.mpreg.ejb.config.NodeConfiguration;
+import io.mpreg.config.NodeConfiguration;
 import io.mpreg.engine.RecordCopy;
 import io.mpreg.engine.route.MessageKind;
 import io.mpreg.engine.system.NodeSettings;

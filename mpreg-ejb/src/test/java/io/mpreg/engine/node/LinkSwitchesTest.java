@@ -2,7 +2,7 @@ package io.mpreg.engine.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.mpreg.ejb.config.NodeConfiguration;
+import io.mpreg.config.NodeConfiguration;
 import io.mpreg.engine.time.VirtualTime;
 import io.mpreg.engine.transport.CircuitBreaker;
 import java.nio.file.Path;

@@ -5,7 +5,7 @@ import static io.mpreg.engine.node.WireJson.text;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.mpreg.api.MpregSystem;
-import io.mpreg.ejb.config.NodeConfiguration;
+import io.mpreg.config.NodeConfiguration;
 import io.mpreg.engine.monitor.Event;
 import io.mpreg.engine.system.NodeSettings;
 import java.nio.file.Path;

@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.mpreg.api.MpregClient;
 import io.mpreg.api.codec.Codecs;
-import io.mpreg.ejb.config.NodeConfiguration;
-import io.mpreg.ejb.executor.ServerPlatform;
-import io.mpreg.ejb.executor.WorkerSettings;
+import io.mpreg.config.NodeConfiguration;
 import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.time.Platform;
 import io.mpreg.engine.time.VirtualTime;
+import io.mpreg.executor.ServerPlatform;
+import io.mpreg.executor.WorkerSettings;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;

@@ -3,12 +3,12 @@ package io.mpreg.engine.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.mpreg.api.codec.Codecs;
-import io.mpreg.ejb.executor.ServerPlatform;
-import io.mpreg.ejb.executor.WorkerSettings;
 import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.gate.RoleNames;
 import io.mpreg.engine.system.NodeIdentity;
 import io.mpreg.engine.system.NodeSettings;
+import io.mpreg.executor.ServerPlatform;
+import io.mpreg.executor.WorkerSettings;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;

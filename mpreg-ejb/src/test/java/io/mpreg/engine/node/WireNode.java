@@ -1,12 +1,12 @@
 package io.mpreg.engine.node;
 
-import io.mpreg.ejb.executor.ServerPlatform;
-import io.mpreg.ejb.executor.WorkerSettings;
 import io.mpreg.engine.RecordCopy;
 import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.session.spi.SessionSettings;
 import io.mpreg.engine.system.NodeIdentity;
 import io.mpreg.engine.system.NodeSettings;
+import io.mpreg.executor.ServerPlatform;
+import io.mpreg.executor.WorkerSettings;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

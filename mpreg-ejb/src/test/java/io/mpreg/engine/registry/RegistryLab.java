@@ -14,7 +14,7 @@ import io.mpreg.api.topic.Publication;
 import io.mpreg.api.topic.PublishReceipt;
 import io.mpreg.api.topic.Subscription;
 import io.mpreg.api.topic.SubscriptionSpec;
-import io.mpreg.ejb.config.NodeConfiguration;
+import io.mpreg.config.NodeConfiguration;
 import io.mpreg.engine.RecordCopy;
 import io.mpreg.engine.cluster.SimulatedGroup;
 import io.mpreg.engine.consensus.HeapDisk;

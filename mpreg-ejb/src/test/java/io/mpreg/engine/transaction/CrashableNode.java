@@ -12,7 +12,7 @@ import io.mpreg.api.queue.QueueMessage;
 import io.mpreg.api.transaction.DeferredOperation;
 import io.mpreg.api.transaction.DeferredOperations;
 import io.mpreg.api.transaction.TransactionClient;
-import io.mpreg.ejb.config.NodeConfiguration;
+import io.mpreg.config.NodeConfiguration;
 import io.mpreg.engine.journal.SimJournal;
 import io.mpreg.engine.node.LocalNode;
 import io.mpreg.engine.pubsub.spi.DurableStore;

@@ -1,7 +1,7 @@
 package io.mpreg.web.endpoint;
 
 import io.mpreg.api.ErrorCode;
-import io.mpreg.ejb.session.SessionPort;
+import io.mpreg.network.SessionPort;
 import io.mpreg.wire.json.Json;
 import jakarta.inject.Inject;
 import jakarta.servlet.http.HttpServlet;

@@ -2,9 +2,9 @@ package io.mpreg.web.endpoint;
 
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
-import io.mpreg.ejb.session.SessionPort;
-import io.mpreg.ejb.session.SocketSettings;
 import io.mpreg.engine.admin.spi.RestResponse;
+import io.mpreg.network.SessionPort;
+import io.mpreg.network.SocketSettings;
 import io.mpreg.web.rest.RestServlet;
 import io.mpreg.wire.ws.RefusalHeader;
 import jakarta.inject.Inject;

@@ -1,9 +1,9 @@
 package io.mpreg.web.endpoint;
 
-import io.mpreg.ejb.session.Peer;
-import io.mpreg.ejb.session.SessionPort;
-import io.mpreg.ejb.session.SocketSettings;
-import io.mpreg.ejb.session.User;
+import io.mpreg.network.Peer;
+import io.mpreg.network.SessionPort;
+import io.mpreg.network.SocketSettings;
+import io.mpreg.network.User;
 import io.mpreg.web.socket.ContainerChannel;
 import io.mpreg.wire.ws.CloseCode;
 import jakarta.enterprise.inject.spi.CDI;

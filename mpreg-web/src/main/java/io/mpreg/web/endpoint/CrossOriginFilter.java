@@ -1,7 +1,7 @@
 package io.mpreg.web.endpoint;
 
-import io.mpreg.ejb.session.SessionPort;
-import io.mpreg.ejb.session.SocketSettings;
+import io.mpreg.network.SessionPort;
+import io.mpreg.network.SocketSettings;
 import io.mpreg.wire.ws.RefusalHeader;
 import jakarta.inject.Inject;
 import jakarta.servlet.FilterChain;

@@ -1,7 +1,7 @@
 package io.mpreg.web.endpoint;
 
 import io.mpreg.ejb.federation.FederationAcceptor;
-import io.mpreg.ejb.session.PeerPort;
+import io.mpreg.network.PeerPort;
 import jakarta.enterprise.inject.spi.CDI;
 
 /** The WebSocket endpoint for the gateways of other clusters, which the container authenticates. */

@@ -1,6 +1,6 @@
 package io.mpreg.web.endpoint;
 
-import io.mpreg.ejb.session.User;
+import io.mpreg.network.User;
 import jakarta.servlet.FilterChain;
 import jakarta.servlet.ServletException;
 import jakarta.servlet.http.HttpServletRequest;

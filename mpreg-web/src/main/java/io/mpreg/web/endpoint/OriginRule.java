@@ -1,7 +1,7 @@
 package io.mpreg.web.endpoint;
 
-import io.mpreg.ejb.session.ExposureCheck;
-import io.mpreg.ejb.session.SocketSettings;
+import io.mpreg.jmx.ExposureCheck;
+import io.mpreg.network.SocketSettings;
 import jakarta.servlet.http.HttpServletRequest;
 import java.net.URI;
 import java.util.Locale;

@@ -1,8 +1,8 @@
 package io.mpreg.web.endpoint;
 
-import io.mpreg.ejb.session.PeerPort;
-import io.mpreg.ejb.session.SessionPort;
-import io.mpreg.ejb.session.SocketSettings;
+import io.mpreg.network.PeerPort;
+import io.mpreg.network.SessionPort;
+import io.mpreg.network.SocketSettings;
 import io.mpreg.web.socket.ChannelOptions;
 import io.mpreg.web.socket.ContainerChannel;
 import io.mpreg.wire.ws.CloseCode;

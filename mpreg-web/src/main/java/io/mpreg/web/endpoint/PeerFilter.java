@@ -2,10 +2,10 @@ package io.mpreg.web.endpoint;
 
 import io.mpreg.ejb.cluster.FabricAcceptor;
 import io.mpreg.ejb.federation.FederationAcceptor;
-import io.mpreg.ejb.session.PeerPort;
-import io.mpreg.ejb.session.SessionPort;
-import io.mpreg.ejb.session.SocketSettings;
-import io.mpreg.ejb.session.User;
+import io.mpreg.network.PeerPort;
+import io.mpreg.network.SessionPort;
+import io.mpreg.network.SocketSettings;
+import io.mpreg.network.User;
 import io.mpreg.web.socket.ReadBuffers;
 import io.mpreg.web.socket.StreamChannel;
 import jakarta.annotation.Resource;

@@ -1,6 +1,6 @@
 package io.mpreg.web.endpoint;
 
-import io.mpreg.ejb.session.SocketSettings;
+import io.mpreg.network.SocketSettings;
 import io.mpreg.web.socket.ChannelOptions;
 import java.util.List;
 

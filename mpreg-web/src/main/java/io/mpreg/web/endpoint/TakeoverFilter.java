@@ -1,8 +1,8 @@
 package io.mpreg.web.endpoint;
 
-import io.mpreg.ejb.session.Peer;
-import io.mpreg.ejb.session.SessionPort;
-import io.mpreg.ejb.session.User;
+import io.mpreg.network.Peer;
+import io.mpreg.network.SessionPort;
+import io.mpreg.network.User;
 import io.mpreg.web.socket.ReadBuffers;
 import io.mpreg.web.socket.StreamChannel;
 import io.mpreg.wire.ws.AcceptKey;

@@ -2,8 +2,8 @@ package io.mpreg.web.endpoint;
 
 import io.mpreg.api.MpregException;
 import io.mpreg.api.MpregLimitException;
-import io.mpreg.ejb.session.User;
-import io.mpreg.ejb.tcp.TcpTransport;
+import io.mpreg.ejb.session.TcpTransport;
+import io.mpreg.network.User;
 import io.mpreg.wire.tcp.Purpose;
 import io.mpreg.wire.tcp.TcpOffer;
 import io.mpreg.wire.ws.RefusalHeader;

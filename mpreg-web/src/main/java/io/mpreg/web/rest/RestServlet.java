@@ -1,9 +1,9 @@
 package io.mpreg.web.rest;
 
 import io.mpreg.ejb.admin.AdminPort;
-import io.mpreg.ejb.session.User;
 import io.mpreg.engine.admin.spi.RestRequest;
 import io.mpreg.engine.admin.spi.RestResponse;
+import io.mpreg.network.User;
 import jakarta.inject.Inject;
 import jakarta.servlet.http.HttpServlet;
 import jakarta.servlet.http.HttpServletRequest;

@@ -2,9 +2,9 @@ package io.mpreg.web.security;
 
 import io.mpreg.api.MpregUnavailableException;
 import io.mpreg.api.cdi.security.ServerSecurity;
-import io.mpreg.ejb.session.SessionPort;
-import io.mpreg.ejb.session.TicketPort;
-import io.mpreg.ejb.session.User;
+import io.mpreg.network.SessionPort;
+import io.mpreg.network.TicketPort;
+import io.mpreg.network.User;
 import io.mpreg.wire.ws.RefusalHeader;
 import jakarta.inject.Inject;
 import jakarta.servlet.FilterChain;

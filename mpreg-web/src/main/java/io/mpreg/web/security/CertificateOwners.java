@@ -2,9 +2,9 @@ package io.mpreg.web.security;
 
 import io.mpreg.api.cdi.security.ServerSecurity;
 import io.mpreg.ejb.session.CallerRoles;
-import io.mpreg.ejb.session.SessionPort;
-import io.mpreg.ejb.session.User;
-import io.mpreg.ejb.tcp.TcpTransport;
+import io.mpreg.ejb.session.TcpTransport;
+import io.mpreg.network.SessionPort;
+import io.mpreg.network.User;
 import jakarta.annotation.Resource;
 import jakarta.enterprise.concurrent.ContextService;
 import jakarta.inject.Inject;

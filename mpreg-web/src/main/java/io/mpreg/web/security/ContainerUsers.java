@@ -2,8 +2,8 @@ package io.mpreg.web.security;
 
 import io.mpreg.api.cdi.security.ServerSecurity;
 import io.mpreg.api.spi.Identity;
-import io.mpreg.ejb.session.SessionPort;
-import io.mpreg.ejb.session.User;
+import io.mpreg.network.SessionPort;
+import io.mpreg.network.User;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.lang.System.Logger;

@@ -2,8 +2,8 @@ package io.mpreg.web.security;
 
 import io.mpreg.api.MpregException;
 import io.mpreg.api.MpregLimitException;
-import io.mpreg.ejb.session.TicketPort;
-import io.mpreg.ejb.session.User;
+import io.mpreg.network.TicketPort;
+import io.mpreg.network.User;
 import io.mpreg.wire.json.Json;
 import jakarta.inject.Inject;
 import jakarta.servlet.http.HttpServlet;

@@ -1,6 +1,6 @@
 package io.mpreg.web.security;
 
-import io.mpreg.ejb.session.User;
+import io.mpreg.network.User;
 import jakarta.servlet.http.HttpServletRequest;
 import java.security.Principal;
 import org.jspecify.annotations.Nullable;

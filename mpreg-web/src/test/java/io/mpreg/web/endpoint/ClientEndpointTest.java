@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
-import io.mpreg.ejb.session.Peer;
-import io.mpreg.ejb.session.SessionPort;
-import io.mpreg.ejb.session.SocketSettings;
-import io.mpreg.ejb.session.User;
 import io.mpreg.engine.transport.spi.Channel;
 import io.mpreg.engine.transport.spi.FrameReceiver;
+import io.mpreg.network.Peer;
+import io.mpreg.network.SessionPort;
+import io.mpreg.network.SocketSettings;
+import io.mpreg.network.User;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import jakarta.websocket.CloseReason;

@@ -2,8 +2,8 @@ package io.mpreg.web.endpoint;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.mpreg.ejb.session.SocketSettings;
-import io.mpreg.ejb.session.User;
+import io.mpreg.network.SocketSettings;
+import io.mpreg.network.User;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;

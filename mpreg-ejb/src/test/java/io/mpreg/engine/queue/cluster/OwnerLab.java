@@ -14,7 +14,7 @@ import io.mpreg.api.queue.RoutedReceipt;
 import io.mpreg.api.queue.SendReceipt;
 import io.mpreg.api.queue.SendStrategy;
 import io.mpreg.concurrent.Futures;
-import io.mpreg.ejb.config.NodeConfiguration;
+import io.mpreg.config.NodeConfiguration;
 import io.mpreg.engine.RecordCopy;
 import io.mpreg.engine.cluster.SimulatedGroup;
 import io.mpreg.engine.consensus.HeapDisk;

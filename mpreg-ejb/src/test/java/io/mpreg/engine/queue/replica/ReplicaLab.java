@@ -6,7 +6,7 @@ import io.mpreg.api.MpregClient;
 import io.mpreg.api.queue.QueueClient;
 import io.mpreg.api.replica.ReplicaClient;
 import io.mpreg.api.replica.ReplicaGroup;
-import io.mpreg.ejb.config.NodeConfiguration;
+import io.mpreg.config.NodeConfiguration;
 import io.mpreg.engine.consensus.HeapDisk;
 import io.mpreg.engine.node.SimulatedNodes;
 import java.nio.file.Path;

@@ -12,7 +12,7 @@ import io.mpreg.api.rpc.RpcRequest;
 import io.mpreg.api.rpc.RpcResult;
 import io.mpreg.api.spi.Identity;
 import io.mpreg.api.topic.SubscriptionSpec;
-import io.mpreg.ejb.config.NodeConfiguration;
+import io.mpreg.config.NodeConfiguration;
 import io.mpreg.engine.node.SimulatedNodes;
 import io.mpreg.engine.system.NodeSettings;
 import java.nio.file.Path;

@@ -1,0 +1,100 @@
+package io.mpreg.config;
+
+import io.mpreg.engine.cluster.spi.ClusterSettings;
+import io.mpreg.network.fabric.FabricSettings;
+import io.mpreg.network.fabric.proof.ProofSettings;
+import io.mpreg.network.fabric.seed.Seed;
+import java.net.URI;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+
+/** The keys of a node's membership in a cluster. */
+final class ClusterKeys {
+    private static final String URL_FORM = "such as ws://HOST:PORT/mpreg/fabric or HOST:PORT";
+    private static final Duration SHORTEST = Duration.ofMillis(10);
+    private static final Duration HOUR = Duration.ofHours(1);
+
+    private final ConfigReader keys;
+
+    ClusterKeys(ConfigReader keys) {
+        this.keys = keys;
+    }
+
+    ClusterSettings cluster() {
+        ClusterSettings preset = ClusterSettings.defaults();
+        return new ClusterSettings(
+                keys.duration(
+                        "mpreg.cluster.gossip-interval", preset.gossipInterval(), SHORTEST, HOUR),
+                keys.number("mpreg.cluster.gossip-fan-out", preset.gossipFanOut(), 1, 1_000),
+                keys.duration(
+                        "mpreg.cluster.anti-entropy-interval",
+                        preset.antiEntropyInterval(),
+                        SHORTEST,
+                        HOUR),
+                keys.size("mpreg.cluster.lane-bytes", preset.laneBytes(), 1 << 16, 1 << 30),
+                keys.number("mpreg.cluster.max-interests", preset.maxInterests(), 1, 10_000_000),
+                keys.choice("mpreg.cluster.without-majority", preset.withoutMajority()));
+    }
+
+    FabricSettings fabric() {
+        return new FabricSettings(
+                one(
+                        "mpreg.cluster.url",
+                        "one URL at which the other nodes reach this one, " + URL_FORM,
+                        ClusterKeys::advertised),
+                keys.rules(
+                        "mpreg.cluster.seeds",
+                        List.of(),
+                        "comma-separated URLs, " + URL_FORM,
+                        text ->
+                                ValueParser.words(text).stream()
+                                        .map(Seed::parse)
+                                        .distinct()
+                                        .toList()),
+                one("mpreg.cluster.dns", "one URL, " + URL_FORM, Seed::parse),
+                one("mpreg.cluster.data-source", "a JNDI name", text -> text),
+                keys.duration(
+                        "mpreg.cluster.failure-timeout",
+                        FabricSettings.defaults().failureTimeout(),
+                        Duration.ofSeconds(2),
+                        Duration.ofMinutes(2)),
+                new ProofSettings(
+                        keys.rules(
+                                ProofSettings.SECRET_FILE,
+                                List.of(),
+                                "comma-separated files",
+                                text -> ValueParser.entries(text).stream().map(Path::of).toList()),
+                        one(ProofSettings.KEY_STORE, "a file", Path::of),
+                        one(ProofSettings.TRUST_STORE, "a file", Path::of),
+                        one(ProofSettings.PASSWORD_FILE, "a file", Path::of),
+                        Set.copyOf(
+                                keys.rules(
+                                        ProofSettings.MEMBER_NAMES,
+                                        List.of(),
+                                        "comma-separated common names",
+                                        ValueParser::entries))),
+                keys.duration(
+                        "mpreg.cluster.redial-delay",
+                        FabricSettings.defaults().redialDelay(),
+                        Duration.ZERO,
+                        Duration.ofMinutes(5)));
+    }
+
+    /* A server listens on the wildcard address, but nobody can dial it. */
+    private static URI advertised(String text) {
+        URI url = Seed.parse(text);
+        if ("0.0.0.0".equals(url.getHost()) || "[::]".equals(url.getHost())) {
+            throw new IllegalArgumentException(text);
+        }
+        return url;
+    }
+
+    private <T> Optional<T> one(String key, String valid, Function<String, T> parser) {
+        return keys.<T>rules(key, List.of(), valid, text -> List.of(parser.apply(text))).stream()
+                .findFirst();
+    }
+}

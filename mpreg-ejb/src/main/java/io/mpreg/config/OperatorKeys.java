@@ -1,0 +1,65 @@
+package io.mpreg.config;
+
+import io.mpreg.api.MpregRequestException;
+import io.mpreg.engine.admin.spi.EffectiveSetting;
+import io.mpreg.engine.gate.AccessSettings;
+import io.mpreg.engine.topic.TopicPattern;
+import java.util.List;
+import java.util.function.UnaryOperator;
+
+/**
+ * The keys {@code mpreg.metrics.*}, and the values of all keys for display.
+ *
+ * @param topics the patterns with metrics of their own
+ * @param serverNames whether the server's own metrics endpoint, which knows no rules, gets series
+ *     with names
+ * @param settings all keys, with secrets masked; the source is empty where a key is set
+ */
+public record OperatorKeys(
+        List<TopicPattern> topics, boolean serverNames, List<EffectiveSetting> settings) {
+    private static final int MAX_PATTERNS = 100;
+
+    /** Reads the keys; call it after all others. */
+    static OperatorKeys read(ConfigReader keys, AccessSettings access) {
+        return new OperatorKeys(
+                keys.rules(
+                        "mpreg.metrics.topics",
+                        List.of(),
+                        "at most "
+                                + MAX_PATTERNS
+                                + " comma-separated topic patterns, such as orders.#, prices.*",
+                        OperatorKeys::patterns),
+                keys.flag("mpreg.metrics.server-names", !access.secured()),
+                keys.settings());
+    }
+
+    private static List<TopicPattern> patterns(String text) {
+        try {
+            List<TopicPattern> patterns =
+                    ValueParser.words(text).stream()
+                            .distinct()
+                            .sorted()
+                            .map(TopicPattern::of)
+                            .toList();
+            ValueParser.within(patterns.size(), 0, MAX_PATTERNS);
+            return patterns;
+        } catch (MpregRequestException e) {
+            throw new IllegalArgumentException(e);
+        }
+    }
+
+    /** Returns the settings with the source of each key that is set. */
+    public List<EffectiveSetting> effective(UnaryOperator<String> sources) {
+        return settings.stream()
+                .map(
+                        one ->
+                                one.source().isEmpty()
+                                        ? new EffectiveSetting(
+                                                one.key(),
+                                                one.value(),
+                                                one.fallback(),
+                                                sources.apply(one.key()))
+                                        : one)
+                .toList();
+    }
+}

@@ -1,0 +1,161 @@
+package io.mpreg.config;
+
+import io.mpreg.api.MpregRequestException;
+import io.mpreg.api.queue.QueueSettings;
+import io.mpreg.engine.journal.spi.JournalSettings;
+import io.mpreg.engine.queue.spi.OwnerSettings;
+import io.mpreg.engine.queue.spi.QueueEngineSettings;
+import io.mpreg.engine.queue.spi.QueueEngineSettings.SendDefaults;
+import io.mpreg.engine.queue.spi.ReplicaSettings;
+import io.mpreg.engine.topic.TopicPattern;
+import io.mpreg.wire.text.ListText;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** The keys of queues and of the journal that keeps them. */
+final class QueueKeys {
+
+    private static final Duration NONE = Duration.ZERO;
+    private static final Duration SHORT = Duration.ofMillis(1);
+    private static final Duration DAY = Duration.ofDays(1);
+    private static final Duration YEAR = Duration.ofDays(365);
+    private static final int MANY = 100_000_000;
+    private static final long LARGE = 1L << 50;
+
+    private final ConfigReader keys;
+
+    QueueKeys(ConfigReader keys) {
+        this.keys = keys;
+    }
+
+    QueueEngineSettings queues() {
+        QueueEngineSettings preset = QueueEngineSettings.defaults();
+        return new QueueEngineSettings(
+                queue(preset.queue()),
+                keys.duration("mpreg.queue.max-backoff", preset.maxBackoff(), NONE, YEAR),
+                keys.size("mpreg.queue.max-bytes", preset.maxBytes(), 1, LARGE),
+                keys.number("mpreg.queue.max-queues", preset.maxQueues(), 1, MANY),
+                keys.flag("mpreg.queue.auto-create", preset.autoCreate()),
+                keys.number("mpreg.queue.prefetch", preset.prefetch(), 1, MANY),
+                keys.number("mpreg.queue.max-fan-out", preset.maxFanOut(), 1, MANY),
+                keys.choice("mpreg.queue.no-match", preset.noMatch()),
+                keys.size("mpreg.queue.memory", preset.cacheBytes(), 0, LARGE),
+                keys.number("mpreg.queue.max-dead-letters", preset.maxDeadLetters(), 1, MANY),
+                keys.duration("mpreg.queue.group-time", preset.groupTime(), NONE, YEAR),
+                keys.duration("mpreg.queue.quiet-time", preset.quietTime(), NONE, DAY),
+                new ReplicaSettings(
+                        keys.rules(
+                                "mpreg.queue.replicas",
+                                List.of(),
+                                "1, 3, 5 or 7, or rules such as 'scratch.#=1, orders.#=3'",
+                                QueueKeys::replicaRules),
+                        keys.duration(
+                                "mpreg.queue.replace-after",
+                                preset.replication().replaceAfter(),
+                                NONE,
+                                YEAR)),
+                new OwnerSettings(
+                        keys.rules(
+                                "mpreg.queue.park",
+                                List.of(),
+                                "true, false, or patterns of queue names such as 'orders.#, audit'",
+                                QueueKeys::parked),
+                        keys.duration(
+                                "mpreg.queue.owner-wait",
+                                preset.owners().ownerWait(),
+                                Duration.ofSeconds(1),
+                                Duration.ofMinutes(10)),
+                        keys.duration(
+                                "mpreg.queue.hand-over-time",
+                                preset.owners().handOverTime(),
+                                NONE,
+                                Duration.ofSeconds(20))),
+                new SendDefaults(
+                        keys.choice("mpreg.queue.guarantee", preset.sends().guarantee()),
+                        keys.choice("mpreg.queue.strategy", preset.sends().strategy())));
+    }
+
+    private static List<TopicPattern> parked(String text) {
+        if (isMistypedFlag(text.toLowerCase(Locale.ROOT))) {
+            throw new IllegalArgumentException(text);
+        }
+        List<String> words = ValueParser.words(text);
+        Optional<Boolean> all = ValueParser.asFlag(String.join(",", words));
+        if (all.isPresent()) {
+            return all.get() ? List.of(TopicPattern.of("#")) : List.of();
+        }
+        try {
+            return words.stream().map(TopicPattern::of).toList();
+        } catch (MpregRequestException e) {
+            throw new IllegalArgumentException(e);
+        }
+    }
+
+    /* A queue that really has such a name is written in quotes. */
+    private static boolean isMistypedFlag(String word) {
+        return word.matches("(en|dis)abled")
+                || Stream.of("true", "false")
+                        .anyMatch(
+                                flag ->
+                                        !word.equals(flag)
+                                                && Arrays.equals(
+                                                        word.chars().sorted().toArray(),
+                                                        flag.chars().sorted().toArray()));
+    }
+
+    private static List<ReplicaSettings.Rule> replicaRules(String text) {
+        return ListText.of(ListText.joinOptions(text)).words().stream()
+                .map(QueueKeys::replicaRule)
+                .toList();
+    }
+
+    private static ReplicaSettings.Rule replicaRule(String text) {
+        int equals = text.lastIndexOf('=');
+        try {
+            return new ReplicaSettings.Rule(
+                    TopicPattern.of(equals < 0 ? "#" : text.substring(0, equals)),
+                    Integer.parseInt(text.substring(equals + 1)));
+        } catch (MpregRequestException e) {
+            throw new IllegalArgumentException(e);
+        }
+    }
+
+    private QueueSettings queue(QueueSettings preset) {
+        Duration lifetime =
+                keys.duration("mpreg.queue.ttl", preset.timeToLive().orElse(NONE), NONE, YEAR);
+        return new QueueSettings(
+                preset.type(),
+                keys.number("mpreg.queue.max-depth", preset.maxDepth(), 1, MANY),
+                keys.number("mpreg.queue.max-retries", preset.maxRetries(), 0, 1_000_000),
+                keys.duration("mpreg.queue.ack-timeout", preset.ackTimeout(), SHORT, YEAR),
+                lifetime.isZero() ? Optional.empty() : Optional.of(lifetime),
+                keys.duration("mpreg.queue.backoff", preset.backoff(), NONE, YEAR),
+                keys.choice("mpreg.queue.dedupe", preset.dedupe()),
+                keys.duration("mpreg.queue.dedupe-window", preset.dedupeWindow(), SHORT, YEAR),
+                keys.flag("mpreg.queue.dead-letter", preset.deadLetter()),
+                keys.choice("mpreg.queue.durability", preset.durability()),
+                preset.singleActive());
+    }
+
+    JournalSettings journal() {
+        JournalSettings preset = JournalSettings.defaults();
+        int segment =
+                (int)
+                        keys.size(
+                                "mpreg.journal.segment-size",
+                                preset.segmentBytes(),
+                                64 << 10,
+                                1 << 30);
+        long max = keys.size("mpreg.journal.max-bytes", preset.maxBytes(), 0, LARGE);
+        try {
+            return preset.sizes(segment, max);
+        } catch (IllegalArgumentException e) {
+            keys.problem("mpreg.journal.segment-size, mpreg.journal.max-bytes: " + e.getMessage());
+            return preset;
+        }
+    }
+}

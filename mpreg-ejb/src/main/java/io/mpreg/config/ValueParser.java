@@ -1,0 +1,165 @@
+package io.mpreg.config;
+
+import io.mpreg.wire.DurationText;
+import io.mpreg.wire.text.ListText;
+import java.math.BigDecimal;
+import java.time.Duration;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Parsers of configuration values. Each throws {@link IllegalArgumentException} for invalid text.
+ */
+final class ValueParser {
+
+    private static final Pattern NUMBER_AND_UNIT =
+            Pattern.compile("(\\d{1,18}(?:\\.\\d{1,9})?)\\s*([A-Za-z]*)");
+
+    /** Size units as in Kubernetes and JVM options: only kB, MB, GB and TB are powers of 1000. */
+    private static final Map<String, Long> BYTES =
+            Map.ofEntries(
+                    Map.entry("", 1L),
+                    Map.entry("b", 1L),
+                    Map.entry("k", 1L << 10),
+                    Map.entry("ki", 1L << 10),
+                    Map.entry("kib", 1L << 10),
+                    Map.entry("m", 1L << 20),
+                    Map.entry("mi", 1L << 20),
+                    Map.entry("mib", 1L << 20),
+                    Map.entry("g", 1L << 30),
+                    Map.entry("gi", 1L << 30),
+                    Map.entry("gib", 1L << 30),
+                    Map.entry("t", 1L << 40),
+                    Map.entry("ti", 1L << 40),
+                    Map.entry("tib", 1L << 40),
+                    Map.entry("kb", 1_000L),
+                    Map.entry("mb", 1_000_000L),
+                    Map.entry("gb", 1_000_000_000L),
+                    Map.entry("tb", 1_000_000_000_000L));
+
+    private static final Pattern SHARE = Pattern.compile("\\d?\\.\\d+");
+    private static final Pattern NAME = Pattern.compile("[A-Za-z0-9_-]{1,64}");
+
+    private ValueParser() {}
+
+    static String name(String text) {
+        if (!NAME.matcher(text).matches()) {
+            throw new IllegalArgumentException(text);
+        }
+        return text;
+    }
+
+    /** The items of a list in which blanks separate; {@code none} is the empty list. */
+    static List<String> words(String text) {
+        return unlessNone(ListText.of(text).words());
+    }
+
+    /** The items of a list that may have blanks in them; {@code none} is the empty list. */
+    static List<String> entries(String text) {
+        return unlessNone(ListText.of(text).entries());
+    }
+
+    private static List<String> unlessNone(List<String> items) {
+        return isOnly(items, "none") ? List.of() : items;
+    }
+
+    /** Returns whether a list is one keyword, in any case. */
+    static boolean isOnly(List<String> items, String keyword) {
+        return items.size() == 1 && items.get(0).equalsIgnoreCase(keyword);
+    }
+
+    /** Refuses a list of nothing but separators, where an empty one would mean all. */
+    static List<String> some(List<String> items) {
+        if (items.isEmpty()) {
+            throw new IllegalArgumentException("the list is empty");
+        }
+        return items;
+    }
+
+    static <E extends Enum<E>> E constant(Class<E> type, String text) {
+        return Enum.valueOf(type, text.toUpperCase(Locale.ROOT).replace('-', '_'));
+    }
+
+    static <E extends Enum<E>> Set<E> constants(Class<E> type, String text) {
+        Set<E> chosen = EnumSet.noneOf(type);
+        for (String word : unlessNone(some(ListText.of(text).words()))) {
+            chosen.add(constant(type, word));
+        }
+        return chosen;
+    }
+
+    static boolean flag(String text) {
+        return asFlag(text).orElseThrow(() -> new IllegalArgumentException(text));
+    }
+
+    static Optional<Boolean> asFlag(String text) {
+        return switch (text.toLowerCase(Locale.ROOT)) {
+            case "true", "yes", "y", "on", "1" -> Optional.of(true);
+            case "false", "no", "n", "off", "0" -> Optional.of(false);
+            default -> Optional.empty();
+        };
+    }
+
+    /** A number from 0 to 1, or a percentage. */
+    static double fraction(String text) {
+        double value =
+                text.endsWith("%")
+                        ? Double.parseDouble(text.substring(0, text.length() - 1).strip()) / 100
+                        : Double.parseDouble(text);
+        if (!(value >= 0 && value <= 1)) {
+            throw new IllegalArgumentException(text);
+        }
+        return value;
+    }
+
+    static Duration duration(String text) {
+        return DurationText.of(text);
+    }
+
+    static long size(String text) {
+        Matcher matcher = NUMBER_AND_UNIT.matcher(text);
+        Long unit = matcher.matches() ? BYTES.get(matcher.group(2).toLowerCase(Locale.ROOT)) : null;
+        if (unit == null || (unit == 1 && matcher.group(1).contains("."))) {
+            throw new IllegalArgumentException(text);
+        }
+        return new BigDecimal(matcher.group(1))
+                .multiply(BigDecimal.valueOf(unit))
+                .toBigInteger()
+                .longValueExact();
+    }
+
+    /** A size, or a share of a whole: a percentage, or a number with a point. */
+    static long share(String text, long whole) {
+        return text.endsWith("%") || SHARE.matcher(text).matches()
+                ? (long) (whole * fraction(text))
+                : size(text);
+    }
+
+    static long within(long value, long min, long max) {
+        if (value < min || value > max) {
+            throw new IllegalArgumentException(Long.toString(value));
+        }
+        return value;
+    }
+
+    static Duration within(Duration value, Duration min, Duration max) {
+        if (value.compareTo(min) < 0 || value.compareTo(max) > 0) {
+            throw new IllegalArgumentException(value.toString());
+        }
+        return value;
+    }
+
+    /** A duration as people write it. */
+    static String text(Duration value) {
+        if (value.toNanosPart() == 0 && value.toSeconds() > 0) {
+            return value.toSeconds() + "s";
+        }
+        return value.toMillis() + "ms";
+    }
+}

@@ -1,8 +1,0 @@
-/**
- * The WebSocket links between nodes: dialling, the handshake and the table of proven peers. JGroups
- * sends its messages over them. Start at {@link io.mpreg.ejb.cluster.mesh.Mesh}.
- */
-@NullMarked
-package io.mpreg.ejb.cluster.mesh;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,8 +1,0 @@
-/**
- * Proof of membership by shared secret or certificate. The handshake between two nodes uses it in
- * both directions. Start at {@link io.mpreg.ejb.cluster.proof.MemberCredentials}.
- */
-@NullMarked
-package io.mpreg.ejb.cluster.proof;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,8 +1,0 @@
-/**
- * The sources of addresses at which other nodes may be found: a list, a DNS name and a database
- * table. The mesh asks them periodically. Start at {@link io.mpreg.ejb.cluster.seed.SeedSource}.
- */
-@NullMarked
-package io.mpreg.ejb.cluster.seed;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,30 @@
+package io.mpreg.executor;
+
+/**
+ * The size of the worker pool.
+ *
+ * @param threads the number of threads while no task blocks
+ * @param maxThreads the limit up to which the pool grows when tasks block
+ * @param maxWaiting the capacity of the task queue; further tasks are refused
+ */
+public record WorkerSettings(int threads, int maxThreads, int maxWaiting) {
+
+    public WorkerSettings {
+        if (threads < 1) {
+            throw new IllegalArgumentException("threads must be at least 1, was " + threads);
+        }
+        if (maxThreads < threads) {
+            throw new IllegalArgumentException(
+                    "maxThreads must be at least threads, " + threads + ", was " + maxThreads);
+        }
+        if (maxWaiting < 1) {
+            throw new IllegalArgumentException("maxWaiting must be at least 1, was " + maxWaiting);
+        }
+    }
+
+    /** Twice as many threads as processors, at least 8, and at most 256. */
+    public static WorkerSettings defaults() {
+        int threads = Math.max(8, 2 * Runtime.getRuntime().availableProcessors());
+        return new WorkerSettings(threads, Math.max(256, threads), 65_536);
+    }
+}

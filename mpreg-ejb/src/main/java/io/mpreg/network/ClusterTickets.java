@@ -1,0 +1,152 @@
+package io.mpreg.network;
+
+import io.mpreg.api.ErrorCode;
+import io.mpreg.api.MpregException;
+import io.mpreg.engine.cluster.Cluster;
+import io.mpreg.engine.cluster.spi.FrameType;
+import io.mpreg.engine.cluster.spi.Lane;
+import io.mpreg.engine.cluster.spi.Member;
+import io.mpreg.engine.gate.Tickets;
+import io.mpreg.wire.bin.BinaryReader;
+import io.mpreg.wire.bin.BinaryWriter;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashSet;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Tickets that every member of a cluster accepts. A member's ticket ends in a dot and its node id.
+ * Only that member keeps the ticket, and the others ask it, so a ticket is used once in the whole
+ * cluster.
+ *
+ * <p><b>Bounds.</b> A limited number of threads wait for other members. A further one fails at once
+ * and leaves its ticket unused.
+ *
+ * <p><b>Threads.</b> Thread-safe. Only {@link #redeem} blocks.
+ */
+public final class ClusterTickets {
+
+    private static final Duration TIMEOUT = Duration.ofSeconds(2);
+    private static final Pattern OF_A_MEMBER =
+            Pattern.compile("(?<secret>[\\w-]{1,64})\\.(?<node>[\\w-]{1,64})");
+
+    private final Tickets<User> own;
+    private final Optional<Cluster> cluster;
+    private final String suffix;
+    private final Semaphore waiting;
+    private final LongAdder unchecked = new LongAdder();
+
+    /**
+     * Creates the tickets of a node, and answers the other members from now on.
+     *
+     * @param cluster empty for a node that is alone
+     * @param maxWaiting the number of threads that may wait for other members at a time
+     */
+    public ClusterTickets(Tickets<User> own, Optional<Cluster> cluster, int maxWaiting) {
+        this.own = own;
+        this.cluster = cluster;
+        this.suffix = cluster.map(members -> "." + members.self().node()).orElse("");
+        this.waiting = new Semaphore(maxWaiting);
+        cluster.ifPresent(
+                members ->
+                        members.onRequest(
+                                FrameType.TICKET_REDEEM, (from, body) -> answer(own, body)));
+    }
+
+    public String issue(User user) {
+        return own.issue(user, user.name()) + suffix;
+    }
+
+    public Duration lifetime() {
+        return own.settings().lifetime();
+    }
+
+    public Optional<User> redeemOwn(String ticket) {
+        return own.redeem(
+                ticket.endsWith(suffix)
+                        ? ticket.substring(0, ticket.length() - suffix.length())
+                        : ticket);
+    }
+
+    public Optional<User> redeem(String ticket) {
+        Matcher parts = OF_A_MEMBER.matcher(ticket);
+        Optional<Member> issuer =
+                cluster.filter(members -> parts.matches() && !ticket.endsWith(suffix))
+                        .flatMap(members -> members.member(parts.group("node")));
+        return issuer.isPresent()
+                ? ask(cluster.orElseThrow(), issuer.get(), parts.group("secret"))
+                : redeemOwn(ticket);
+    }
+
+    /** Returns the number of tickets whose issuer was not asked or did not answer. */
+    public long unchecked() {
+        return unchecked.sum();
+    }
+
+    private Optional<User> ask(Cluster members, Member issuer, String secret) {
+        if (!waiting.tryAcquire()) {
+            throw notChecked("too many handshakes wait for other nodes");
+        }
+        try {
+            byte[] question = BinaryWriter.record(out -> out.text(secret));
+            byte[] answer =
+                    members.await(
+                            members.ask(
+                                    issuer,
+                                    Lane.CONTROL,
+                                    FrameType.TICKET_REDEEM,
+                                    question,
+                                    TIMEOUT));
+            BinaryReader in = BinaryReader.record(answer);
+            return in.octet() == 0 ? Optional.empty() : Optional.of(read(in));
+        } catch (CompletionException e) {
+            throw notChecked("node " + issuer.node() + ", which issued it, did not answer");
+        } finally {
+            waiting.release();
+        }
+    }
+
+    private MpregException notChecked(String cause) {
+        unchecked.increment();
+        return MpregException.of(
+                ErrorCode.UNAVAILABLE,
+                "the ticket could not be checked: " + cause + "; try again with a new ticket");
+    }
+
+    private static CompletableFuture<byte[]> answer(Tickets<User> own, byte[] question) {
+        Optional<User> holder = own.redeem(BinaryReader.record(question).text());
+        return CompletableFuture.completedFuture(
+                BinaryWriter.record(
+                        out -> {
+                            out.octet(holder.isPresent() ? 1 : 0);
+                            holder.ifPresent(user -> write(user, out));
+                        }));
+    }
+
+    /* The expiry is the token issuer's time, which each node compares with its own clock. */
+    private static void write(User user, BinaryWriter out) {
+        out.text(user.name()).text(user.expiry().map(Instant::toString).orElse(""));
+        out.number(user.roles().size());
+        user.roles().forEach(out::text);
+    }
+
+    private static User read(BinaryReader in) {
+        String name = in.text();
+        String expiry = in.text();
+        Set<String> roles = new HashSet<>();
+        for (long left = in.number(); left > 0; left--) {
+            roles.add(in.text());
+        }
+        return new User(
+                name,
+                roles,
+                expiry.isEmpty() ? Optional.empty() : Optional.of(Instant.parse(expiry)));
+    }
+}

@@ -1,0 +1,28 @@
+package io.mpreg.network.fabric.mesh;
+
+import io.mpreg.engine.time.Platform;
+import io.mpreg.network.fabric.proof.MemberCredentials;
+import java.time.Duration;
+import java.util.concurrent.Executor;
+
+/**
+ * The configuration and the services of a mesh.
+ *
+ * @param failureTimeout the silence after which a peer counts as lost
+ * @param tcp whether to ask peers for their TCP port
+ * @param threads runs blocking work, each task on a thread of its own; drops tasks once the node
+ *     has stopped
+ */
+public record MeshContext(
+        PeerIdentity self,
+        MemberCredentials credentials,
+        Duration failureTimeout,
+        boolean tcp,
+        DialPolicy policy,
+        Platform platform,
+        Executor threads,
+        MeshCounters counters) {
+    MeshHandshake handshake(boolean dials) {
+        return new MeshHandshake(self, credentials.proofs(), platform.clock(), dials);
+    }
+}

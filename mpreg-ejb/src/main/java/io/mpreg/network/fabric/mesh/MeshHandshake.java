@@ -1,0 +1,189 @@
+package io.mpreg.network.fabric.mesh;
+
+import io.mpreg.engine.cluster.spi.Member;
+import io.mpreg.engine.time.Clock;
+import io.mpreg.network.fabric.proof.MembershipProof;
+import io.mpreg.network.fabric.seed.Seed;
+import java.io.DataInput;
+import java.io.IOException;
+import java.net.ProtocolException;
+import java.security.GeneralSecurityException;
+import java.security.SecureRandom;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One side of the handshake. Both sides send a challenge, then an identity with its proofs; the
+ * dialler goes first, so a stranger learns nothing about the node it calls.
+ *
+ * <p>A proof covers the prover's role, both challenges and the identity. It can therefore be
+ * neither replayed nor reflected, and depends on no clock.
+ */
+final class MeshHandshake {
+    /** The version of the frames, which includes the layout of JGroups' headers. */
+    static final int VERSION = 2;
+
+    /** The oldest version that this node can still speak. */
+    static final int OLDEST = 2;
+
+    /** The version of the releases without a registry. */
+    private static final int WITHOUT_REGISTRY = 1;
+
+    private static final int NONCE_BYTES = 32;
+    private static final SecureRandom RANDOM = new SecureRandom();
+
+    private final PeerIdentity self;
+    private final List<MembershipProof> proofs;
+    private final Clock clock;
+    private final boolean dials;
+    private final byte[] ownChallenge;
+    private byte @Nullable [] otherChallenge;
+
+    /**
+     * A proven identity.
+     *
+     * @param dialled the URL that the peer has dialled; empty if it only wants an introduction, or
+     *     has not dialled
+     */
+    record Proven(PeerIdentity peer, String dialled) {}
+
+    MeshHandshake(PeerIdentity self, List<MembershipProof> proofs, Clock clock, boolean dials) {
+        this.self = self;
+        this.proofs = proofs;
+        this.clock = clock;
+        this.dials = dials;
+        byte[] nonce = new byte[NONCE_BYTES];
+        RANDOM.nextBytes(nonce);
+        ownChallenge =
+                MeshFrames.of(
+                        MeshFrames.CHALLENGE,
+                        out -> {
+                            out.writeShort(VERSION);
+                            out.writeShort(OLDEST);
+                            out.write(nonce);
+                        });
+    }
+
+    byte[] challenge() {
+        return ownChallenge.clone();
+    }
+
+    boolean isChallenged() {
+        return otherChallenge != null;
+    }
+
+    void readChallenge(byte[] frame) throws IOException {
+        DataInput in = MeshFrames.open(MeshFrames.CHALLENGE, frame);
+        int version = in.readUnsignedShort();
+        int oldest = in.readUnsignedShort();
+        if (version == WITHOUT_REGISTRY) {
+            throw PeerRefusedException.olderRelease();
+        }
+        if (oldest > VERSION || version < OLDEST) {
+            throw new PeerRefusedException(
+                    "the fabric versions "
+                            + OLDEST
+                            + " to "
+                            + VERSION
+                            + " and "
+                            + oldest
+                            + " to "
+                            + version
+                            + " have none in common; upgrade one release at a time");
+        }
+        in.readFully(new byte[NONCE_BYTES]);
+        otherChallenge = frame;
+    }
+
+    byte[] identity(String dialled) {
+        byte[] claim =
+                MeshFrames.of(
+                        MeshFrames.IDENTITY,
+                        out -> {
+                            out.writeUTF(self.cluster());
+                            out.writeUTF(self.member().node());
+                            out.writeLong(self.member().incarnation());
+                            out.writeUTF(self.url().toString());
+                            out.writeLong(clock.nanos() - self.started());
+                            out.writeUTF(dialled);
+                        });
+        return MeshFrames.of(
+                MeshFrames.IDENTITY,
+                out -> {
+                    MeshFrames.writeBlock(out, claim);
+                    out.writeByte(proofs.size());
+                    for (MembershipProof proof : proofs) {
+                        out.writeUTF(proof.key());
+                        try {
+                            MeshFrames.writeBlock(out, proof.prove(transcript(dials, claim)));
+                        } catch (GeneralSecurityException e) {
+                            throw new IOException(proof.key() + " cannot be used", e);
+                        }
+                    }
+                });
+    }
+
+    Proven readIdentity(byte[] frame) throws IOException {
+        long now = clock.nanos();
+        DataInput outer = MeshFrames.open(MeshFrames.IDENTITY, frame);
+        byte[] claim = MeshFrames.readBlock(outer);
+        verify(transcript(!dials, claim), outer);
+        DataInput in = MeshFrames.open(MeshFrames.IDENTITY, claim);
+        PeerIdentity peer =
+                new PeerIdentity(
+                        in.readUTF(),
+                        new Member(in.readUTF(), in.readLong()),
+                        Seed.parse(in.readUTF()),
+                        now - in.readLong());
+        if (!peer.member().node().matches("[\\w-]{1,64}")) {
+            throw new ProtocolException("the node id is not valid");
+        }
+        if (!peer.cluster().equals(self.cluster())) {
+            throw new PeerRefusedException(
+                    "node "
+                            + peer.member().node()
+                            + " belongs to cluster '"
+                            + peer.cluster()
+                            + "' and node "
+                            + self.member().node()
+                            + " to '"
+                            + self.cluster()
+                            + "'; check mpreg.node.cluster and the seeds");
+        }
+        return new Proven(peer, in.readUTF());
+    }
+
+    private void verify(byte[] transcript, DataInput in) throws IOException {
+        Map<String, byte[]> shown = new HashMap<>();
+        for (int left = in.readUnsignedByte(); left > 0; left--) {
+            shown.put(in.readUTF(), MeshFrames.readBlock(in));
+        }
+        for (MembershipProof proof : proofs) {
+            byte[] bytes = shown.get(proof.key());
+            if (bytes == null) {
+                throw new PeerRefusedException(
+                        "no proof of membership: only one of the two nodes has " + proof.key());
+            }
+            try {
+                proof.verify(transcript, bytes);
+            } catch (GeneralSecurityException e) {
+                throw new PeerRefusedException(String.valueOf(e.getMessage()));
+            }
+        }
+    }
+
+    private byte[] transcript(boolean ofDialler, byte[] claim) {
+        byte[] other = Objects.requireNonNull(otherChallenge);
+        return MeshFrames.of(
+                MeshFrames.IDENTITY,
+                out -> {
+                    out.writeUTF(ofDialler ? "mpreg fabric dialler" : "mpreg fabric acceptor");
+                    MeshFrames.writeBlock(out, dials ? ownChallenge : other);
+                    MeshFrames.writeBlock(out, dials ? other : ownChallenge);
+                    out.write(claim);
+                });
+    }
+}
