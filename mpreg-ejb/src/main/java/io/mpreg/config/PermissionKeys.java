@@ -4,6 +4,7 @@ import io.mpreg.engine.gate.AccessSettings;
 import io.mpreg.engine.gate.PermissionRule;
 import io.mpreg.engine.gate.PublicPage;
 import io.mpreg.engine.gate.Subject;
+import io.mpreg.engine.session.OperationTable;
 import io.mpreg.engine.session.spi.RuleReview;
 import io.mpreg.engine.topic.TopicPattern;
 import io.mpreg.wire.text.ListText;
@@ -78,7 +79,7 @@ final class PermissionKeys {
                         keys.number("mpreg.security.user-sessions", preset.userSessions(), 1, MANY),
                         share);
         for (PermissionRule rule : rules) {
-            RuleReview.warnings(settings, rule)
+            RuleReview.warnings(settings, rule, OperationTable.ALL.actions())
                     .forEach(warning -> keys.notices().add(RULE + rule.name() + " " + warning));
         }
         return settings;

@@ -16,6 +16,7 @@ import io.mpreg.client.request.Request;
 import io.mpreg.concurrent.AdaptivePoll;
 import io.mpreg.wire.Fields;
 import io.mpreg.wire.bin.Feature;
+import io.mpreg.wire.form.Operation;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -135,6 +136,17 @@ public final class Connection implements AutoCloseable {
     /** Returns the registrations that are restored on each new link. */
     public RestorableSet registrations() {
         return registrations;
+    }
+
+    /** Runs an operation at the node, and waits for its reply. */
+    public <Q, R> R call(Operation<Q, R> operation, Q request) {
+        CompletionStage<Fields> reply = request(Request.of(operation, request));
+        return operation.reply().read(ClientFailures.awaitNewOperation(operation.name(), reply));
+    }
+
+    /** Starts an operation at the node. The stage completes as that of {@link #ask}. */
+    public <Q, R> CompletionStage<R> callAsync(Operation<Q, R> operation, Q request) {
+        return ask(Request.of(operation, request), operation.reply()::read);
     }
 
     /**

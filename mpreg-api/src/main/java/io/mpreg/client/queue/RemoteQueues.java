@@ -34,6 +34,8 @@ import io.mpreg.client.request.Request;
 import io.mpreg.wire.Fields;
 import io.mpreg.wire.Payloads;
 import io.mpreg.wire.bin.QueueForm;
+import io.mpreg.wire.form.Nothing;
+import io.mpreg.wire.queue.QueueForms;
 import java.lang.reflect.Type;
 import java.time.Duration;
 import java.time.Instant;
@@ -73,36 +75,14 @@ public final class RemoteQueues implements QueueClient {
         return Request.op(op).with("queue", queue);
     }
 
-    private static Request described(String op, QueueSpec spec) {
-        Request request =
-                on(op, spec.name())
-                        .with("type", spec.order())
-                        .millis("ackTimeoutMs", spec.ackTimeout())
-                        .millis("ttlMs", spec.timeToLive())
-                        .millis("backoffMs", spec.backoff())
-                        .with("dedupe", spec.duplicates())
-                        .millis("dedupeWindowMs", spec.dedupeWindow())
-                        .with("durability", spec.durability())
-                        .millis("delayMs", spec.delay());
-        spec.oneActive().ifPresent(single -> request.with("singleActive", single));
-        spec.keepsDead().ifPresent(kept -> request.with("deadLetter", kept));
-        spec.replicas().ifPresent(nodes -> request.with("replicas", nodes));
-        spec.maxDepth().ifPresent(depth -> request.with("maxDepth", depth));
-        spec.maxRetries().ifPresent(times -> request.with("maxRetries", times));
-        return request;
-    }
-
     @Override
     public QueueSettings configure(QueueSpec spec) {
-        Request request = described("queue.configure", spec);
-        return QueueFrames.settings(
-                ClientFailures.awaitNewOperation(request.op(), connection.request(request))
-                        .object("config"));
+        return connection.call(QueueForms.CONFIGURE, spec);
     }
 
     @Override
     public boolean create(QueueSpec spec) {
-        Fields reply = ask(described("queue.create", spec));
+        Fields reply = ask(Request.op("queue.create").all(QueueForms.SPEC.json(spec)));
         if (spec.replicas().orElse(1) != 1 && !reply.has("replicas")) {
             throw MpregRequestException.field(
                     "replicas",
@@ -123,33 +103,33 @@ public final class RemoteQueues implements QueueClient {
 
     @Override
     public boolean delete(String queue) {
-        return ask(on("queue.delete", queue)).flag("deleted");
+        return connection.call(QueueForms.DELETE, queue);
     }
 
     @Override
     public long purge(String queue) {
-        return ask(on("queue.purge", queue)).whole("purged");
+        return connection.call(QueueForms.PURGE, queue);
     }
 
     @Override
     public void pause(String queue) {
-        ask(on("queue.pause", queue));
+        connection.call(QueueForms.PAUSE, queue);
     }
 
     @Override
     public void resume(String queue) {
-        ask(on("queue.resume", queue));
+        connection.call(QueueForms.RESUME, queue);
     }
 
     @Override
     public List<String> list() {
-        return ask(Request.op("queue.list")).texts("queues");
+        return connection.call(QueueForms.LIST, Nothing.VALUE);
     }
 
     @Override
     public Optional<QueueInfo> info(String queue) {
         try {
-            return Optional.of(QueueFrames.info(ask(on("queue.info", queue))));
+            return Optional.of(connection.call(QueueForms.INFO, queue));
         } catch (MpregException e) {
             if (e.code() == ErrorCode.NOT_FOUND) {
                 return Optional.empty();
@@ -441,6 +421,6 @@ public final class RemoteQueues implements QueueClient {
 
     @Override
     public long purgeDeadLetters(String queue) {
-        return ask(on("queue.dlq.purge", queue)).whole("purged");
+        return connection.call(QueueForms.PURGE_DEAD, queue);
     }
 }

@@ -15,6 +15,7 @@ import io.mpreg.wire.bin.BinaryWriter;
 import io.mpreg.wire.bin.PackForm;
 import io.mpreg.wire.bin.PartForm;
 import io.mpreg.wire.bin.PublishForm;
+import io.mpreg.wire.form.Operation;
 import io.mpreg.wire.json.Json;
 import io.mpreg.wire.rpc.CallScope;
 import java.time.Duration;
@@ -186,6 +187,13 @@ public final class Request {
 
     public static Request op(String op) {
         return new Request(op);
+    }
+
+    /** Creates the request of an operation that has forms. */
+    public static <Q> Request of(Operation<Q, ?> operation, Q value) {
+        Request request = new Request(operation.name());
+        operation.request().write(value, request.fields());
+        return request;
     }
 
     /** Creates an object to nest in a request. */

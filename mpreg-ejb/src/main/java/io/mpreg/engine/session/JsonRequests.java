@@ -2,9 +2,10 @@ package io.mpreg.engine.session;
 
 import io.mpreg.api.MpregException;
 import io.mpreg.api.MpregRequestException;
+import io.mpreg.engine.session.core.OperationRow;
 import io.mpreg.engine.session.core.PendingReply;
-import io.mpreg.engine.session.core.RequestFields;
 import io.mpreg.engine.session.core.SessionCore;
+import io.mpreg.wire.Fields;
 import io.mpreg.wire.json.BatchSplitter;
 import io.mpreg.wire.json.Json;
 import io.mpreg.wire.json.JsonException;
@@ -38,12 +39,10 @@ final class JsonRequests {
 
     private final SessionCore session;
     private final SessionHandlers handlers;
-    private final OperationTable operations;
 
-    JsonRequests(SessionCore session, SessionHandlers handlers, OperationTable operations) {
+    JsonRequests(SessionCore session, SessionHandlers handlers) {
         this.session = session;
         this.handlers = handlers;
-        this.operations = operations;
     }
 
     /** Handles a request or an array of requests. */
@@ -77,7 +76,7 @@ final class JsonRequests {
         for (byte[] piece : BatchSplitter.of(Arrays.copyOf(prefix, start))) {
             Optional<String> id =
                     BatchSplitter.text(piece, "id")
-                            .filter(text -> text.length() <= RequestFields.MAX_ID_LENGTH);
+                            .filter(text -> text.length() <= Fields.MAX_ID_LENGTH);
             if (id.isPresent()) {
                 any = true;
                 session.sendError(why, id.get(), BatchSplitter.text(piece, "op").orElse(""));
@@ -100,9 +99,9 @@ final class JsonRequests {
                             e.place().isEmpty() ? "frame" : e.place(), e.reason());
             Optional<String> id =
                     BatchSplitter.text(utf8, "id")
-                            .filter(text -> text.length() <= RequestFields.MAX_ID_LENGTH);
+                            .filter(text -> text.length() <= Fields.MAX_ID_LENGTH);
             String op = BatchSplitter.text(utf8, "op").orElse("");
-            session.sendError(failure, id.orElse(null), RequestFields.shortened(op));
+            session.sendError(failure, id.orElse(null), Fields.shortened(op));
             return id.isPresent() && !op.isEmpty();
         }
     }
@@ -119,7 +118,7 @@ final class JsonRequests {
                     "");
             return false;
         }
-        RequestFields fields = new RequestFields("", object);
+        Fields fields = Fields.request(object);
         String op;
         String requestId;
         try {
@@ -128,7 +127,7 @@ final class JsonRequests {
             Object id = object.get("id");
             session.sendError(
                     e,
-                    id instanceof String text && text.length() <= RequestFields.MAX_ID_LENGTH
+                    id instanceof String text && text.length() <= Fields.MAX_ID_LENGTH
                             ? text
                             : null,
                     "");
@@ -144,28 +143,33 @@ final class JsonRequests {
         return true;
     }
 
-    private void request(String op, String requestId, RequestFields fields) {
-        OperationTable.Entry entry = operations.find(op);
+    private void request(String op, String requestId, Fields fields) {
+        OperationRow row = OperationTable.ALL.find(op);
         // The session's history keeps the name, so it should not be the request's own copy.
-        String name = entry == null ? op : entry.name();
+        String name = row == null ? op : row.name();
         PendingReply answer =
                 new PendingReply(
                         session, requestId, name, session.host().platform().clock().nanos());
-        if (entry == null) {
-            answer.fail(fields.invalid("op", "'" + RequestFields.shortened(op) + "' is unknown"));
+        if (row == null) {
+            answer.fail(fields.invalid("op", "'" + Fields.shortened(op) + "' is unknown"));
             return;
         }
-        if (!session.admission().admit(answer, entry.rule())) {
+        if (!session.admission().admit(answer, row.breaker())) {
             return;
         }
-        if (entry.mayBlock().test(handlers, fields)) {
-            session.runOnWorker(() -> run(entry, fields, answer), answer::fail);
+        if (row.threading().mayBlock(handlers, fields)) {
+            session.runOnWorker(() -> run(row, fields, answer), answer::fail);
         } else {
-            session.runInOrder(() -> run(entry, fields, answer), answer::fail);
+            session.runInOrder(() -> run(row, fields, answer), answer::fail);
         }
     }
 
-    private void run(OperationTable.Entry entry, RequestFields fields, PendingReply answer) {
-        session.execute(answer, () -> entry.operation().run(handlers, fields, answer));
+    private void run(OperationRow row, Fields fields, PendingReply answer) {
+        session.execute(
+                answer,
+                () -> {
+                    row.authorize(session.permissions());
+                    row.handler().run(handlers, fields, answer);
+                });
     }
 }

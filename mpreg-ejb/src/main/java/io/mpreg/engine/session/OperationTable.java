@@ -1,5 +1,7 @@
 package io.mpreg.engine.session;
 
+import io.mpreg.engine.gate.Action;
+import io.mpreg.engine.gate.Permissions;
 import io.mpreg.engine.session.admin.BreakerOperations;
 import io.mpreg.engine.session.admin.ClusterOperations;
 import io.mpreg.engine.session.admin.FederationOperations;
@@ -8,144 +10,98 @@ import io.mpreg.engine.session.admin.ReplicaOperations;
 import io.mpreg.engine.session.admin.RouteOperations;
 import io.mpreg.engine.session.admin.SecurityOperations;
 import io.mpreg.engine.session.cache.CacheOperations;
-import io.mpreg.engine.session.core.BreakerRule;
-import io.mpreg.engine.session.core.OperationRegistry;
-import io.mpreg.engine.session.core.ProtocolOperation;
-import io.mpreg.engine.session.core.RequestFields;
+import io.mpreg.engine.session.core.OperationContext;
+import io.mpreg.engine.session.core.OperationRow;
+import io.mpreg.engine.session.core.OperationRows;
+import io.mpreg.engine.session.core.SessionCore;
+import io.mpreg.engine.session.core.TypedHandler;
 import io.mpreg.engine.session.queue.ConsumerOperations;
 import io.mpreg.engine.session.queue.QueueOperations;
 import io.mpreg.engine.session.queue.TransactionOperations;
 import io.mpreg.engine.session.rpc.CallOperations;
 import io.mpreg.engine.session.rpc.ProviderOperations;
-import io.mpreg.engine.session.spi.OperationActions;
+import io.mpreg.engine.session.spi.SessionClient;
 import io.mpreg.engine.session.topic.TopicOperations;
+import io.mpreg.wire.form.Operation;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
-import java.util.function.BiPredicate;
-import java.util.function.Function;
+import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The operations of the protocol by name.
+ * The operations of the protocol by name. Each system adds its own rows.
  *
- * <p><b>Threads.</b> Immutable once it is built.
+ * <p><b>Threads.</b> Immutable.
  */
-final class OperationTable {
+public final class OperationTable {
 
-    private static final Set<String> FINISHING =
-            Set.of(
-                    "credit",
-                    "unsubscribe",
-                    "queue.ack",
-                    "queue.nack",
-                    "queue.extend",
-                    "queue.cancel",
-                    "transaction.commit",
-                    "transaction.rollback",
-                    "rpc.cancel",
-                    "rpc.progress",
-                    "rpc.return",
-                    "rpc.unregister");
+    public static final OperationTable ALL = new OperationTable();
 
-    private static BreakerRule rule(String op) {
-        if (op.equals("hello") || op.equals("ping") || op.startsWith("transport.")) {
-            return BreakerRule.ALWAYS;
+    private final Map<String, OperationRow> rows = new HashMap<>();
+    private final Map<String, Action> actions;
+
+    private OperationTable() {
+        OperationRows<OperationContext> all = OperationRows.into(rows);
+        OperationRows<SessionHandlers> handlers = all.on(SessionHandlers::of);
+        OperationRows<SessionCore> session = handlers.on(SessionHandlers::session);
+        OperationRows<SessionClient> client = all.on(OperationContext::client);
+
+        SessionOperations.operations(handlers);
+        TopicOperations.operations(handlers.on(SessionHandlers::topics));
+
+        QueueOperations.operations(all);
+        ConsumerOperations.operations(handlers.on(SessionHandlers::consumers));
+        TransactionOperations.operations(handlers.on(SessionHandlers::transactions));
+        CacheOperations.operations(handlers.on(SessionHandlers::cache));
+
+        CallOperations.operations(client.on(SessionClient::rpc));
+        ProviderOperations.operations(handlers.on(SessionHandlers::providers));
+
+        ReplicaOperations.operations(client.on(SessionClient::replicas));
+        RouteOperations.operations(session);
+        MonitorOperations.operations(session);
+        ClusterOperations.operations(session);
+        FederationOperations.operations(client.on(SessionClient::federation));
+        FederationOperations.ruleChanges(client);
+        BreakerOperations.operations(session);
+        SecurityOperations.operations(session);
+
+        actions = Collections.unmodifiableMap(all.actions());
+    }
+
+    /** Returns the action of each operation that has one, by name. */
+    public Map<String, Action> actions() {
+        return actions;
+    }
+
+    /** Makes the checks of a session for a caller who does an operation's work by other means. */
+    public void authorize(Permissions permissions, String op) {
+        row(op).authorize(permissions);
+    }
+
+    /** Authorizes an operation that has forms, and starts it on the calling thread. */
+    @SuppressWarnings("unchecked") // the row was added with this operation
+    <Q, R> CompletionStage<R> call(OperationContext context, Operation<Q, R> operation, Q request) {
+        OperationRow row = row(operation.name());
+        if (!(row.handler() instanceof TypedHandler<?, ?> handler)) {
+            throw new IllegalArgumentException("'" + row.name() + "' needs a session");
         }
-        return op.startsWith("monitor.") || op.startsWith("session.") || FINISHING.contains(op)
-                ? BreakerRule.UNLESS_FORCED
-                : BreakerRule.IF_ALLOWED;
+        row.authorize(context.client().permissions());
+        return ((TypedHandler<Q, R>) handler).call(context, request);
     }
 
-    private final Map<String, Entry> entries = new HashMap<>();
-
-    static OperationTable all() {
-        OperationTable all = new OperationTable();
-        SessionOperations.operations(all.on(Function.identity()));
-        TopicOperations.operations(all.on(SessionHandlers::topics));
-        QueueOperations.operations(all.on(SessionHandlers::session));
-        ReplicaOperations.operations(all.on(handlers -> handlers.session().client().replicas()));
-        ConsumerOperations.operations(all.on(SessionHandlers::consumers));
-        TransactionOperations.operations(all.on(SessionHandlers::transactions));
-        CallOperations.operations(all.on(handlers -> handlers.session().client().rpc()));
-        ProviderOperations.operations(all.on(SessionHandlers::providers));
-        CacheOperations.operations(all.on(SessionHandlers::cache));
-        RouteOperations.operations(all.on(SessionHandlers::session));
-        MonitorOperations.operations(all.on(SessionHandlers::session));
-        ClusterOperations.operations(all.on(SessionHandlers::session));
-        FederationOperations.operations(
-                all.on(handlers -> handlers.session().client().federation()));
-        FederationOperations.ruleChanges(all.on(handlers -> handlers.session().client()));
-        BreakerOperations.operations(all.on(SessionHandlers::session));
-        SecurityOperations.operations(all.on(SessionHandlers::session));
-        return all;
-    }
-
-    /**
-     * A registered operation.
-     *
-     * @param name its name, which all requests share
-     * @param mayBlock whether it must run on a worker
-     * @param rule its treatment while the breaker is open
-     */
-    record Entry(
-            String name,
-            ProtocolOperation<SessionHandlers> operation,
-            BiPredicate<SessionHandlers, RequestFields> mayBlock,
-            BreakerRule rule) {}
-
-    @Nullable Entry find(String op) {
-        return entries.get(op);
-    }
-
-    private <H> Group<H> on(Function<SessionHandlers, H> handler) {
-        return new Group<>(handler);
+    @Nullable OperationRow find(String op) {
+        return rows.get(op);
     }
 
     Set<String> names() {
-        return entries.keySet();
+        return rows.keySet();
     }
 
-    /** The operations of one handler. */
-    private final class Group<H> implements OperationRegistry<H> {
-        private final Function<SessionHandlers, H> handler;
-
-        Group(Function<SessionHandlers, H> handler) {
-            this.handler = handler;
-        }
-
-        @Override
-        public Group<H> nonBlocking(String op, ProtocolOperation<H> operation) {
-            return add(op, operation, (handlers, fields) -> false);
-        }
-
-        @Override
-        public Group<H> blocking(String op, ProtocolOperation<H> operation) {
-            return add(op, operation, (handlers, fields) -> true);
-        }
-
-        @Override
-        public Group<H> blockingIf(
-                String op, BiPredicate<H, RequestFields> mayBlock, ProtocolOperation<H> operation) {
-            return add(
-                    op,
-                    operation,
-                    (handlers, fields) -> mayBlock.test(handler.apply(handlers), fields));
-        }
-
-        private Group<H> add(
-                String op,
-                ProtocolOperation<H> operation,
-                BiPredicate<SessionHandlers, RequestFields> mayBlock) {
-            ProtocolOperation<SessionHandlers> bound =
-                    (handlers, fields, answer) -> {
-                        OperationActions.authorize(handlers.session().permissions(), op);
-                        operation.run(handler.apply(handlers), fields, answer);
-                    };
-            if (entries.put(op, new Entry(op, bound, mayBlock, rule(op))) != null) {
-                throw new IllegalStateException("operation '" + op + "' is registered twice");
-            }
-            return this;
-        }
+    private OperationRow row(String op) {
+        return Objects.requireNonNull(rows.get(op), op);
     }
 }

@@ -42,7 +42,6 @@ public final class Session implements FrameReceiver {
 
     Session(
             SessionHost host,
-            OperationTable operations,
             Caller caller,
             SessionClient client,
             Channel channel,
@@ -58,7 +57,7 @@ public final class Session implements FrameReceiver {
                         this::releaseMemory,
                         this::unregister);
         this.handlers = new SessionHandlers(core);
-        this.json = new JsonRequests(core, handlers, operations);
+        this.json = new JsonRequests(core, handlers);
         this.binary = new BinaryRequests(core, handlers, json);
         this.incompleteFrame = new InputMemory(host.connectionMemory());
     }

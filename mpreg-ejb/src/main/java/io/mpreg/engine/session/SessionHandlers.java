@@ -1,11 +1,15 @@
 package io.mpreg.engine.session;
 
 import io.mpreg.engine.session.cache.CacheOperations;
+import io.mpreg.engine.session.core.OperationContext;
 import io.mpreg.engine.session.core.SessionCore;
+import io.mpreg.engine.session.core.SessionHost;
 import io.mpreg.engine.session.queue.ConsumerOperations;
 import io.mpreg.engine.session.queue.TransactionOperations;
 import io.mpreg.engine.session.rpc.ProviderOperations;
+import io.mpreg.engine.session.spi.SessionClient;
 import io.mpreg.engine.session.topic.TopicOperations;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p><b>Threads.</b> Safe for use by any number of threads.
  */
-final class SessionHandlers {
+final class SessionHandlers implements OperationContext {
 
     private final SessionCore session;
     private volatile @Nullable TopicOperations topics;
@@ -27,8 +31,31 @@ final class SessionHandlers {
         this.session = session;
     }
 
+    /** Returns the handlers of a request's session, for an operation that needs one. */
+    static SessionHandlers of(OperationContext context) {
+        if (context instanceof SessionHandlers handlers) {
+            return handlers;
+        }
+        throw new IllegalArgumentException("the operation needs a session");
+    }
+
     SessionCore session() {
         return session;
+    }
+
+    @Override
+    public SessionHost host() {
+        return session.host();
+    }
+
+    @Override
+    public SessionClient client() {
+        return session.client();
+    }
+
+    @Override
+    public Optional<SessionCore> origin() {
+        return Optional.of(session);
     }
 
     TopicOperations topics() {

@@ -1,12 +1,15 @@
 package io.mpreg.engine.session;
 
+import static io.mpreg.engine.session.core.BreakerRule.ALWAYS;
+import static io.mpreg.engine.session.core.BreakerRule.UNLESS_FORCED;
+
 import io.mpreg.api.NodeInfo;
-import io.mpreg.engine.session.core.OperationRegistry;
+import io.mpreg.engine.session.core.OperationRows;
 import io.mpreg.engine.session.core.PendingReply;
-import io.mpreg.engine.session.core.RequestFields;
 import io.mpreg.engine.session.core.SessionCore;
 import io.mpreg.engine.session.core.WireValues;
 import io.mpreg.engine.session.spi.SessionSettings;
+import io.mpreg.wire.Fields;
 import io.mpreg.wire.bin.Feature;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -19,13 +22,13 @@ final class SessionOperations {
 
     private SessionOperations() {}
 
-    static void operations(OperationRegistry<SessionHandlers> registry) {
-        registry.nonBlocking("hello", SessionOperations::hello)
-                .nonBlocking("ping", (handlers, fields, answer) -> answer.ok())
-                .nonBlocking("credit", SessionOperations::credit);
+    static void operations(OperationRows<SessionHandlers> rows) {
+        rows.breaker(ALWAYS).addOwn("hello", SessionOperations::hello);
+        rows.breaker(ALWAYS).addOwn("ping", (handlers, fields, answer) -> answer.ok());
+        rows.breaker(UNLESS_FORCED).addOwn("credit", SessionOperations::credit);
     }
 
-    private static void hello(SessionHandlers handlers, RequestFields fields, PendingReply answer) {
+    private static void hello(SessionHandlers handlers, Fields fields, PendingReply answer) {
         SessionCore session = handlers.session();
         fields.optionalText("client").ifPresent(session::rename);
         if (session.isBinary()) {
@@ -69,8 +72,7 @@ final class SessionOperations {
         };
     }
 
-    private static void credit(
-            SessionHandlers handlers, RequestFields fields, PendingReply answer) {
+    private static void credit(SessionHandlers handlers, Fields fields, PendingReply answer) {
         boolean subscription = fields.has("subscription");
         if (subscription == fields.has("consumer")) {
             throw fields.invalid("subscription", "specify either a subscription or a consumer");

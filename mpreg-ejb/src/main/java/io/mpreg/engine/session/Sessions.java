@@ -13,6 +13,7 @@ import io.mpreg.engine.metric.MetricSink;
 import io.mpreg.engine.monitor.NodeMonitor;
 import io.mpreg.engine.session.admin.BreakerOperations;
 import io.mpreg.engine.session.admin.SessionDirectory;
+import io.mpreg.engine.session.core.OperationContext;
 import io.mpreg.engine.session.core.SessionCore;
 import io.mpreg.engine.session.core.SessionHost;
 import io.mpreg.engine.session.spi.Dialect;
@@ -25,6 +26,7 @@ import io.mpreg.engine.transport.CorrelationTracker;
 import io.mpreg.engine.transport.LinkHealth;
 import io.mpreg.engine.transport.TransportCounts;
 import io.mpreg.engine.transport.spi.Channel;
+import io.mpreg.wire.form.Operation;
 import io.mpreg.wire.ws.CloseCode;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -49,7 +51,7 @@ public final class Sessions implements AutoCloseable {
 
     private final SessionHost host;
     private final SessionClients clients;
-    private final OperationTable operations = OperationTable.all();
+
     private final Set<SessionCore> open;
     private volatile boolean closed;
     private volatile boolean draining;
@@ -139,7 +141,7 @@ public final class Sessions implements AutoCloseable {
         }
         SessionClient client = clients.client(caller);
         client.permissions().limits().acquireSession();
-        Session session = new Session(host, operations, caller, client, channel, dialect);
+        Session session = new Session(host, caller, client, channel, dialect);
         open.add(session.core());
         if (closed) {
             session.core().close(CloseCode.GOING_AWAY, "the node is stopping");
@@ -151,7 +153,31 @@ public final class Sessions implements AutoCloseable {
 
     /** Creates the means to run operations without a connection. */
     public SingleRequests singleRequests() {
-        return new SingleRequests(host.unobserved(), operations);
+        return new SingleRequests(host.unobserved(), OperationTable.ALL);
+    }
+
+    /**
+     * Starts an operation without a connection, on the calling thread, which it may block. It is
+     * authorized, and fails, as in a session. The bounds of the request's form apply only to a
+     * request that the form has read.
+     */
+    public <Q, R> CompletableFuture<R> call(
+            SessionClient client, Operation<Q, R> operation, Q request) {
+        return CompletableFuture.completedFuture(new Detached(host, client))
+                .thenCompose(context -> OperationTable.ALL.call(context, operation, request))
+                .exceptionallyCompose(
+                        failure ->
+                                CompletableFuture.failedFuture(
+                                        host.clientError(failure, operation.name())));
+    }
+
+    /** The context of an operation that comes from no session. */
+    private record Detached(SessionHost host, SessionClient client) implements OperationContext {
+
+        @Override
+        public Optional<SessionCore> origin() {
+            return Optional.empty();
+        }
     }
 
     /** Creates the client that a session of this caller would have. */

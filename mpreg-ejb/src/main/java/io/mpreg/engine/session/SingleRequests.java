@@ -2,8 +2,8 @@ package io.mpreg.engine.session;
 
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
+import io.mpreg.engine.session.core.OperationRow;
 import io.mpreg.engine.session.core.PendingReply;
-import io.mpreg.engine.session.core.RequestFields;
 import io.mpreg.engine.session.core.SessionCore;
 import io.mpreg.engine.session.core.SessionHost;
 import io.mpreg.engine.session.spi.Dialect;
@@ -35,7 +35,7 @@ public final class SingleRequests {
      */
     public CompletableFuture<Map<?, ?>> run(
             SessionClient client, String op, Map<String, ?> fields) {
-        OperationTable.Entry entry = Objects.requireNonNull(operations.find(op), op);
+        OperationRow row = Objects.requireNonNull(operations.find(op), op);
         ReplyChannel channel = new ReplyChannel();
         SessionCore session =
                 new SessionCore(
@@ -49,12 +49,10 @@ public final class SingleRequests {
         PendingReply answer = new PendingReply(session, "1", op, host.platform().clock().nanos());
         session.execute(
                 answer,
-                () ->
-                        entry.operation()
-                                .run(
-                                        new SessionHandlers(session),
-                                        new RequestFields("", fields),
-                                        answer));
+                () -> {
+                    row.authorize(client.permissions());
+                    row.handler().run(new SessionHandlers(session), Fields.request(fields), answer);
+                });
         return channel.frame
                 .whenComplete((frame, failure) -> session.outbox().close())
                 .thenApply(SingleRequests::reply);

@@ -18,8 +18,8 @@ import io.mpreg.api.transaction.DeferredOperation;
 import io.mpreg.api.transaction.DeferredOperations;
 import io.mpreg.api.transaction.TransactionClient;
 import io.mpreg.engine.gate.Action;
+import io.mpreg.engine.session.OperationTable;
 import io.mpreg.engine.session.spi.Dialect;
-import io.mpreg.engine.session.spi.OperationActions;
 import io.mpreg.engine.transport.spi.Channel;
 import io.mpreg.wire.bin.BinaryWriter;
 import io.mpreg.wire.bin.CallForm;
@@ -342,7 +342,8 @@ ok rpc.call 'commands':[{'name':'a','function':'mpreg.node'}]
 1403 subscribe 'patterns':['prices.*'],'group':'g'
 1403 subscribe 'patterns':['prices.*'],'durable':'d'
 """);
-        OperationActions.all()
+        OperationTable.ALL
+                .actions()
                 .forEach(
                         (op, action) -> {
                             if (!Set.of(Action.SUBSCRIBE, Action.CALL, Action.CANCEL)

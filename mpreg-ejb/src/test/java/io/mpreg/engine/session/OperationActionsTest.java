@@ -2,7 +2,6 @@ package io.mpreg.engine.session;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.mpreg.engine.session.spi.OperationActions;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,16 +13,17 @@ import org.junit.jupiter.api.Test;
 class OperationActionsTest {
     @Test
     void everyOperationHasAnAction() {
-        Set<String> listed = new HashSet<>(OperationActions.all().keySet());
+        Set<String> listed = new HashSet<>(OperationTable.ALL.actions().keySet());
         listed.addAll(Set.of("hello", "ping", "credit"));
-        assertThat(OperationTable.all().names()).containsExactlyInAnyOrderElementsOf(listed);
+        assertThat(OperationTable.ALL.names()).containsExactlyInAnyOrderElementsOf(listed);
     }
 
     @Test
     void theReferenceListsEachOperationWithItsAction() throws IOException {
         List<String> lines =
                 Files.readAllLines(Path.of("..", "docs", "reference", "permissions.md"));
-        OperationActions.all()
+        OperationTable.ALL
+                .actions()
                 .forEach(
                         (op, action) ->
                                 assertThat(

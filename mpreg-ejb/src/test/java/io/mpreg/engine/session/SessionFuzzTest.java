@@ -104,7 +104,7 @@ class SessionFuzzTest {
                     "keyHeader");
 
     private final SessionNode node = new SessionNode();
-    private final List<String> operations = OperationTable.all().names().stream().sorted().toList();
+    private final List<String> operations = OperationTable.ALL.names().stream().sorted().toList();
 
     @Test
     void answersEveryRequestOnce() {

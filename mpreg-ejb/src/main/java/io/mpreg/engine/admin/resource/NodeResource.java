@@ -11,7 +11,7 @@ import io.mpreg.engine.gate.Permissions;
 import io.mpreg.engine.metric.Metric;
 import io.mpreg.engine.metric.MetricSnapshot;
 import io.mpreg.engine.queue.spi.QueueGauges;
-import io.mpreg.engine.session.spi.OperationActions;
+import io.mpreg.engine.session.OperationTable;
 import io.mpreg.engine.time.Clock;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -64,7 +64,7 @@ final class NodeResource {
     private Row me(Inquiry in) {
         Set<String> may = new TreeSet<>();
         Permissions rights = in.permissions();
-        Map<String, Action> operations = new HashMap<>(OperationActions.all());
+        Map<String, Action> operations = new HashMap<>(OperationTable.ALL.actions());
         operations.putAll(
                 Map.of(
                         Permissions.OTHERS,

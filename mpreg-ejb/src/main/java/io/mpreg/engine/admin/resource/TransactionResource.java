@@ -6,7 +6,7 @@ import io.mpreg.engine.admin.inquiry.Inquiry;
 import io.mpreg.engine.admin.inquiry.Paging;
 import io.mpreg.engine.admin.inquiry.Row;
 import io.mpreg.engine.gate.Action;
-import io.mpreg.engine.session.spi.OperationActions;
+import io.mpreg.engine.session.OperationTable;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -45,7 +45,7 @@ final class TransactionResource {
     }
 
     private static Stream<Row> own(Inquiry in) {
-        OperationActions.authorize(in.permissions(), "transaction.list");
+        OperationTable.ALL.authorize(in.permissions(), "transaction.list");
         return in.client().transactions().undecided(Integer.MAX_VALUE).stream()
                 .map(one -> row(one).with("node", in.nodeId()));
     }

@@ -1,13 +1,19 @@
 package io.mpreg.engine.session.admin;
 
+import static io.mpreg.engine.gate.Action.MONITOR;
+import static io.mpreg.engine.gate.Action.TRANSPORT;
+import static io.mpreg.engine.session.core.BreakerRule.ALWAYS;
+import static io.mpreg.engine.session.core.Threading.READER;
+import static io.mpreg.engine.session.core.Threading.WORKER;
+
 import io.mpreg.api.MpregRequestException;
 import io.mpreg.engine.gate.Action;
-import io.mpreg.engine.session.core.OperationRegistry;
+import io.mpreg.engine.session.core.OperationRows;
 import io.mpreg.engine.session.core.PendingReply;
-import io.mpreg.engine.session.core.RequestFields;
 import io.mpreg.engine.session.core.SessionCore;
 import io.mpreg.engine.session.core.WireValues;
 import io.mpreg.engine.transport.HealthReading;
+import io.mpreg.wire.Fields;
 import java.util.List;
 import java.util.Map;
 
@@ -23,12 +29,14 @@ public final class BreakerOperations {
 
     private BreakerOperations() {}
 
-    public static void operations(OperationRegistry<SessionCore> registry) {
-        registry.blocking("transport.breakers", BreakerOperations::breakers)
-                .nonBlocking("transport.breaker", BreakerOperations::breaker);
+    public static void operations(OperationRows<SessionCore> rows) {
+        rows.breaker(ALWAYS)
+                .addByHand("transport.breakers", MONITOR, WORKER, BreakerOperations::breakers);
+        rows.breaker(ALWAYS)
+                .addByHand("transport.breaker", TRANSPORT, READER, BreakerOperations::breaker);
     }
 
-    private static void breakers(SessionCore session, RequestFields fields, PendingReply answer) {
+    private static void breakers(SessionCore session, Fields fields, PendingReply answer) {
 
         List<Map<String, Object>> shown =
                 session.host().sessions().stream()
@@ -55,7 +63,7 @@ public final class BreakerOperations {
                 "p99Ms", health.p99Ms());
     }
 
-    private static void breaker(SessionCore session, RequestFields fields, PendingReply answer) {
+    private static void breaker(SessionCore session, Fields fields, PendingReply answer) {
 
         String id = fields.text("session");
         Change action = fields.choice("action", Change.class, Change.RESET);

@@ -1,5 +1,9 @@
 package io.mpreg.engine.session.admin;
 
+import static io.mpreg.engine.gate.Action.MONITOR;
+import static io.mpreg.engine.gate.Action.TRANSPORT;
+import static io.mpreg.engine.session.core.Threading.WORKER;
+
 import io.mpreg.api.NodeInfo;
 import io.mpreg.api.rpc.FunctionInfo;
 import io.mpreg.engine.cluster.Cluster;
@@ -7,13 +11,13 @@ import io.mpreg.engine.cluster.spi.Member;
 import io.mpreg.engine.cluster.spi.MemberInfo;
 import io.mpreg.engine.gate.Action;
 import io.mpreg.engine.gate.Permissions;
-import io.mpreg.engine.session.core.OperationRegistry;
+import io.mpreg.engine.session.core.OperationRows;
 import io.mpreg.engine.session.core.PendingReply;
-import io.mpreg.engine.session.core.RequestFields;
 import io.mpreg.engine.session.core.SessionCore;
 import io.mpreg.engine.session.core.WireValues;
 import io.mpreg.engine.session.spi.ClusterAdministration;
 import io.mpreg.engine.session.spi.SessionClient;
+import io.mpreg.wire.Fields;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -34,20 +38,26 @@ public final class ClusterOperations {
 
     private ClusterOperations() {}
 
-    public static void operations(OperationRegistry<SessionCore> registry) {
-        registry.blocking("cluster.members", ClusterOperations::members)
-                .blocking("cluster.catalog", ClusterOperations::catalog)
-                .blocking(
-                        "cluster.registry",
-                        (session, fields, answer) -> reply(answer, of(session).registry()))
-                .blocking(
-                        "cluster.forget",
-                        (session, fields, answer) ->
-                                reply(answer, of(session).forget(fields.text("node").strip())))
-                .blocking(
-                        "cluster.recover",
-                        (session, fields, answer) ->
-                                reply(answer, of(session).recover(fields.flag("dryRun", false))));
+    public static void operations(OperationRows<SessionCore> rows) {
+        rows.addByHand("cluster.members", MONITOR, WORKER, ClusterOperations::members);
+        rows.addByHand("cluster.catalog", MONITOR, WORKER, ClusterOperations::catalog);
+        rows.addByHand(
+                "cluster.registry",
+                MONITOR,
+                WORKER,
+                (session, fields, answer) -> reply(answer, of(session).registry()));
+        rows.addByHand(
+                "cluster.forget",
+                TRANSPORT,
+                WORKER,
+                (session, fields, answer) ->
+                        reply(answer, of(session).forget(fields.text("node").strip())));
+        rows.addByHand(
+                "cluster.recover",
+                TRANSPORT,
+                WORKER,
+                (session, fields, answer) ->
+                        reply(answer, of(session).recover(fields.flag("dryRun", false))));
     }
 
     private static ClusterAdministration of(SessionCore session) {
@@ -61,7 +71,7 @@ public final class ClusterOperations {
                         .toArray());
     }
 
-    private static void members(SessionCore session, RequestFields fields, PendingReply answer) {
+    private static void members(SessionCore session, Fields fields, PendingReply answer) {
         NodeInfo node = session.host().node();
         answer.ok(
                 "cluster",
@@ -104,11 +114,10 @@ public final class ClusterOperations {
                 self);
     }
 
-    private static void catalog(SessionCore session, RequestFields fields, PendingReply answer) {
+    private static void catalog(SessionCore session, Fields fields, PendingReply answer) {
         String kind = fields.text("kind", "");
         if (!kind.isEmpty() && !KINDS.contains(kind)) {
-            throw fields.invalid(
-                    "kind", "'" + RequestFields.shortened(kind) + "' is not one of " + KINDS);
+            throw fields.invalid("kind", "'" + Fields.shortened(kind) + "' is not one of " + KINDS);
         }
         SessionClient client = session.client();
         Permissions may = client.permissions();

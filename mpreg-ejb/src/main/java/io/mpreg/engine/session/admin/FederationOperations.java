@@ -1,17 +1,22 @@
 package io.mpreg.engine.session.admin;
 
+import static io.mpreg.engine.gate.Action.MONITOR;
+import static io.mpreg.engine.gate.Action.TRANSPORT;
+import static io.mpreg.engine.session.core.Threading.READER;
+import static io.mpreg.engine.session.core.Threading.WORKER;
+
 import io.mpreg.api.federation.FederationClient;
 import io.mpreg.api.federation.FederationKind;
 import io.mpreg.api.federation.FederationRule;
 import io.mpreg.api.federation.FederationStatus;
 import io.mpreg.api.federation.HopStrategy;
 import io.mpreg.api.federation.LinkStatus;
-import io.mpreg.engine.session.core.OperationRegistry;
+import io.mpreg.engine.session.core.OperationRows;
 import io.mpreg.engine.session.core.PendingReply;
-import io.mpreg.engine.session.core.RequestFields;
 import io.mpreg.engine.session.core.WireValues;
 import io.mpreg.engine.session.spi.SessionClient;
 import io.mpreg.engine.topic.TopicPattern;
+import io.mpreg.wire.Fields;
 import io.mpreg.wire.federation.PlanForm;
 import java.util.List;
 import java.util.Map;
@@ -41,34 +46,36 @@ public final class FederationOperations {
 
     private FederationOperations() {}
 
-    public static void operations(OperationRegistry<FederationClient> registry) {
-        registry.nonBlocking("federation.status", FederationOperations::status)
-                .nonBlocking(
-                        "federation.rules",
-                        (c, f, a) ->
-                                a.ok(
-                                        "rules",
-                                        c.rules().stream()
-                                                .map(FederationOperations::describe)
-                                                .toList()))
-                .blocking("federation.plan", FederationOperations::plan)
-                .blocking("federation.breaker", FederationOperations::breaker);
+    public static void operations(OperationRows<FederationClient> rows) {
+        rows.addByHand("federation.status", MONITOR, READER, FederationOperations::status);
+        rows.addByHand(
+                "federation.rules",
+                MONITOR,
+                READER,
+                (c, f, a) ->
+                        a.ok(
+                                "rules",
+                                c.rules().stream().map(FederationOperations::describe).toList()));
+        rows.addByHand("federation.plan", MONITOR, WORKER, FederationOperations::plan);
+        rows.addByHand("federation.breaker", TRANSPORT, WORKER, FederationOperations::breaker);
     }
 
-    public static void ruleChanges(OperationRegistry<SessionClient> registry) {
-        registry.blocking(
-                        "federation.rule.put",
-                        (c, f, a) ->
-                                RouteOperations.changed(
-                                        c, a, "created", c.federation().put(rule(f))))
-                .blocking(
-                        "federation.rule.remove",
-                        (c, f, a) ->
-                                RouteOperations.changed(
-                                        c, a, "removed", c.federation().remove(f.text("rule"))));
+    public static void ruleChanges(OperationRows<SessionClient> rows) {
+        rows.addByHand(
+                "federation.rule.put",
+                TRANSPORT,
+                WORKER,
+                (c, f, a) -> RouteOperations.changed(c, a, "created", c.federation().put(rule(f))));
+        rows.addByHand(
+                "federation.rule.remove",
+                TRANSPORT,
+                WORKER,
+                (c, f, a) ->
+                        RouteOperations.changed(
+                                c, a, "removed", c.federation().remove(f.text("rule"))));
     }
 
-    private static void status(FederationClient client, RequestFields fields, PendingReply answer) {
+    private static void status(FederationClient client, Fields fields, PendingReply answer) {
         FederationStatus status = client.status();
         answer.ok(
                 "cluster",
@@ -87,7 +94,7 @@ public final class FederationOperations {
                 new TreeMap<>(status.queued()));
     }
 
-    private static void plan(FederationClient client, RequestFields fields, PendingReply answer) {
+    private static void plan(FederationClient client, Fields fields, PendingReply answer) {
         answer.ok(
                 new TreeMap<>(PlanForm.write(client.plan()))
                         .entrySet().stream()
@@ -95,8 +102,7 @@ public final class FederationOperations {
                                 .toArray());
     }
 
-    private static void breaker(
-            FederationClient client, RequestFields fields, PendingReply answer) {
+    private static void breaker(FederationClient client, Fields fields, PendingReply answer) {
         String cluster = fields.text("cluster");
         BreakerAction action =
                 fields.choice("action", BreakerAction.class)
@@ -109,15 +115,15 @@ public final class FederationOperations {
         answer.ok();
     }
 
-    private static FederationRule rule(RequestFields fields) {
+    private static FederationRule rule(Fields fields) {
         // Unlike other operations: a misspelt field would open the rule to all clusters or kinds.
-        for (Object name : fields.values().keySet()) {
+        for (Object name : fields.fields().keySet()) {
             if (!"op".equals(name)
                     && !"id".equals(name)
                     && !"correlationId".equals(name)
                     && !RULE_FIELDS.contains(name)) {
                 throw fields.invalid(
-                        RequestFields.shortened(name), "a rule has only the fields " + RULE_FIELDS);
+                        Fields.shortened(name), "a rule has only the fields " + RULE_FIELDS);
             }
         }
         FederationRule preset = FederationRule.of(fields.text("rule"), fields.text("pattern"));

@@ -1,16 +1,21 @@
 package io.mpreg.engine.session.admin;
 
+import static io.mpreg.engine.gate.Action.MONITOR;
+import static io.mpreg.engine.session.core.BreakerRule.ALWAYS;
+import static io.mpreg.engine.session.core.BreakerRule.UNLESS_FORCED;
+import static io.mpreg.engine.session.core.Threading.WORKER;
+
 import io.mpreg.api.MpregSystem;
 import io.mpreg.api.monitor.ClusterAnswer;
 import io.mpreg.api.monitor.EventPage;
 import io.mpreg.api.monitor.EventQuery;
 import io.mpreg.api.monitor.RecentRequest;
 import io.mpreg.api.monitor.TimelineKey;
-import io.mpreg.engine.session.core.OperationRegistry;
+import io.mpreg.engine.session.core.OperationRows;
 import io.mpreg.engine.session.core.PendingReply;
-import io.mpreg.engine.session.core.RequestFields;
 import io.mpreg.engine.session.core.SessionCore;
 import io.mpreg.engine.session.core.WireValues;
+import io.mpreg.wire.Fields;
 import io.mpreg.wire.monitor.MonitorForms;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -25,29 +30,38 @@ public final class MonitorOperations {
 
     private MonitorOperations() {}
 
-    public static void operations(OperationRegistry<SessionCore> registry) {
-        registry.blocking("monitor.health", MonitorOperations::health)
-                .blocking("monitor.metrics", MonitorOperations::metrics)
-                .blocking("monitor.timeline", MonitorOperations::timeline)
-                .blocking("monitor.search", MonitorOperations::search)
-                .blocking("monitor.pairs", MonitorOperations::pairs)
-                .blocking("monitor.active", MonitorOperations::active)
-                .blocking("monitor.alerts", MonitorOperations::alerts)
-                .blocking("monitor.members", MonitorOperations::members)
-                .blocking("transport.requests", MonitorOperations::requests);
+    public static void operations(OperationRows<SessionCore> rows) {
+        rows.breaker(UNLESS_FORCED)
+                .addByHand("monitor.health", MONITOR, WORKER, MonitorOperations::health);
+        rows.breaker(UNLESS_FORCED)
+                .addByHand("monitor.metrics", MONITOR, WORKER, MonitorOperations::metrics);
+        rows.breaker(UNLESS_FORCED)
+                .addByHand("monitor.timeline", MONITOR, WORKER, MonitorOperations::timeline);
+        rows.breaker(UNLESS_FORCED)
+                .addByHand("monitor.search", MONITOR, WORKER, MonitorOperations::search);
+        rows.breaker(UNLESS_FORCED)
+                .addByHand("monitor.pairs", MONITOR, WORKER, MonitorOperations::pairs);
+        rows.breaker(UNLESS_FORCED)
+                .addByHand("monitor.active", MONITOR, WORKER, MonitorOperations::active);
+        rows.breaker(UNLESS_FORCED)
+                .addByHand("monitor.alerts", MONITOR, WORKER, MonitorOperations::alerts);
+        rows.breaker(UNLESS_FORCED)
+                .addByHand("monitor.members", MONITOR, WORKER, MonitorOperations::members);
+        rows.breaker(ALWAYS)
+                .addByHand("transport.requests", MONITOR, WORKER, MonitorOperations::requests);
     }
 
-    private static void health(SessionCore session, RequestFields fields, PendingReply answer) {
+    private static void health(SessionCore session, Fields fields, PendingReply answer) {
         answer.ok(
                 WireValues.fields(
                         new LinkedHashMap<>(MonitorForms.of(session.client().monitor().health()))));
     }
 
-    private static void metrics(SessionCore session, RequestFields fields, PendingReply answer) {
+    private static void metrics(SessionCore session, Fields fields, PendingReply answer) {
         answer.ok("metrics", new TreeMap<>(session.client().monitor().metrics()));
     }
 
-    private static void timeline(SessionCore session, RequestFields fields, PendingReply answer) {
+    private static void timeline(SessionCore session, Fields fields, PendingReply answer) {
         List<TimelineKey> given =
                 Stream.of(TimelineKey.values()).filter(key -> fields.has(key.field())).toList();
         if (given.size() != 1) {
@@ -59,12 +73,12 @@ public final class MonitorOperations {
         TimelineKey key = given.get(0);
         String id =
                 key == TimelineKey.MESSAGE
-                        ? fields.ulid("messageId").orElseThrow().toString()
+                        ? fields.optionalUlid("messageId").orElseThrow().toString()
                         : fields.text(key.field());
         reply(answer, "events", session.client().monitor().timeline(key, id), MonitorForms::of);
     }
 
-    private static void search(SessionCore session, RequestFields fields, PendingReply answer) {
+    private static void search(SessionCore session, Fields fields, PendingReply answer) {
         EventQuery query =
                 new EventQuery(
                         system(fields),
@@ -74,8 +88,8 @@ public final class MonitorOperations {
                                 ? Optional.of(fields.flag("success", true))
                                 : Optional.empty(),
                         fields.optionalText("node"),
-                        fields.instant("since"),
-                        fields.instant("until"),
+                        fields.optionalInstant("since"),
+                        fields.optionalInstant("until"),
                         limit(fields),
                         fields.optionalText("cursor"));
         EventPage page = session.client().monitor().search(query);
@@ -91,11 +105,11 @@ public final class MonitorOperations {
                                         page.unanswered()))));
     }
 
-    private static void pairs(SessionCore session, RequestFields fields, PendingReply answer) {
+    private static void pairs(SessionCore session, Fields fields, PendingReply answer) {
         reply(answer, "pairs", session.client().monitor().pairs(), MonitorForms::of);
     }
 
-    private static void active(SessionCore session, RequestFields fields, PendingReply answer) {
+    private static void active(SessionCore session, Fields fields, PendingReply answer) {
         reply(
                 answer,
                 "operations",
@@ -103,15 +117,15 @@ public final class MonitorOperations {
                 MonitorForms::of);
     }
 
-    private static void alerts(SessionCore session, RequestFields fields, PendingReply answer) {
+    private static void alerts(SessionCore session, Fields fields, PendingReply answer) {
         reply(answer, "alerts", session.client().monitor().alerts(), MonitorForms::of);
     }
 
-    private static void members(SessionCore session, RequestFields fields, PendingReply answer) {
+    private static void members(SessionCore session, Fields fields, PendingReply answer) {
         reply(answer, "members", session.client().monitor().members(), MonitorForms::of);
     }
 
-    private static void requests(SessionCore session, RequestFields fields, PendingReply answer) {
+    private static void requests(SessionCore session, Fields fields, PendingReply answer) {
         Optional<String> other =
                 fields.optionalText("session")
                         .map(String::strip)
@@ -124,13 +138,13 @@ public final class MonitorOperations {
                 "requests", requests.stream().limit(limit(fields)).map(MonitorForms::of).toList());
     }
 
-    private static Optional<MpregSystem> system(RequestFields fields) {
+    private static Optional<MpregSystem> system(Fields fields) {
         return fields.text("system", "").isBlank()
                 ? Optional.empty()
                 : fields.choice("system", MpregSystem.class);
     }
 
-    private static int limit(RequestFields fields) {
+    private static int limit(Fields fields) {
         return fields.integer("limit", EventQuery.DEFAULT_LIMIT, 1);
     }
 

@@ -1,30 +1,38 @@
 package io.mpreg.engine.session.admin;
 
+import static io.mpreg.engine.gate.Action.MONITOR;
+import static io.mpreg.engine.gate.Action.TRANSPORT;
+import static io.mpreg.engine.session.core.Threading.WORKER;
+
 import io.mpreg.api.replica.ReplicaClient;
 import io.mpreg.api.replica.ReplicaGroup;
-import io.mpreg.engine.session.core.OperationRegistry;
+import io.mpreg.engine.session.core.OperationRows;
 import io.mpreg.engine.session.core.PendingReply;
-import io.mpreg.engine.session.core.RequestFields;
 import io.mpreg.engine.session.core.WireValues;
+import io.mpreg.wire.Fields;
 import java.util.Map;
 
 /** The operations that show and move the replicas of queues. */
 public final class ReplicaOperations {
     private ReplicaOperations() {}
 
-    public static void operations(OperationRegistry<ReplicaClient> registry) {
-        registry.blocking("cluster.replicas", ReplicaOperations::list)
-                .blocking("cluster.replicas.place", ReplicaOperations::place)
-                .blocking(
-                        "cluster.replicas.replace",
-                        (replicas, fields, answer) ->
-                                answer.ok("moving", replicas.replace(fields.text("node"))))
-                .blocking(
-                        "cluster.replicas.rebalance",
-                        (replicas, fields, answer) -> answer.ok("moving", replicas.rebalance()));
+    public static void operations(OperationRows<ReplicaClient> rows) {
+        rows.addByHand("cluster.replicas", MONITOR, WORKER, ReplicaOperations::list);
+        rows.addByHand("cluster.replicas.place", TRANSPORT, WORKER, ReplicaOperations::place);
+        rows.addByHand(
+                "cluster.replicas.replace",
+                TRANSPORT,
+                WORKER,
+                (replicas, fields, answer) ->
+                        answer.ok("moving", replicas.replace(fields.text("node"))));
+        rows.addByHand(
+                "cluster.replicas.rebalance",
+                TRANSPORT,
+                WORKER,
+                (replicas, fields, answer) -> answer.ok("moving", replicas.rebalance()));
     }
 
-    private static void list(ReplicaClient replicas, RequestFields fields, PendingReply answer) {
+    private static void list(ReplicaClient replicas, Fields fields, PendingReply answer) {
         answer.ok("groups", replicas.groups().stream().map(ReplicaOperations::row).toList());
     }
 
@@ -40,7 +48,7 @@ public final class ReplicaOperations {
                 "queues", group.queues());
     }
 
-    private static void place(ReplicaClient replicas, RequestFields fields, PendingReply answer) {
+    private static void place(ReplicaClient replicas, Fields fields, PendingReply answer) {
         answer.ok(
                 "group",
                 replicas.place(

@@ -1,5 +1,9 @@
 package io.mpreg.engine.session.admin;
 
+import static io.mpreg.engine.gate.Action.MONITOR;
+import static io.mpreg.engine.gate.Action.TRANSPORT;
+import static io.mpreg.engine.session.core.Threading.WORKER;
+
 import io.mpreg.api.Guarantee;
 import io.mpreg.api.Priority;
 import io.mpreg.api.route.Explanation;
@@ -8,13 +12,13 @@ import io.mpreg.api.route.RoutePolicy;
 import io.mpreg.api.route.RoutePolicyInfo;
 import io.mpreg.engine.route.MessageKind;
 import io.mpreg.engine.route.Router;
-import io.mpreg.engine.session.core.OperationRegistry;
+import io.mpreg.engine.session.core.OperationRows;
 import io.mpreg.engine.session.core.PendingReply;
-import io.mpreg.engine.session.core.RequestFields;
 import io.mpreg.engine.session.core.SessionCore;
 import io.mpreg.engine.session.core.WireValues;
 import io.mpreg.engine.session.spi.SessionClient;
 import io.mpreg.engine.topic.TopicPattern;
+import io.mpreg.wire.Fields;
 import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -33,37 +37,40 @@ public final class RouteOperations {
 
     private RouteOperations() {}
 
-    public static void operations(OperationRegistry<SessionCore> registry) {
-        registry.blocking("route.explain", RouteOperations::explain)
-                .blocking(
-                        "route.stats",
-                        (session, fields, answer) ->
-                                answer.ok(
-                                        "stats", new TreeMap<>(session.client().routeStatistics())))
-                .blocking(
-                        "route.policy.put",
-                        (s, f, a) ->
-                                changed(
-                                        s.client(),
-                                        a,
-                                        "created",
-                                        s.client().routing().put(policy(f))))
-                .blocking(
-                        "route.policy.remove",
-                        (s, f, a) ->
-                                changed(
-                                        s.client(),
-                                        a,
-                                        "removed",
-                                        s.client().routing().remove(f.text("policy"))))
-                .blocking(
-                        "route.policies",
-                        (s, f, a) ->
-                                a.ok(
-                                        "policies",
-                                        s.client().routing().policies().stream()
-                                                .map(RouteOperations::describe)
-                                                .toList()));
+    public static void operations(OperationRows<SessionCore> rows) {
+        rows.addByHand("route.explain", MONITOR, WORKER, RouteOperations::explain);
+        rows.addByHand(
+                "route.stats",
+                MONITOR,
+                WORKER,
+                (session, fields, answer) ->
+                        answer.ok("stats", new TreeMap<>(session.client().routeStatistics())));
+        rows.addByHand(
+                "route.policy.put",
+                TRANSPORT,
+                WORKER,
+                (s, f, a) ->
+                        changed(s.client(), a, "created", s.client().routing().put(policy(f))));
+        rows.addByHand(
+                "route.policy.remove",
+                TRANSPORT,
+                WORKER,
+                (s, f, a) ->
+                        changed(
+                                s.client(),
+                                a,
+                                "removed",
+                                s.client().routing().remove(f.text("policy"))));
+        rows.addByHand(
+                "route.policies",
+                MONITOR,
+                WORKER,
+                (s, f, a) ->
+                        a.ok(
+                                "policies",
+                                s.client().routing().policies().stream()
+                                        .map(RouteOperations::describe)
+                                        .toList()));
     }
 
     /** Answers a change of a policy or rule. A node with provisional changes makes no others. */
@@ -71,7 +78,7 @@ public final class RouteOperations {
         answer.ok(PendingReply.marked(client.hasProvisionalChanges(), field, outcome));
     }
 
-    private static void explain(SessionCore session, RequestFields fields, PendingReply answer) {
+    private static void explain(SessionCore session, Fields fields, PendingReply answer) {
         Optional<MessageKind> kind = fields.choice("kind", MessageKind.class);
         Guarantee guarantee = fields.choice("guarantee", Guarantee.class, Router.assumed(kind));
         Explanation explanation = session.client().explain(fields.text("topic"), kind, guarantee);
@@ -110,7 +117,7 @@ public final class RouteOperations {
                 "reason", exclusion.reason());
     }
 
-    private static RoutePolicy policy(RequestFields fields) {
+    private static RoutePolicy policy(Fields fields) {
         String pattern = fields.text("pattern");
         fields.validate("pattern", () -> TopicPattern.of(pattern));
         return new RoutePolicy(
@@ -130,16 +137,19 @@ public final class RouteOperations {
                 fields.integer("order", 0, Integer.MIN_VALUE));
     }
 
-    private static OptionalDouble number(RequestFields fields, String name) {
-        return fields.has(name) ? OptionalDouble.of(fields.decimal(name)) : OptionalDouble.empty();
+    private static OptionalDouble number(Fields fields, String name) {
+        return fields.has(name) ? OptionalDouble.of(fields.number(name)) : OptionalDouble.empty();
     }
 
-    static <E extends Enum<E>> Set<E> choices(RequestFields fields, String name, Class<E> type) {
+    static <E extends Enum<E>> Set<E> choices(Fields fields, String name, Class<E> type) {
         Set<E> all = new LinkedHashSet<>();
         List<String> texts = fields.texts(name);
         for (int i = 0; i < texts.size(); i++) {
-            RequestFields one =
-                    new RequestFields(fields.place(), Map.of(name + "[" + i + "]", texts.get(i)));
+            Fields one =
+                    new Fields(
+                            Map.of(name + "[" + i + "]", texts.get(i)),
+                            fields.source(),
+                            fields.place());
             one.choice(name + "[" + i + "]", type).ifPresent(all::add);
         }
         return all;

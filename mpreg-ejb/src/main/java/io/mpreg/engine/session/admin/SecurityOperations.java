@@ -1,15 +1,18 @@
 package io.mpreg.engine.session.admin;
 
+import static io.mpreg.engine.gate.Action.MONITOR;
+import static io.mpreg.engine.gate.Action.TRANSPORT;
+import static io.mpreg.engine.session.core.BreakerRule.UNLESS_FORCED;
+import static io.mpreg.engine.session.core.Threading.WORKER;
+
 import io.mpreg.engine.gate.AccessSettings;
 import io.mpreg.engine.gate.Action;
 import io.mpreg.engine.gate.PermissionRule;
 import io.mpreg.engine.gate.PublicPage;
-import io.mpreg.engine.session.core.OperationRegistry;
+import io.mpreg.engine.session.core.OperationRows;
 import io.mpreg.engine.session.core.PendingReply;
-import io.mpreg.engine.session.core.RequestFields;
 import io.mpreg.engine.session.core.SessionCore;
 import io.mpreg.engine.session.core.WireValues;
-import io.mpreg.engine.session.spi.OperationActions;
 import io.mpreg.engine.session.spi.RuleReview;
 import java.util.List;
 import java.util.Map;
@@ -20,17 +23,23 @@ public final class SecurityOperations {
 
     private SecurityOperations() {}
 
-    public static void operations(OperationRegistry<SessionCore> registry) {
-        registry.blocking("session.list", SessionDirectory::list)
-                .blocking("session.end", SessionDirectory::end)
-                .blocking("security.rules", SecurityOperations::rules);
+    public static void operations(OperationRows<SessionCore> rows) {
+        rows.breaker(UNLESS_FORCED)
+                .addByHand("session.list", MONITOR, WORKER, SessionDirectory::list);
+        rows.breaker(UNLESS_FORCED)
+                .addByHand("session.end", TRANSPORT, WORKER, SessionDirectory::end);
+        rows.addByHand(
+                "security.rules",
+                MONITOR,
+                WORKER,
+                (session, fields, answer) -> rules(session, rows.actions(), answer));
     }
 
-    private static void rules(SessionCore session, RequestFields fields, PendingReply answer) {
+    private static void rules(SessionCore session, Map<String, Action> all, PendingReply answer) {
         AccessSettings settings = session.permissions().settings();
         PublicPage page = settings.page();
         Map<String, String> actions = new TreeMap<>();
-        OperationActions.all().forEach((op, action) -> actions.put(op, action.word()));
+        all.forEach((op, action) -> actions.put(op, action.word()));
         answer.ok(
                 "secured",
                 settings.secured(),
@@ -39,7 +48,7 @@ public final class SecurityOperations {
                 "roles",
                 settings.roles(),
                 "rules",
-                settings.rules().stream().map(rule -> describeRule(settings, rule)).toList(),
+                settings.rules().stream().map(rule -> describeRule(settings, rule, all)).toList(),
                 "publicPage",
                 WireValues.object(
                         "members",
@@ -56,7 +65,8 @@ public final class SecurityOperations {
                 actions);
     }
 
-    private static Map<String, Object> describeRule(AccessSettings settings, PermissionRule rule) {
+    private static Map<String, Object> describeRule(
+            AccessSettings settings, PermissionRule rule, Map<String, Action> actions) {
         return WireValues.object(
                 "rule",
                 rule.name(),
@@ -71,7 +81,7 @@ public final class SecurityOperations {
                 "except",
                 texts(rule.exceptions()),
                 "warnings",
-                RuleReview.warnings(settings, rule));
+                RuleReview.warnings(settings, rule, actions));
     }
 
     private static List<String> texts(List<?> values) {

@@ -9,7 +9,6 @@ import io.mpreg.engine.cluster.spi.Lane;
 import io.mpreg.engine.cluster.spi.Member;
 import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.session.core.PendingReply;
-import io.mpreg.engine.session.core.RequestFields;
 import io.mpreg.engine.session.core.SessionCore;
 import io.mpreg.engine.session.core.SessionHost;
 import io.mpreg.engine.session.core.WireValues;
@@ -63,7 +62,7 @@ public final class SessionDirectory {
                                 host.platform().workers()));
     }
 
-    static void list(SessionCore session, RequestFields fields, PendingReply reply) {
+    static void list(SessionCore session, Fields fields, PendingReply reply) {
         long limit = fields.integer("limit", DEFAULT_LIMIT, 1);
         Fields query =
                 new Fields(
@@ -82,13 +81,13 @@ public final class SessionDirectory {
         reply.ok("sessions", oldest, "total", answers.total(), "unanswered", answers.unanswered());
     }
 
-    static void end(SessionCore session, RequestFields fields, PendingReply reply) {
+    static void end(SessionCore session, Fields fields, PendingReply reply) {
         String id = fields.text("session", "");
         String user = fields.text("user", "");
         String reason =
                 "an operator has ended this session"
                         + fields.optionalText("reason")
-                                .map(text -> ": " + RequestFields.shortened(text))
+                                .map(text -> ": " + Fields.shortened(text))
                                 .orElse("");
         if (id.isEmpty() == user.isEmpty()) {
             throw fields.invalid("session", "specify either a session or a user");

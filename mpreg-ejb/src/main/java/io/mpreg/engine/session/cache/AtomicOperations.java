@@ -6,8 +6,8 @@ import io.mpreg.api.cache.AtomicResult;
 import io.mpreg.api.cache.StructureResult;
 import io.mpreg.api.cache.StructureType;
 import io.mpreg.engine.session.core.PendingReply;
-import io.mpreg.engine.session.core.RequestFields;
 import io.mpreg.engine.session.core.WireValues;
+import io.mpreg.wire.Fields;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -31,7 +31,7 @@ final class AtomicOperations {
 
     private AtomicOperations() {}
 
-    static void atomic(RegionRequest target, RequestFields fields, PendingReply answer) {
+    static void atomic(RegionRequest target, Fields fields, PendingReply answer) {
         AtomicOperation operation =
                 fields.choice("operation", AtomicOperation.class)
                         .orElseThrow(() -> fields.invalid("operation", "it is missing"));
@@ -78,12 +78,12 @@ final class AtomicOperations {
         BOTH
     }
 
-    static void structure(RegionRequest target, RequestFields fields, PendingReply answer) {
+    static void structure(RegionRequest target, Fields fields, PendingReply answer) {
         StructureType type =
                 fields.choice("type", StructureType.class)
                         .orElseThrow(() -> fields.invalid("type", "it is missing"));
         Map<String, Object> arguments = new LinkedHashMap<>();
-        for (Object name : fields.values().keySet()) {
+        for (Object name : fields.fields().keySet()) {
             if (name instanceof String text && !ENVELOPE.contains(text)) {
                 arguments.put(text, argument(fields, text));
             }
@@ -100,11 +100,11 @@ final class AtomicOperations {
     /*
      * Value fields arrive as raw JSON and the others as trees; both become payloads.
      */
-    private static Object argument(RequestFields fields, String name) {
+    private static Object argument(Fields fields, String name) {
         return switch (name) {
             case "value", "member", "expected", "payload", "commands", "entries" ->
                     fields.payload(name);
-            default -> WireValues.payload(fields.values().get(name));
+            default -> WireValues.payload(fields.fields().get(name));
         };
     }
 }

@@ -4,8 +4,8 @@ import io.mpreg.api.Payload;
 import io.mpreg.api.cache.PutOptions;
 import io.mpreg.engine.cache.spi.CacheNames;
 import io.mpreg.engine.session.core.PendingReply;
-import io.mpreg.engine.session.core.RequestFields;
 import io.mpreg.engine.session.core.WireValues;
+import io.mpreg.wire.Fields;
 import io.mpreg.wire.json.Json;
 import io.mpreg.wire.json.RawJson;
 import java.util.LinkedHashMap;
@@ -16,7 +16,7 @@ import java.util.Map;
 final class BulkOperations {
     private BulkOperations() {}
 
-    static void getAll(RegionRequest target, RequestFields fields, PendingReply answer) {
+    static void getAll(RegionRequest target, Fields fields, PendingReply answer) {
         if (!fields.has("keys")) {
             throw fields.invalid("keys", "it is missing");
         }
@@ -29,7 +29,7 @@ final class BulkOperations {
                 target.correlation());
     }
 
-    static void putAll(RegionRequest target, RequestFields fields, PendingReply answer) {
+    static void putAll(RegionRequest target, Fields fields, PendingReply answer) {
         PutOptions options = CacheOperations.options(fields);
         RawJson object =
                 fields.raw("entries")
@@ -41,7 +41,7 @@ final class BulkOperations {
                                                 "it must be an object of keys and their values"));
         Map<String, RawJson> given = Json.fields(object);
         fields.validate("entries", () -> given.keySet().forEach(CacheNames::key));
-        RequestFields values = new RequestFields("entries.", given);
+        Fields values = new Fields(given, fields.source(), "entries.");
         Map<String, Payload> entries = new LinkedHashMap<>();
         given.keySet().forEach(key -> entries.put(key, values.payload(key)));
         target.changed(

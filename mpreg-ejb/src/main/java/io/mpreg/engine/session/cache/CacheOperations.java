@@ -1,5 +1,11 @@
 package io.mpreg.engine.session.cache;
 
+import static io.mpreg.engine.gate.Action.ADMINISTER;
+import static io.mpreg.engine.gate.Action.CACHE_READ;
+import static io.mpreg.engine.gate.Action.CACHE_WRITE;
+import static io.mpreg.engine.session.core.Threading.READER;
+import static io.mpreg.engine.session.core.Threading.WORKER;
+
 import io.mpreg.api.Correlation;
 import io.mpreg.api.Payload;
 import io.mpreg.api.Value;
@@ -19,12 +25,13 @@ import io.mpreg.api.spi.TraceScope;
 import io.mpreg.engine.cache.spi.ClusteredRegion;
 import io.mpreg.engine.cache.spi.QueuedReservation;
 import io.mpreg.engine.cache.spi.RegionDifferences;
-import io.mpreg.engine.session.core.OperationRegistry;
+import io.mpreg.engine.session.core.OperationContext;
+import io.mpreg.engine.session.core.OperationRows;
 import io.mpreg.engine.session.core.PendingReply;
 import io.mpreg.engine.session.core.ProtocolOperation;
-import io.mpreg.engine.session.core.RequestFields;
 import io.mpreg.engine.session.core.SessionCore;
 import io.mpreg.engine.session.core.WireValues;
+import io.mpreg.wire.Fields;
 import io.mpreg.wire.name.NameGrammar;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -64,54 +71,62 @@ public final class CacheOperations {
         reservations.close();
     }
 
-    public static void operations(OperationRegistry<CacheOperations> registry) {
-        registry.nonBlocking("cache.region", in(CacheOperations::region))
-                .blockingIf("cache.put", CacheOperations::putBlocks, in(CacheOperations::put))
-                .blocking("cache.putAll", in(BulkOperations::putAll))
-                .blocking("cache.getAll", in(BulkOperations::getAll))
-                .nonBlocking("cache.get", in(CacheOperations::get))
-                .nonBlocking("cache.remove", in(CacheOperations::remove))
-                .nonBlocking("cache.invalidate", in(CacheOperations::invalidate))
-                .blockingIf(
-                        "cache.atomic", CacheOperations::atomicsBlock, in(AtomicOperations::atomic))
-                .blockingIf(
-                        "cache.structure",
-                        CacheOperations::structureBlocks,
-                        in(AtomicOperations::structure))
-                .nonBlocking("cache.release", CacheOperations::release)
-                .blocking("cache.scan", in(CacheOperations::scan))
-                .blocking("cache.region.remove", in(CacheOperations::removeRegion))
-                .blocking("cache.clear", in(CacheOperations::clear))
-                .blocking("cache.warm", in(CacheOperations::warm))
-                .blocking("cache.check", in(CacheOperations::check))
-                .blocking("cache.stats", in(CacheOperations::stats));
+    public static void operations(OperationRows<CacheOperations> rows) {
+        rows.addByHand("cache.region", ADMINISTER, READER, in(CacheOperations::region));
+        rows.addByHand(
+                "cache.put", CACHE_WRITE, CacheOperations::putBlocks, in(CacheOperations::put));
+        rows.addByHand("cache.putAll", CACHE_WRITE, WORKER, in(BulkOperations::putAll));
+        rows.addByHand("cache.getAll", CACHE_READ, WORKER, in(BulkOperations::getAll));
+        rows.addByHand("cache.get", CACHE_READ, READER, in(CacheOperations::get));
+        rows.addByHand("cache.remove", CACHE_WRITE, READER, in(CacheOperations::remove));
+        rows.addByHand("cache.invalidate", CACHE_WRITE, READER, in(CacheOperations::invalidate));
+        rows.addByHand(
+                "cache.atomic",
+                CACHE_WRITE,
+                CacheOperations::atomicsBlock,
+                in(AtomicOperations::atomic));
+        rows.addByHand(
+                "cache.structure",
+                CACHE_WRITE,
+                CacheOperations::structureBlocks,
+                in(AtomicOperations::structure));
+        rows.addByHand("cache.release", CACHE_WRITE, READER, CacheOperations::release);
+        rows.addByHand("cache.scan", CACHE_READ, WORKER, in(CacheOperations::scan));
+        rows.addByHand(
+                "cache.region.remove", ADMINISTER, WORKER, in(CacheOperations::removeRegion));
+        rows.addByHand("cache.clear", CACHE_WRITE, WORKER, in(CacheOperations::clear));
+        rows.addByHand("cache.warm", CACHE_WRITE, WORKER, in(CacheOperations::warm));
+        rows.addByHand("cache.check", CACHE_READ, WORKER, in(CacheOperations::check));
+        rows.addByHand("cache.stats", CACHE_READ, WORKER, in(CacheOperations::stats));
     }
 
-    private boolean putBlocks(RequestFields fields) {
-        return Boolean.TRUE.equals(fields.values().get("ifAbsent")) && atomicsBlock(fields);
+    private static boolean putBlocks(OperationContext context, Fields fields) {
+        return Boolean.TRUE.equals(fields.fields().get("ifAbsent"))
+                && atomicsBlock(context, fields);
     }
 
-    private boolean atomicsBlock(RequestFields fields) {
-        return blocks(fields, ClusteredRegion::atomicsBlock);
+    private static boolean atomicsBlock(OperationContext context, Fields fields) {
+        return blocks(context, fields, ClusteredRegion::atomicsBlock);
     }
 
-    private boolean structureBlocks(RequestFields fields) {
-        return fields.values().get("operation") instanceof String operation
-                && blocks(fields, region -> region.structureBlocks(operation));
+    private static boolean structureBlocks(OperationContext context, Fields fields) {
+        return fields.fields().get("operation") instanceof String operation
+                && blocks(context, fields, region -> region.structureBlocks(operation));
     }
 
-    private boolean blocks(RequestFields fields, Predicate<ClusteredRegion> test) {
-        return session.client().cluster().isPresent()
-                && fields.values().get("region") instanceof String name
+    private static boolean blocks(
+            OperationContext context, Fields fields, Predicate<ClusteredRegion> test) {
+        return context.client().cluster().isPresent()
+                && fields.fields().get("region") instanceof String name
                 && NameGrammar.isRegion(name)
-                && session.client().cache(name, Optional.empty()) instanceof ClusteredRegion region
+                && context.client().cache(name, Optional.empty()) instanceof ClusteredRegion region
                 && test.test(region);
     }
 
     /** An operation on a region. */
     @FunctionalInterface
     private interface RegionOperation {
-        void run(RegionRequest target, RequestFields fields, PendingReply answer);
+        void run(RegionRequest target, Fields fields, PendingReply answer);
     }
 
     private static ProtocolOperation<CacheOperations> in(RegionOperation operation) {
@@ -133,7 +148,7 @@ public final class CacheOperations {
         };
     }
 
-    private static void region(RegionRequest target, RequestFields fields, PendingReply answer) {
+    private static void region(RegionRequest target, Fields fields, PendingReply answer) {
         RegionSpec spec =
                 new RegionSpec(
                         fields.choice("mode", RegionSpec.Mode.class, RegionSpec.Mode.INVALIDATION),
@@ -141,13 +156,13 @@ public final class CacheOperations {
                                 "policy", RegionSpec.Policy.class, RegionSpec.Policy.W_TINY_LFU),
                         positive(fields, "maxEntries"),
                         positive(fields, "maxBytes"),
-                        fields.millis("ttlMs"),
-                        fields.millis("maxIdleMs"),
+                        fields.optionalMillis("ttlMs"),
+                        fields.optionalMillis("maxIdleMs"),
                         fields.choice(
                                 "conflict",
                                 RegionSpec.Conflict.class,
                                 RegionSpec.Conflict.VECTOR_CLOCK),
-                        fields.millis("refreshAfterMs"),
+                        fields.optionalMillis("refreshAfterMs"),
                         Stream.of(RegionSpec.Choice.values())
                                 .filter(
                                         choice ->
@@ -185,31 +200,31 @@ public final class CacheOperations {
         }
     }
 
-    private static OptionalLong positive(RequestFields fields, String name) {
+    private static OptionalLong positive(Fields fields, String name) {
         if (!fields.has(name)) {
             return OptionalLong.empty();
         }
-        long value = fields.number(name);
+        long value = fields.whole(name);
         if (value < 1) {
             throw fields.invalid(name, "it must be at least 1, is " + value);
         }
         return OptionalLong.of(value);
     }
 
-    static PutOptions options(RequestFields fields) {
+    static PutOptions options(Fields fields) {
         return new PutOptions(
-                fields.millis("ttlMs"),
+                fields.optionalMillis("ttlMs"),
                 Set.copyOf(fields.texts("tags")),
                 Set.copyOf(fields.texts("dependsOn")),
-                fields.millis("costMs", Duration.ZERO),
+                fields.millis("costMs"),
                 fields.flag("ifAbsent", false),
                 fields.has("weight")
                         ? OptionalInt.of(fields.integer("weight", 0))
                         : OptionalInt.empty(),
-                fields.has("quality") ? fields.decimal("quality") : 0);
+                fields.has("quality") ? fields.number("quality") : 0);
     }
 
-    private static void put(RegionRequest target, RequestFields fields, PendingReply answer) {
+    private static void put(RegionRequest target, Fields fields, PendingReply answer) {
         PutOptions options = options(fields);
         String key = fields.text("key");
         Payload value = fields.payload("value");
@@ -241,7 +256,7 @@ public final class CacheOperations {
                 target.cache().entry(key).map(entry -> entry.metadata().version()).orElse(0L));
     }
 
-    private void release(RequestFields fields, PendingReply answer) {
+    private void release(Fields fields, PendingReply answer) {
         CacheReservation reserved =
                 reservations.take(
                         fields.text("reservation"), fields.text("region"), fields.text("key"));
@@ -251,7 +266,7 @@ public final class CacheOperations {
         answer.ok("released", reserved != null);
     }
 
-    private static void get(RegionRequest target, RequestFields fields, PendingReply answer) {
+    private static void get(RegionRequest target, Fields fields, PendingReply answer) {
         String key = fields.text("key");
         if (fields.has("reservation")) {
             awaitTurn(target, key, fields, answer);
@@ -301,7 +316,7 @@ public final class CacheOperations {
     }
 
     private static void awaitTurn(
-            RegionRequest target, String key, RequestFields fields, PendingReply answer) {
+            RegionRequest target, String key, Fields fields, PendingReply answer) {
         for (String name : List.of("metadata", "reserve", "tags", "dependsOn")) {
             if (fields.has(name)) {
                 throw fields.invalid(name, "it cannot be combined with reservation");
@@ -338,7 +353,7 @@ public final class CacheOperations {
                 "costMs", WireValues.millis(metadata.cost()));
     }
 
-    private static void remove(RegionRequest target, RequestFields fields, PendingReply answer) {
+    private static void remove(RegionRequest target, Fields fields, PendingReply answer) {
         target.changed(
                 answer,
                 "removed",
@@ -347,8 +362,7 @@ public final class CacheOperations {
                 target.correlation());
     }
 
-    private static void invalidate(
-            RegionRequest target, RequestFields fields, PendingReply answer) {
+    private static void invalidate(RegionRequest target, Fields fields, PendingReply answer) {
         List<String> given =
                 List.of("key", "pattern", "tag", "dependency").stream()
                         .filter(fields::has)
@@ -369,7 +383,7 @@ public final class CacheOperations {
         target.changed(answer, "invalidated", count, "correlationId", target.correlation());
     }
 
-    private static void scan(RegionRequest target, RequestFields fields, PendingReply answer) {
+    private static void scan(RegionRequest target, Fields fields, PendingReply answer) {
         ScanPage page =
                 target.cache()
                         .scan(
@@ -386,7 +400,7 @@ public final class CacheOperations {
         }
     }
 
-    private static void warm(RegionRequest target, RequestFields fields, PendingReply answer) {
+    private static void warm(RegionRequest target, Fields fields, PendingReply answer) {
         answer.okWhenDone(
                 target.cache().warmFromPeers(),
                 end ->
@@ -398,7 +412,7 @@ public final class CacheOperations {
                         });
     }
 
-    private static void check(RegionRequest target, RequestFields fields, PendingReply answer) {
+    private static void check(RegionRequest target, Fields fields, PendingReply answer) {
         answer.okWhenDone(
                 target.cache().check(fields.flag("repair", false)),
                 check ->
@@ -424,13 +438,12 @@ public final class CacheOperations {
                 "node", difference.node());
     }
 
-    private static void clear(RegionRequest target, RequestFields fields, PendingReply answer) {
+    private static void clear(RegionRequest target, Fields fields, PendingReply answer) {
         target.changed(
                 answer, "cleared", target.cache().clear(), "correlationId", target.correlation());
     }
 
-    private static void removeRegion(
-            RegionRequest target, RequestFields fields, PendingReply answer) {
+    private static void removeRegion(RegionRequest target, Fields fields, PendingReply answer) {
         target.changed(
                 answer,
                 "removed",
@@ -439,7 +452,7 @@ public final class CacheOperations {
                 target.correlation());
     }
 
-    private static void stats(RegionRequest target, RequestFields fields, PendingReply answer) {
+    private static void stats(RegionRequest target, Fields fields, PendingReply answer) {
         CacheStats stats = target.cache().stats();
         answer.ok(
                 "hits", stats.hits(),

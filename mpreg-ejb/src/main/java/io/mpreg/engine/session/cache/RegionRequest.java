@@ -3,8 +3,8 @@ package io.mpreg.engine.session.cache;
 import io.mpreg.api.cache.CacheClient;
 import io.mpreg.engine.cache.spi.ClusteredRegion;
 import io.mpreg.engine.session.core.PendingReply;
-import io.mpreg.engine.session.core.RequestFields;
 import io.mpreg.engine.session.core.SessionCore;
+import io.mpreg.wire.Fields;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -19,7 +19,7 @@ record RegionRequest(
             SessionCore session,
             SessionReservations reservations,
             ChangeReplies replies,
-            RequestFields fields) {
+            Fields fields) {
         String correlation =
                 fields.correlationId().orElseGet(() -> session.host().ulids().next().toString());
         return new RegionRequest(

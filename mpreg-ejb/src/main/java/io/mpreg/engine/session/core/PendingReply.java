@@ -109,7 +109,7 @@ public final class PendingReply implements Outgoing {
 
     /** Replies with an error. */
     public void fail(Throwable failure) {
-        MpregException known = session.host().failures().toClientError(failure, op);
+        MpregException known = session.host().clientError(failure, op);
         if (REPLY.compareAndSet(this, null, known)) {
             size = size(known);
             // The absence of one queue's owner is no failure of this node.
@@ -188,7 +188,7 @@ public final class PendingReply implements Outgoing {
             }
         } catch (RuntimeException | OutOfMemoryError | StackOverflowError e) {
             out.truncate(from);
-            writeError(out, id, session.host().failures().toClientError(e, op), op);
+            writeError(out, id, session.host().clientError(e, op), op);
         }
     }
 

@@ -1,5 +1,7 @@
 package io.mpreg.engine.session.core;
 
+import io.mpreg.wire.Fields;
+
 /**
  * One operation of the client protocol.
  *
@@ -14,5 +16,5 @@ public interface ProtocolOperation<H> {
      * @param answer receives the reply, now or later
      * @throws RuntimeException to reply with an error
      */
-    void run(H handler, RequestFields fields, PendingReply answer);
+    void run(H handler, Fields fields, PendingReply answer);
 }

@@ -3,6 +3,7 @@ package io.mpreg.engine.session.core;
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.monitor.RecentRequest;
 import io.mpreg.engine.time.Clock;
+import io.mpreg.wire.Fields;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.Collections;
@@ -30,7 +31,7 @@ final class RequestHistory {
     /** Adds requests with their monotonic times. The failure is null on success. */
     void add(String op, int count, long started, long ended, @Nullable ErrorCode failure) {
         if (capacity > 0 && count > 0) {
-            Run run = new Run(RequestFields.shortened(op), count, started, ended, failure);
+            Run run = new Run(Fields.shortened(op), count, started, ended, failure);
             synchronized (runs) {
                 if (runs.size() == capacity) {
                     runs.removeLast();

@@ -18,6 +18,7 @@ import io.mpreg.engine.transport.Outgoing;
 import io.mpreg.engine.transport.PeerCapabilities;
 import io.mpreg.engine.transport.Recipient;
 import io.mpreg.engine.transport.spi.Channel;
+import io.mpreg.wire.Fields;
 import io.mpreg.wire.bin.Feature;
 import io.mpreg.wire.text.LogText;
 import io.mpreg.wire.ws.CloseCode;
@@ -27,10 +28,10 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
@@ -45,6 +46,8 @@ public final class SessionCore {
 
     private static final Logger LOG = System.getLogger(SessionCore.class.getName());
 
+    private static final int LANES = 16;
+
     private final SessionHost host;
     private final String id;
     private final long openedAt;
@@ -56,6 +59,7 @@ public final class SessionCore {
     private final Dialect dialect;
     private final Outbox outbox;
     private final SerialExecutor<RequestTask> blocking;
+    private final Map<Integer, SerialExecutor<RequestTask>> lanes = new ConcurrentHashMap<>();
     private final RequestHealth requests;
     private final SessionHeartbeat heartbeat;
     private final Runnable releaseMemory;
@@ -124,7 +128,7 @@ public final class SessionCore {
     }
 
     public void rename(String by) {
-        name = RequestFields.shortened(by);
+        name = Fields.shortened(by);
     }
 
     public Caller caller() {
@@ -211,14 +215,18 @@ public final class SessionCore {
     }
 
     /**
-     * Creates a lane, which runs admitted requests that may block, in order and beside the
-     * session's other requests. They run even after the session has ended.
+     * Runs an admitted request that may block, beside the session's other requests and after the
+     * earlier ones of its key. It runs even after the session has ended.
      */
-    public BiConsumer<PendingReply, Runnable> newLane() {
+    public void runOnLane(Object key, PendingReply answer, Runnable action) {
         SerialExecutor<RequestTask> lane =
-                RequestTask.inOrder(host.platform().workers(), host.settings().openRequests());
+                lanes.computeIfAbsent(
+                        Math.floorMod(key.hashCode(), LANES),
+                        any ->
+                                RequestTask.inOrder(
+                                        host.platform().workers(), host.settings().openRequests()));
         // The limit of open requests keeps the lane from filling.
-        return (answer, action) -> lane.offer(new RequestTask(action, answer::fail));
+        lane.offer(new RequestTask(action, answer::fail));
     }
 
     /** Records a frame or a pong for the heartbeat. */
@@ -472,7 +480,7 @@ public final class SessionCore {
         outbox.close();
         releaseMemory.run();
         heartbeat.stop();
-        recordEvent("transport.closed", Map.of("reason", RequestFields.shortened(reason)));
+        recordEvent("transport.closed", Map.of("reason", Fields.shortened(reason)));
         host.sessions().remove(this);
         permissions().limits().release(UserLimits.Resource.SESSIONS);
         return true;

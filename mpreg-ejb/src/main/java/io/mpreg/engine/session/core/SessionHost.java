@@ -1,5 +1,6 @@
 package io.mpreg.engine.session.core;
 
+import io.mpreg.api.MpregException;
 import io.mpreg.api.NodeInfo;
 import io.mpreg.engine.memory.MemoryAccount;
 import io.mpreg.engine.memory.MemoryBudget;
@@ -111,8 +112,9 @@ public final class SessionHost {
         return connectionMemory;
     }
 
-    ClientErrors failures() {
-        return failures;
+    /** Returns the error that a client gets for the failure of an operation. */
+    public MpregException clientError(Throwable failure, String op) {
+        return failures.toClientError(failure, op);
     }
 
     /** Returns the live set of open sessions. */

@@ -1,14 +1,19 @@
 package io.mpreg.engine.session.queue;
 
+import static io.mpreg.engine.gate.Action.CONSUME;
+import static io.mpreg.engine.session.core.BreakerRule.UNLESS_FORCED;
+import static io.mpreg.engine.session.core.Threading.READER;
+import static io.mpreg.engine.session.core.Threading.WORKER;
+
 import io.mpreg.api.MpregRequestException;
 import io.mpreg.api.queue.ConsumerSpec;
 import io.mpreg.api.queue.Refusal;
 import io.mpreg.engine.queue.spi.client.NodeConsumer;
 import io.mpreg.engine.queue.spi.client.NodeDelivery;
-import io.mpreg.engine.session.core.OperationRegistry;
+import io.mpreg.engine.session.core.OperationRows;
 import io.mpreg.engine.session.core.PendingReply;
-import io.mpreg.engine.session.core.RequestFields;
 import io.mpreg.engine.session.core.SessionCore;
+import io.mpreg.wire.Fields;
 import io.mpreg.wire.bin.Feature;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -36,15 +41,19 @@ public final class ConsumerOperations {
         this.session = session;
     }
 
-    public static void operations(OperationRegistry<ConsumerOperations> registry) {
-        registry.blocking("queue.consume", ConsumerOperations::consume)
-                .blocking("queue.cancel", ConsumerOperations::cancel)
-                .nonBlocking("queue.ack", ConsumerOperations::ack)
-                .nonBlocking("queue.nack", ConsumerOperations::nack)
-                .nonBlocking("queue.extend", ConsumerOperations::extend);
+    public static void operations(OperationRows<ConsumerOperations> rows) {
+        rows.addByHand("queue.consume", CONSUME, WORKER, ConsumerOperations::consume);
+        rows.breaker(UNLESS_FORCED)
+                .addByHand("queue.cancel", CONSUME, WORKER, ConsumerOperations::cancel);
+        rows.breaker(UNLESS_FORCED)
+                .addByHand("queue.ack", CONSUME, READER, ConsumerOperations::ack);
+        rows.breaker(UNLESS_FORCED)
+                .addByHand("queue.nack", CONSUME, READER, ConsumerOperations::nack);
+        rows.breaker(UNLESS_FORCED)
+                .addByHand("queue.extend", CONSUME, READER, ConsumerOperations::extend);
     }
 
-    private void consume(RequestFields fields, PendingReply answer) {
+    private void consume(Fields fields, PendingReply answer) {
         String id =
                 fields.optionalText("consumer")
                         .orElseGet(() -> session.host().ulids().next().toString());
@@ -79,7 +88,7 @@ public final class ConsumerOperations {
         }
     }
 
-    private void cancel(RequestFields fields, PendingReply answer) {
+    private void cancel(Fields fields, PendingReply answer) {
         String id = fields.text("consumer");
         ConsumerFeed feed = consumers.remove(id);
         if (feed == null) {
@@ -116,7 +125,7 @@ public final class ConsumerOperations {
         feed.allow(n);
     }
 
-    private void ack(RequestFields fields, PendingReply answer) {
+    private void ack(Fields fields, PendingReply answer) {
         List<String> ids = new ArrayList<>(fields.texts("deliveries"));
         fields.optionalText("delivery").ifPresent(ids::add);
         if (ids.isEmpty() && !fields.has("deliveries")) {
@@ -199,11 +208,11 @@ public final class ConsumerOperations {
                         });
     }
 
-    private void nack(RequestFields fields, PendingReply answer) {
+    private void nack(Fields fields, PendingReply answer) {
         Refusal refusal =
                 new Refusal(
                         fields.choice("action", Refusal.Action.class, Refusal.Action.REQUEUE),
-                        fields.millis("delayMs", Duration.ZERO),
+                        fields.millis("delayMs"),
                         fields.text("reason", ""));
         String id = fields.text("delivery");
         // If the nack is refused, the delivery must remain unsettled.
@@ -212,10 +221,11 @@ public final class ConsumerOperations {
         answer.okWhenDone(outcome, settled -> new Object[] {"settled", settled});
     }
 
-    private void extend(RequestFields fields, PendingReply answer) {
+    private void extend(Fields fields, PendingReply answer) {
         String id = fields.text("delivery");
         Duration time =
-                fields.millis("ms").orElseThrow(() -> fields.invalid("ms", "it is missing"));
+                fields.optionalMillis("ms")
+                        .orElseThrow(() -> fields.invalid("ms", "it is missing"));
         answer.okWhenDone(
                 fields.flag("atLeast", false) ? find(id).keepAlive(time) : find(id).extend(time),
                 extended -> {

@@ -1,31 +1,45 @@
 package io.mpreg.engine.session.queue;
 
+import static io.mpreg.engine.gate.Action.ADMINISTER;
+import static io.mpreg.engine.gate.Action.BROWSE;
+import static io.mpreg.engine.gate.Action.MONITOR;
+import static io.mpreg.engine.gate.Action.SEND;
+import static io.mpreg.engine.session.core.Threading.READER;
+import static io.mpreg.engine.session.core.Threading.WORKER;
+import static io.mpreg.wire.queue.QueueForms.CONFIGURE;
+import static io.mpreg.wire.queue.QueueForms.DELETE;
+import static io.mpreg.wire.queue.QueueForms.INFO;
+import static io.mpreg.wire.queue.QueueForms.LIST;
+import static io.mpreg.wire.queue.QueueForms.PAUSE;
+import static io.mpreg.wire.queue.QueueForms.PURGE;
+import static io.mpreg.wire.queue.QueueForms.PURGE_DEAD;
+import static io.mpreg.wire.queue.QueueForms.RESUME;
+
 import io.mpreg.api.Guarantee;
 import io.mpreg.api.MpregRequestException;
 import io.mpreg.api.MpregUnavailableException;
 import io.mpreg.api.Ulid;
 import io.mpreg.api.queue.DeadLetter;
-import io.mpreg.api.queue.Dedupe;
-import io.mpreg.api.queue.Durability;
 import io.mpreg.api.queue.QueueBinding;
+import io.mpreg.api.queue.QueueClient;
 import io.mpreg.api.queue.QueueInfo;
 import io.mpreg.api.queue.QueueMessage;
 import io.mpreg.api.queue.QueueSettings;
 import io.mpreg.api.queue.QueueSpec;
-import io.mpreg.api.queue.QueueStats;
-import io.mpreg.api.queue.QueueType;
 import io.mpreg.api.queue.RedriveSpec;
 import io.mpreg.api.queue.SendStrategy;
 import io.mpreg.api.queue.WaitingMessage;
 import io.mpreg.engine.queue.spi.client.NodeQueueClient;
 import io.mpreg.engine.queue.spi.client.QueuePage;
-import io.mpreg.engine.session.core.OperationRegistry;
+import io.mpreg.engine.session.core.OperationContext;
+import io.mpreg.engine.session.core.OperationRows;
 import io.mpreg.engine.session.core.PendingReply;
-import io.mpreg.engine.session.core.RequestFields;
 import io.mpreg.engine.session.core.SessionCore;
 import io.mpreg.engine.session.core.WireValues;
 import io.mpreg.engine.transport.SizeEstimate;
+import io.mpreg.wire.Fields;
 import io.mpreg.wire.bin.QueueForm;
+import io.mpreg.wire.queue.QueueForms;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -33,76 +47,55 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
-import java.util.OptionalInt;
 import org.jspecify.annotations.Nullable;
 
 /** Operations that administer, browse and send to queues. */
 public final class QueueOperations {
 
     private static final int LIMIT = 100;
-    private static final RequestFields NOTHING = new RequestFields("", Map.of());
+    private static final Fields NOTHING = Fields.request(Map.of());
 
     private QueueOperations() {}
 
-    public static void operations(OperationRegistry<SessionCore> registry) {
-        registry.blocking("queue.create", QueueOperations::create)
-                .blocking("queue.configure", QueueOperations::configure)
-                .blocking("queue.delete", (s, f, a) -> a.ok("deleted", of(s).delete(queue(f))))
-                .blocking("queue.purge", (s, f, a) -> a.ok("purged", of(s).purge(queue(f))))
-                .blocking("queue.pause", QueueOperations::pause)
-                .blocking("queue.resume", QueueOperations::resume)
-                .blocking("queue.list", (s, f, a) -> a.ok("queues", of(s).list()))
-                .blocking("queue.info", QueueOperations::info)
-                .blocking("queue.bind", QueueOperations::bind)
-                .blocking("queue.unbind", QueueOperations::unbind)
-                .nonBlocking("queue.send", QueueOperations::send)
-                .nonBlocking("queue.sendVia", QueueOperations::sendVia)
-                .blocking("queue.browse", QueueOperations::browse)
-                .blocking("queue.dlq.list", QueueOperations::deadLetters)
-                .blocking("queue.dlq.redrive", QueueOperations::redrive)
-                .blocking(
-                        "queue.dlq.purge",
-                        (s, f, a) -> a.ok("purged", of(s).purgeDeadLetters(queue(f))));
+    public static void operations(OperationRows<OperationContext> all) {
+        OperationRows<QueueClient> queues = all.on(context -> context.client().queues());
+        queues.add(CONFIGURE, ADMINISTER, WORKER, QueueClient::configure)
+                .provisionalIf((client, spec) -> client.isProvisionalQueue(spec.name()));
+        queues.add(DELETE, ADMINISTER, WORKER, QueueClient::delete);
+        queues.add(PURGE, ADMINISTER, WORKER, QueueClient::purge);
+        queues.add(PURGE_DEAD, ADMINISTER, WORKER, QueueClient::purgeDeadLetters);
+        queues.addVoid(PAUSE, ADMINISTER, WORKER, QueueClient::pause);
+        queues.addVoid(RESUME, ADMINISTER, WORKER, QueueClient::resume);
+        queues.add(LIST, MONITOR, WORKER, (client, nothing) -> client.list());
+        queues.add(INFO, BROWSE, WORKER, QueueOperations::info);
+
+        OperationRows<SessionCore> rows = all.on(context -> context.origin().orElseThrow());
+        rows.addByHand("queue.create", ADMINISTER, WORKER, QueueOperations::create);
+        rows.addByHand("queue.bind", ADMINISTER, WORKER, QueueOperations::bind);
+        rows.addByHand("queue.unbind", ADMINISTER, WORKER, QueueOperations::unbind);
+        rows.addByHand("queue.send", SEND, READER, QueueOperations::send);
+        rows.addByHand("queue.sendVia", SEND, READER, QueueOperations::sendVia);
+        rows.addByHand("queue.browse", BROWSE, WORKER, QueueOperations::browse);
+        rows.addByHand("queue.dlq.list", BROWSE, WORKER, QueueOperations::deadLetters);
+        rows.addByHand("queue.dlq.redrive", ADMINISTER, WORKER, QueueOperations::redrive);
     }
 
     private static NodeQueueClient of(SessionCore session) {
         return session.client().queues();
     }
 
-    private static String queue(RequestFields fields) {
+    private static String queue(Fields fields) {
         return fields.text("queue");
     }
 
     /** Returns the fields of a reply about the request's queue. */
     static @Nullable Object[] about(
-            SessionCore session, RequestFields request, @Nullable Object... fields) {
+            SessionCore session, Fields request, @Nullable Object... fields) {
         return PendingReply.marked(session.client().isProvisionalQueue(queue(request)), fields);
     }
 
-    private static QueueSpec spec(RequestFields fields) {
-        return new QueueSpec(
-                queue(fields),
-                fields.choice("type", QueueType.class),
-                whole(fields, "maxDepth", 1),
-                whole(fields, "maxRetries", 0),
-                fields.millis("ackTimeoutMs"),
-                fields.millis("ttlMs"),
-                fields.millis("backoffMs"),
-                fields.choice("dedupe", Dedupe.class),
-                fields.millis("dedupeWindowMs"),
-                flag(fields, "deadLetter"),
-                fields.choice("durability", Durability.class),
-                flag(fields, "singleActive"),
-                fields.millis("delayMs"),
-                whole(fields, "replicas", 1));
-    }
-
-    private static void configure(SessionCore session, RequestFields fields, PendingReply answer) {
-        answer.ok(about(session, fields, "config", settings(of(session).configure(spec(fields)))));
-    }
-
-    private static void create(SessionCore session, RequestFields fields, PendingReply answer) {
-        QueueSpec spec = spec(fields);
+    private static void create(SessionCore session, Fields fields, PendingReply answer) {
+        QueueSpec spec = QueueForms.SPEC.read(fields);
         boolean created = of(session).create(spec);
         Optional<QueueSettings> existing =
                 created ? Optional.empty() : existing(session, spec.name());
@@ -139,99 +132,11 @@ public final class QueueOperations {
         return setting instanceof Duration time ? (Object) WireValues.millis(time) : setting;
     }
 
-    private static Optional<Boolean> flag(RequestFields fields, String name) {
-        return fields.has(name) ? Optional.of(fields.flag(name, false)) : Optional.empty();
+    private static QueueInfo info(QueueClient queues, String name) {
+        return queues.info(name).orElseThrow(() -> MpregRequestException.notFound("queue", name));
     }
 
-    private static OptionalInt whole(RequestFields fields, String name, int least) {
-        return fields.has(name) ? OptionalInt.of(fields.integer(name, least)) : OptionalInt.empty();
-    }
-
-    private static void pause(SessionCore session, RequestFields fields, PendingReply answer) {
-        of(session).pause(queue(fields));
-        answer.ok();
-    }
-
-    private static void resume(SessionCore session, RequestFields fields, PendingReply answer) {
-        of(session).resume(queue(fields));
-        answer.ok();
-    }
-
-    private static void info(SessionCore session, RequestFields fields, PendingReply answer) {
-        String name = queue(fields);
-        QueueInfo info =
-                of(session)
-                        .info(name)
-                        .orElseThrow(() -> MpregRequestException.notFound("queue", name));
-        answer.ok(
-                "queue",
-                info.name(),
-                "config",
-                settings(info.settings()),
-                "stats",
-                stats(info.stats()),
-                "paused",
-                info.paused(),
-                "leader",
-                info.leader().orElse(null),
-                "replicas",
-                info.replicas());
-    }
-
-    private static Map<String, Object> settings(QueueSettings settings) {
-        return WireValues.object(
-                "type",
-                settings.type(),
-                "maxDepth",
-                settings.maxDepth(),
-                "maxRetries",
-                settings.maxRetries(),
-                "ackTimeoutMs",
-                WireValues.millis(settings.ackTimeout()),
-                "ttlMs",
-                settings.timeToLive().map(WireValues::millis).orElse(null),
-                "backoffMs",
-                WireValues.millis(settings.backoff()),
-                "dedupe",
-                settings.dedupe(),
-                "dedupeWindowMs",
-                WireValues.millis(settings.dedupeWindow()),
-                "deadLetter",
-                settings.deadLetter(),
-                "durability",
-                settings.durability(),
-                "singleActive",
-                settings.singleActive(),
-                "delayMs",
-                WireValues.millis(settings.delay()),
-                "replicas",
-                settings.replicas());
-    }
-
-    private static Map<String, Object> stats(QueueStats stats) {
-        return WireValues.object(
-                "sent", stats.sent(),
-                "delivered", stats.delivered(),
-                "acknowledged", stats.acknowledged(),
-                "failed", stats.failed(),
-                "expired", stats.expired(),
-                "requeued", stats.requeued(),
-                "deadLettered", stats.deadLettered(),
-                "depth", stats.depth(),
-                "inFlight", stats.inFlight(),
-                "oldestAgeMs", stats.oldestAgeMs(),
-                "successRate", stats.successRate(),
-                "sentPerSecond", stats.sentPerSecond(),
-                "deliveredPerSecond", stats.deliveredPerSecond(),
-                "acknowledgedPerSecond", stats.acknowledgedPerSecond(),
-                "processing",
-                        WireValues.object(
-                                "p50", stats.processingP50Ms(),
-                                "p95", stats.processingP95Ms(),
-                                "p99", stats.processingP99Ms()));
-    }
-
-    private static void bind(SessionCore session, RequestFields fields, PendingReply answer) {
+    private static void bind(SessionCore session, Fields fields, PendingReply answer) {
         List<String> patterns = fields.patterns("patterns");
         if (patterns.isEmpty()) {
             throw fields.invalid("patterns", "at least one is needed");
@@ -252,30 +157,30 @@ public final class QueueOperations {
                 () -> answer.ok(about(session, fields)));
     }
 
-    private static void unbind(SessionCore session, RequestFields fields, PendingReply answer) {
+    private static void unbind(SessionCore session, Fields fields, PendingReply answer) {
         answer.ok("removed", of(session).unbind(queue(fields), fields.patterns("patterns")));
     }
 
-    private static QueueMessage message(RequestFields fields) {
+    private static QueueMessage message(Fields fields) {
         return new QueueMessage(
                 fields.payload("payload"),
                 fields.optionalText("topic"),
-                fields.headers(),
-                fields.ulid("messageId"),
+                fields.correlatedHeaders(),
+                fields.optionalUlid("messageId"),
                 fields.choice("guarantee", Guarantee.class, Guarantee.AT_LEAST_ONCE),
                 fields.integer("priority", 0, Integer.MIN_VALUE),
-                fields.millis("delayMs", Duration.ZERO),
-                fields.millis("ttlMs"),
+                fields.millis("delayMs"),
+                fields.optionalMillis("ttlMs"),
                 fields.optionalText("dedupeId"),
                 fields.optionalText("orderingKey"),
                 fields.integer("requiredAcks", 1, 1),
-                fields.instant("deliverAt"),
+                fields.optionalInstant("deliverAt"),
                 Optional.empty(),
                 fields.has("guarantee"),
                 fields.flag("park", false));
     }
 
-    private static void send(SessionCore session, RequestFields fields, PendingReply answer) {
+    private static void send(SessionCore session, Fields fields, PendingReply answer) {
         String queue = queue(fields);
         answer.okWhenDone(
                 of(session).sendAsync(queue, session.principalHeader().stamp(message(fields))),
@@ -317,7 +222,7 @@ public final class QueueOperations {
                 refusal -> session.refuse(number, "queue.send", started, refusal));
     }
 
-    private static void sendVia(SessionCore session, RequestFields fields, PendingReply answer) {
+    private static void sendVia(SessionCore session, Fields fields, PendingReply answer) {
         answer.okWhenDone(
                 of(session)
                         .sendViaAsync(
@@ -346,7 +251,7 @@ public final class QueueOperations {
                         });
     }
 
-    private static void browse(SessionCore session, RequestFields fields, PendingReply answer) {
+    private static void browse(SessionCore session, Fields fields, PendingReply answer) {
         ReplyPage messages = new ReplyPage(session);
         Optional<String> cursor =
                 of(session)
@@ -354,7 +259,7 @@ public final class QueueOperations {
         messages.answer(answer, cursor);
     }
 
-    private static QueuePage page(RequestFields fields) {
+    private static QueuePage page(Fields fields) {
         return new QueuePage(
                 queue(fields), fields.integer("limit", LIMIT, 1), fields.optionalText("cursor"));
     }
@@ -406,8 +311,7 @@ public final class QueueOperations {
                 "timestamp", session.host().timestamps().text(message.timestamp()));
     }
 
-    private static void deadLetters(
-            SessionCore session, RequestFields fields, PendingReply answer) {
+    private static void deadLetters(SessionCore session, Fields fields, PendingReply answer) {
         ReplyPage messages = new ReplyPage(session);
         QueuePage page = page(fields);
         List<Ulid> ids = ids(fields);
@@ -434,29 +338,29 @@ public final class QueueOperations {
                 "diedAt", session.host().timestamps().text(letter.diedAt()));
     }
 
-    private static void redrive(SessionCore session, RequestFields fields, PendingReply answer) {
-        RequestFields filter = fields.object("filter").orElse(NOTHING);
+    private static void redrive(SessionCore session, Fields fields, PendingReply answer) {
+        Fields filter = fields.optionalObject("filter").orElse(NOTHING);
         RedriveSpec spec =
                 new RedriveSpec(
                         ids(fields),
                         fields.optionalText("to"),
                         filter.optionalText("reason"),
                         filter.optionalText("topic"),
-                        filter.headers().values(),
+                        filter.correlatedHeaders().values(),
                         fields.has("ratePerSecond")
-                                ? OptionalDouble.of(fields.decimal("ratePerSecond"))
+                                ? OptionalDouble.of(fields.number("ratePerSecond"))
                                 : OptionalDouble.empty());
         answer.okWhenDone(
                 of(session).redriveAsync(queue(fields), spec),
                 redriven -> new Object[] {"redriven", redriven});
     }
 
-    private static List<Ulid> ids(RequestFields fields) {
+    private static List<Ulid> ids(Fields fields) {
         List<Ulid> ids = new ArrayList<>();
         for (String text : fields.texts("messageIds")) {
             if (!Ulid.isValid(text)) {
                 throw fields.invalid(
-                        "messageIds", "'" + RequestFields.shortened(text) + "' is not a ULID");
+                        "messageIds", "'" + Fields.shortened(text) + "' is not a ULID");
             }
             ids.add(Ulid.parse(text));
         }

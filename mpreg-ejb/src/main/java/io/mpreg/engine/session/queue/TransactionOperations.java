@@ -1,5 +1,11 @@
 package io.mpreg.engine.session.queue;
 
+import static io.mpreg.engine.gate.Action.BROWSE;
+import static io.mpreg.engine.gate.Action.SEND;
+import static io.mpreg.engine.session.core.BreakerRule.UNLESS_FORCED;
+import static io.mpreg.engine.session.core.Threading.READER;
+import static io.mpreg.engine.session.core.Threading.WORKER;
+
 import io.mpreg.api.MpregException;
 import io.mpreg.api.MpregRequestException;
 import io.mpreg.api.Payload;
@@ -7,18 +13,16 @@ import io.mpreg.api.Ulid;
 import io.mpreg.api.transaction.DeferredOperation;
 import io.mpreg.api.transaction.TransactionClient;
 import io.mpreg.api.transaction.UndecidedTransaction;
-import io.mpreg.engine.session.core.OperationRegistry;
+import io.mpreg.engine.session.core.OperationRows;
 import io.mpreg.engine.session.core.PendingReply;
-import io.mpreg.engine.session.core.RequestFields;
 import io.mpreg.engine.session.core.SessionCore;
 import io.mpreg.engine.session.core.WireValues;
 import io.mpreg.engine.transport.SizeEstimate;
+import io.mpreg.wire.Fields;
 import io.mpreg.wire.transaction.DeferredForm;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.function.BiConsumer;
-import java.util.stream.Stream;
 
 /**
  * The transaction operations of one session. Most of them run on several lanes, so that the threads
@@ -26,7 +30,7 @@ import java.util.stream.Stream;
  * share a lane, and keep their order.
  */
 public final class TransactionOperations {
-    private static final int LANES = 16;
+
     private static final int LIMIT = 100;
 
     /** The size at which a page of operations ends. */
@@ -34,41 +38,41 @@ public final class TransactionOperations {
 
     private final SessionCore session;
     private final TransactionClient transactions;
-    private final List<BiConsumer<PendingReply, Runnable>> lanes;
 
     public TransactionOperations(SessionCore session) {
         this.session = session;
         this.transactions = session.client().transactions();
-        this.lanes = Stream.generate(session::newLane).limit(LANES).toList();
     }
 
-    public static void operations(OperationRegistry<TransactionOperations> registry) {
-        registry.nonBlocking("transaction.check", TransactionOperations::check)
-                .nonBlocking("transaction.prepare", TransactionOperations::prepare)
-                .nonBlocking("transaction.commit", TransactionOperations::commit)
-                .nonBlocking("transaction.rollback", TransactionOperations::rollback)
-                .nonBlocking("transaction.deliver", TransactionOperations::deliver)
-                .blocking("transaction.list", TransactionOperations::list)
-                .blocking("transaction.get", TransactionOperations::get);
+    public static void operations(OperationRows<TransactionOperations> rows) {
+        rows.addByHand("transaction.check", SEND, READER, TransactionOperations::check);
+        rows.addByHand("transaction.prepare", SEND, READER, TransactionOperations::prepare);
+        rows.breaker(UNLESS_FORCED)
+                .addByHand("transaction.commit", SEND, READER, TransactionOperations::commit);
+        rows.breaker(UNLESS_FORCED)
+                .addByHand("transaction.rollback", SEND, READER, TransactionOperations::rollback);
+        rows.addByHand("transaction.deliver", SEND, READER, TransactionOperations::deliver);
+        rows.addByHand("transaction.list", BROWSE, WORKER, TransactionOperations::list);
+        rows.addByHand("transaction.get", BROWSE, WORKER, TransactionOperations::get);
     }
 
-    private static Ulid id(RequestFields fields) {
-        return fields.ulid("transaction")
+    private static Ulid id(Fields fields) {
+        return fields.optionalUlid("transaction")
                 .orElseThrow(() -> fields.invalid("transaction", "it is missing"));
     }
 
-    private static List<DeferredOperation> read(RequestFields fields) {
-        List<RequestFields> objects = fields.objects("operations");
+    private static List<DeferredOperation> read(Fields fields) {
+        List<Fields> objects = fields.objects("operations");
         if (objects.isEmpty()) {
             throw fields.invalid("operations", "at least one is needed");
         }
         return objects.stream().map(TransactionOperations::operation).toList();
     }
 
-    private static DeferredOperation operation(RequestFields fields) {
+    private static DeferredOperation operation(Fields fields) {
         Payload payload = fields.payload("payload");
         try {
-            return DeferredOperation.of(fields.values(), payload);
+            return DeferredOperation.of(fields.fields(), payload);
         } catch (MpregRequestException e) {
             throw fields.invalid(
                     String.valueOf(e.details().get("field")),
@@ -77,10 +81,10 @@ public final class TransactionOperations {
     }
 
     private void onLane(Ulid id, PendingReply answer, Runnable action) {
-        lanes.get(Math.floorMod(id.hashCode(), LANES)).accept(answer, action);
+        session.runOnLane(id, answer, action);
     }
 
-    private void check(RequestFields fields, PendingReply answer) {
+    private void check(Fields fields, PendingReply answer) {
         List<DeferredOperation> operations = read(fields);
         onLane(
                 operations.get(0).id(),
@@ -91,7 +95,7 @@ public final class TransactionOperations {
                 });
     }
 
-    private void prepare(RequestFields fields, PendingReply answer) {
+    private void prepare(Fields fields, PendingReply answer) {
         Ulid id = id(fields);
         List<DeferredOperation> operations = read(fields);
         onLane(
@@ -103,17 +107,17 @@ public final class TransactionOperations {
                 });
     }
 
-    private void commit(RequestFields fields, PendingReply answer) {
+    private void commit(Fields fields, PendingReply answer) {
         Ulid id = id(fields);
         onLane(id, answer, () -> answer.ok("found", transactions.commit(id)));
     }
 
-    private void rollback(RequestFields fields, PendingReply answer) {
+    private void rollback(Fields fields, PendingReply answer) {
         Ulid id = id(fields);
         onLane(id, answer, () -> answer.ok("found", transactions.rollback(id)));
     }
 
-    private void deliver(RequestFields fields, PendingReply answer) {
+    private void deliver(Fields fields, PendingReply answer) {
         List<DeferredOperation> operations = read(fields);
         onLane(
                 operations.get(0).id(),
@@ -138,7 +142,7 @@ public final class TransactionOperations {
         return all;
     }
 
-    private void list(RequestFields fields, PendingReply answer) {
+    private void list(Fields fields, PendingReply answer) {
         answer.ok(
                 "transactions",
                 transactions.undecided(fields.integer("limit", LIMIT, 1)).stream()
@@ -164,7 +168,7 @@ public final class TransactionOperations {
                 one.targets());
     }
 
-    private void get(RequestFields fields, PendingReply answer) {
+    private void get(Fields fields, PendingReply answer) {
         int offset = fields.integer("offset", 0, 0);
         List<DeferredOperation> all = transactions.operations(id(fields));
         List<Map<String, Object>> page = new ArrayList<>();

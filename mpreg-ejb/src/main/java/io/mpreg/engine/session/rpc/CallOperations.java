@@ -1,5 +1,12 @@
 package io.mpreg.engine.session.rpc;
 
+import static io.mpreg.engine.gate.Action.CALL;
+import static io.mpreg.engine.gate.Action.CANCEL;
+import static io.mpreg.engine.gate.Action.MONITOR;
+import static io.mpreg.engine.session.core.BreakerRule.UNLESS_FORCED;
+import static io.mpreg.engine.session.core.Threading.READER;
+import static io.mpreg.engine.session.core.Threading.WORKER;
+
 import io.mpreg.api.Guarantee;
 import io.mpreg.api.Headers;
 import io.mpreg.api.MpregException;
@@ -15,10 +22,10 @@ import io.mpreg.api.rpc.RpcPlan;
 import io.mpreg.api.rpc.RpcRequest;
 import io.mpreg.api.rpc.RpcResult;
 import io.mpreg.engine.rpc.spi.SessionRpc;
-import io.mpreg.engine.session.core.OperationRegistry;
+import io.mpreg.engine.session.core.OperationRows;
 import io.mpreg.engine.session.core.PendingReply;
-import io.mpreg.engine.session.core.RequestFields;
 import io.mpreg.engine.session.core.WireValues;
+import io.mpreg.wire.Fields;
 import io.mpreg.wire.bin.CallForm;
 import io.mpreg.wire.json.Json;
 import io.mpreg.wire.json.JsonException;
@@ -39,19 +46,19 @@ public final class CallOperations {
 
     private CallOperations() {}
 
-    public static void operations(OperationRegistry<RpcClient> registry) {
-        registry.nonBlocking("rpc.call", CallOperations::call)
-                .nonBlocking("rpc.cancel", CallOperations::cancel)
-                .blocking("rpc.list", CallOperations::list)
-                .blocking("rpc.explain", CallOperations::explain)
-                .nonBlocking("rpc.submit", CallOperations::submit)
-                .blocking("rpc.result", CallOperations::result)
-                .blocking("rpc.monitor", CallOperations::monitor)
-                .blocking("rpc.active", CallOperations::active)
-                .blocking("rpc.analytics", CallOperations::analytics);
+    public static void operations(OperationRows<RpcClient> rows) {
+        rows.addByHand("rpc.call", CALL, READER, CallOperations::call);
+        rows.breaker(UNLESS_FORCED).addByHand("rpc.cancel", CANCEL, READER, CallOperations::cancel);
+        rows.addByHand("rpc.list", MONITOR, WORKER, CallOperations::list);
+        rows.addByHand("rpc.explain", CALL, WORKER, CallOperations::explain);
+        rows.addByHand("rpc.submit", CALL, READER, CallOperations::submit);
+        rows.addByHand("rpc.result", CALL, WORKER, CallOperations::result);
+        rows.addByHand("rpc.monitor", CALL, WORKER, CallOperations::monitor);
+        rows.addByHand("rpc.active", MONITOR, WORKER, CallOperations::active);
+        rows.addByHand("rpc.analytics", MONITOR, WORKER, CallOperations::analytics);
     }
 
-    private static void call(RpcClient rpc, RequestFields fields, PendingReply answer) {
+    private static void call(RpcClient rpc, Fields fields, PendingReply answer) {
         CompletableFuture<RpcResult> running =
                 rpc.executeAsync(request(fields)).toCompletableFuture();
         answer.onAbandon(() -> running.cancel(false));
@@ -111,32 +118,34 @@ public final class CallOperations {
         }
     }
 
-    private static Optional<ProgressOptions> progress(RequestFields fields) {
-        if (!fields.has("progress") || fields.values().get("progress") instanceof Boolean) {
+    private static Optional<ProgressOptions> progress(Fields fields) {
+        if (!fields.has("progress") || fields.fields().get("progress") instanceof Boolean) {
             return fields.flag("progress", false)
                     ? Optional.of(ProgressOptions.DEFAULTS)
                     : Optional.empty();
         }
-        if (!(fields.values().get("progress") instanceof Map)) {
+        if (!(fields.fields().get("progress") instanceof Map)) {
             throw fields.invalid(
                     "progress",
                     "it must be true, false or an object with topic, everyMs, metadata");
         }
-        RequestFields options = fields.object("progress").orElseThrow();
+        Fields options = fields.optionalObject("progress").orElseThrow();
         Map<String, @Nullable Object> metadata = new LinkedHashMap<>();
-        options.object("metadata")
+        options.optionalObject("metadata")
                 .ifPresent(
                         given ->
-                                given.values()
+                                given.fields()
                                         .forEach(
                                                 (name, value) ->
                                                         metadata.put((String) name, value)));
         return Optional.of(
                 new ProgressOptions(
-                        options.optionalText("topic"), options.millis("everyMs"), metadata));
+                        options.optionalText("topic"),
+                        options.optionalMillis("everyMs"),
+                        metadata));
     }
 
-    private static RpcRequest request(RequestFields fields) {
+    private static RpcRequest request(Fields fields) {
         Optional<ProgressOptions> progress = progress(fields);
         return new RpcRequest(
                 CommandReader.commands(fields),
@@ -149,17 +158,17 @@ public final class CallOperations {
                 fields.choice("delivery", Guarantee.class, Guarantee.FIRE_AND_FORGET),
                 fields.flag("cacheable", false),
                 fields.choice("priority", Priority.class, Priority.NORMAL),
-                fields.instant("deadline"),
+                fields.optionalInstant("deadline"),
                 Optional.empty(),
                 progress.orElse(ProgressOptions.DEFAULTS),
                 new Headers(fields.strings("headers")));
     }
 
-    private static void submit(RpcClient rpc, RequestFields fields, PendingReply answer) {
+    private static void submit(RpcClient rpc, Fields fields, PendingReply answer) {
         answer.okWhenDone(rpc.submitAsync(request(fields)), id -> new Object[] {"requestId", id});
     }
 
-    private static void result(RpcClient rpc, RequestFields fields, PendingReply answer) {
+    private static void result(RpcClient rpc, Fields fields, PendingReply answer) {
         Optional<RpcResult> result = rpc.result(fields.text("requestId"));
         Map<String, @Nullable Object> reply = new LinkedHashMap<>();
         reply.put("found", result.isPresent());
@@ -167,7 +176,7 @@ public final class CallOperations {
         answer.ok(WireValues.fields(reply));
     }
 
-    private static void monitor(RpcClient rpc, RequestFields fields, PendingReply answer) {
+    private static void monitor(RpcClient rpc, Fields fields, PendingReply answer) {
         Optional<CommandProgress> progress = rpc.progress(fields.text("commandId"));
         if (progress.isPresent()) {
             answer.ok("progress", ProgressForm.of(progress.get()));
@@ -176,21 +185,21 @@ public final class CallOperations {
         }
     }
 
-    private static void active(RpcClient rpc, RequestFields fields, PendingReply answer) {
+    private static void active(RpcClient rpc, Fields fields, PendingReply answer) {
         answer.ok("commands", rpc.active().stream().map(ProgressForm::of).toList());
     }
 
-    private static void analytics(RpcClient rpc, RequestFields fields, PendingReply answer) {
+    private static void analytics(RpcClient rpc, Fields fields, PendingReply answer) {
         answer.ok("functions", rpc.analytics().stream().map(ProgressForm::of).toList());
     }
 
-    private static void cancel(RpcClient rpc, RequestFields fields, PendingReply answer) {
+    private static void cancel(RpcClient rpc, Fields fields, PendingReply answer) {
         answer.okWhenDone(
                 SessionRpc.of(rpc).cancelAsync(fields.text("requestId")),
                 cancelled -> new Object[] {"cancelled", cancelled});
     }
 
-    private static void list(RpcClient rpc, RequestFields fields, PendingReply answer) {
+    private static void list(RpcClient rpc, Fields fields, PendingReply answer) {
         List<FunctionInfo> functions;
         try {
             functions = rpc.functions(fields.text("pattern", "#"));
@@ -218,7 +227,7 @@ public final class CallOperations {
         return new TreeSet<>(words);
     }
 
-    private static void explain(RpcClient rpc, RequestFields fields, PendingReply answer) {
+    private static void explain(RpcClient rpc, Fields fields, PendingReply answer) {
         RpcPlan plan = rpc.explain(request(fields));
         Map<String, Object> candidates = new LinkedHashMap<>();
         plan.candidates()

@@ -3,8 +3,8 @@ package io.mpreg.engine.session.rpc;
 import io.mpreg.api.rpc.Command;
 import io.mpreg.api.rpc.EventDependency;
 import io.mpreg.api.rpc.EventDependency.Strategy;
-import io.mpreg.engine.session.core.RequestFields;
 import io.mpreg.engine.topic.TopicPattern;
+import io.mpreg.wire.Fields;
 import io.mpreg.wire.json.Json;
 import io.mpreg.wire.json.JsonException;
 import io.mpreg.wire.json.RawJson;
@@ -26,7 +26,7 @@ final class CommandReader {
 
     private CommandReader() {}
 
-    static List<Command> commands(RequestFields request) {
+    static List<Command> commands(Fields request) {
         RawJson raw =
                 request.raw("commands")
                         .orElseThrow(() -> request.invalid("commands", "is missing"));
@@ -44,12 +44,17 @@ final class CommandReader {
             if (!(item instanceof Map<?, ?> map)) {
                 throw request.invalid("commands", "it must be a list of objects");
             }
-            commands.add(command(new RequestFields("commands[" + commands.size() + "].", map)));
+            commands.add(
+                    command(
+                            new Fields(
+                                    map,
+                                    Fields.Source.REQUEST,
+                                    "commands[" + commands.size() + "].")));
         }
         return commands;
     }
 
-    private static Command command(RequestFields fields) {
+    private static Command command(Fields fields) {
         return new Command(
                 fields.text("name"),
                 fields.text("function"),
@@ -63,7 +68,7 @@ final class CommandReader {
                 fields.objects("after").stream().map(CommandReader::event).toList());
     }
 
-    private static List<@Nullable Object> args(RequestFields fields) {
+    private static List<@Nullable Object> args(Fields fields) {
         Optional<RawJson> raw = fields.raw("args");
         if (raw.isEmpty()) {
             return List.of();
@@ -75,7 +80,7 @@ final class CommandReader {
         }
     }
 
-    private static Map<String, @Nullable Object> kwargs(RequestFields fields) {
+    private static Map<String, @Nullable Object> kwargs(Fields fields) {
         Optional<RawJson> raw = fields.raw("kwargs");
         if (raw.isEmpty()) {
             return Map.of();
@@ -87,10 +92,10 @@ final class CommandReader {
         }
     }
 
-    private static EventDependency event(RequestFields fields) {
+    private static EventDependency event(Fields fields) {
         String pattern = fields.text("pattern");
         fields.validate("pattern", () -> TopicPattern.of(pattern));
-        Optional<RequestFields> batch = fields.object("batch");
+        Optional<Fields> batch = fields.optionalObject("batch");
         return new EventDependency(
                 fields.text("dependency"),
                 fields.choice("type", EventDependency.Type.class)
@@ -99,20 +104,20 @@ final class CommandReader {
                 fields.strings("filter"),
                 fields.text("field", ""),
                 strategy(fields),
-                ConditionForm.read(fields.place() + "condition", fields.values().get("condition")),
-                fields.millis("delayMs", Duration.ZERO),
+                ConditionForm.read(fields.place() + "condition", fields.fields().get("condition")),
+                fields.millis("delayMs"),
                 batch.map(some -> some.integer("count", 0, 0)).orElse(0),
-                batch.flatMap(some -> some.millis("withinMs")).orElse(Duration.ZERO),
+                batch.flatMap(some -> some.optionalMillis("withinMs")).orElse(Duration.ZERO),
                 fields.timeout("timeoutMs"),
                 isRequired(fields),
-                fields.values().get("default"));
+                fields.fields().get("default"));
     }
 
     /*
      * A default value makes the event optional.
      */
-    private static boolean isRequired(RequestFields fields) {
-        boolean hasDefault = fields.values().containsKey("default");
+    private static boolean isRequired(Fields fields) {
+        boolean hasDefault = fields.fields().containsKey("default");
         if (hasDefault && fields.flag("required", false)) {
             throw fields.invalid("default", "a required event cannot have a default");
         }
@@ -122,7 +127,7 @@ final class CommandReader {
     /*
      * Infers a missing strategy from the other fields.
      */
-    private static Strategy strategy(RequestFields fields) {
+    private static Strategy strategy(Fields fields) {
         Optional<Strategy> given = fields.choice("strategy", Strategy.class);
         if (given.isPresent()) {
             return given.get();

@@ -1,5 +1,9 @@
 package io.mpreg.engine.session.rpc;
 
+import static io.mpreg.engine.gate.Action.REGISTER;
+import static io.mpreg.engine.session.core.BreakerRule.UNLESS_FORCED;
+import static io.mpreg.engine.session.core.Threading.READER;
+
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.MpregRequestException;
@@ -8,13 +12,13 @@ import io.mpreg.api.Registration;
 import io.mpreg.api.rpc.Cacheability;
 import io.mpreg.api.rpc.FunctionSpec;
 import io.mpreg.engine.rpc.spi.SessionRpc;
-import io.mpreg.engine.session.core.OperationRegistry;
+import io.mpreg.engine.session.core.OperationRows;
 import io.mpreg.engine.session.core.PendingReply;
-import io.mpreg.engine.session.core.RequestFields;
 import io.mpreg.engine.session.core.SessionCore;
 import io.mpreg.engine.topic.TopicName;
 import io.mpreg.engine.transport.CorrelationTracker;
 import io.mpreg.engine.transport.CorrelationTracker.Outcome;
+import io.mpreg.wire.Fields;
 import io.mpreg.wire.bin.InvokeForm;
 import io.mpreg.wire.json.Json;
 import io.mpreg.wire.json.JsonException;
@@ -42,18 +46,21 @@ public final class ProviderOperations {
         this.recordHealth = this::recordHealth;
     }
 
-    public static void operations(OperationRegistry<ProviderOperations> registry) {
-        registry.nonBlocking("rpc.register", ProviderOperations::register)
-                .nonBlocking("rpc.unregister", ProviderOperations::unregister)
-                .nonBlocking("rpc.return", ProviderOperations::returned)
-                .nonBlocking("rpc.progress", ProviderOperations::progress);
+    public static void operations(OperationRows<ProviderOperations> rows) {
+        rows.addByHand("rpc.register", REGISTER, READER, ProviderOperations::register);
+        rows.breaker(UNLESS_FORCED)
+                .addByHand("rpc.unregister", REGISTER, READER, ProviderOperations::unregister);
+        rows.breaker(UNLESS_FORCED)
+                .addByHand("rpc.return", REGISTER, READER, ProviderOperations::returned);
+        rows.breaker(UNLESS_FORCED)
+                .addByHand("rpc.progress", REGISTER, READER, ProviderOperations::progress);
     }
 
     SessionCore session() {
         return session;
     }
 
-    private void register(RequestFields fields, PendingReply answer) {
+    private void register(Fields fields, PendingReply answer) {
         String name = fields.text("function");
         fields.validate("function", () -> TopicName.of(name));
         FunctionSpec spec =
@@ -68,7 +75,7 @@ public final class ProviderOperations {
                         fields.text("description", ""),
                         fields.strings("parameters"),
                         fields.text("result", ""),
-                        fields.object("cacheable").map(ProviderOperations::cacheability),
+                        fields.optionalObject("cacheable").map(ProviderOperations::cacheability),
                         fields.patterns("topics"),
                         fields.optionalText("publishTo"));
         session.admission().checkRegistrationLimit("functions", providers.size(), false);
@@ -88,17 +95,17 @@ public final class ProviderOperations {
         }
     }
 
-    private static Cacheability cacheability(RequestFields fields) {
+    private static Cacheability cacheability(Fields fields) {
         Set<String> tags = Set.copyOf(fields.texts("tags"));
         Set<String> inputs = Set.copyOf(fields.texts("dependsOn"));
-        Duration life = fields.millis("ttlMs", Duration.ZERO);
+        Duration life = fields.millis("ttlMs");
         if (life.isZero()) {
             throw fields.invalid("ttlMs", "it must be positive");
         }
         return new Cacheability(life, tags, inputs);
     }
 
-    private void unregister(RequestFields fields, PendingReply answer) {
+    private void unregister(Fields fields, PendingReply answer) {
         String id = fields.text("provider");
         RemoteFunction function = providers.remove(id);
         if (function == null) {
@@ -108,11 +115,11 @@ public final class ProviderOperations {
         answer.ok();
     }
 
-    private void returned(RequestFields fields, PendingReply answer) {
+    private void returned(Fields fields, PendingReply answer) {
         RemoteInvocation invocation = running(fields.text("invocation"));
         invocation.reported(fields);
         if (fields.has("error")) {
-            RequestFields error = fields.object("error").orElseThrow();
+            Fields error = fields.optionalObject("error").orElseThrow();
             String message = error.text("message", "the function gives no reason");
             ended(invocation, Outcome.FAILED);
             invocation.fail(
@@ -194,9 +201,9 @@ public final class ProviderOperations {
         }
     }
 
-    private void progress(RequestFields fields, PendingReply answer) {
+    private void progress(Fields fields, PendingReply answer) {
         RemoteInvocation invocation = running(fields.text("invocation"));
-        invocation.progress(fields.decimal("percent"), fields.text("step", ""));
+        invocation.progress(fields.requiring("percent").number("percent"), fields.text("step", ""));
         answer.ok();
     }
 

@@ -7,7 +7,6 @@ import io.mpreg.api.Payload;
 import io.mpreg.api.Value;
 import io.mpreg.api.rpc.RpcContext;
 import io.mpreg.engine.rpc.spi.RelayedCall;
-import io.mpreg.engine.session.core.RequestFields;
 import io.mpreg.engine.session.core.WireValues;
 import io.mpreg.engine.transport.CorrelationTracker;
 import io.mpreg.engine.transport.Outgoing;
@@ -75,9 +74,9 @@ final class RemoteInvocation implements Outgoing {
     }
 
     /** Takes the usage from the client's answer, if the client was asked for it. */
-    void reported(RequestFields answer) {
+    void reported(Fields answer) {
         if (relay != null && relay.wantsUsage()) {
-            relay.relayed(ProgressForm.usageIn(new Fields(answer.values(), Fields.Source.CLIENT)));
+            relay.relayed(ProgressForm.usageIn(new Fields(answer.fields(), Fields.Source.CLIENT)));
         }
     }
 

@@ -22,8 +22,13 @@ public final class RuleReview {
 
     private RuleReview() {}
 
-    /** Returns a sentence, without its subject, for each part of a rule that has no effect. */
-    public static List<String> warnings(AccessSettings settings, PermissionRule rule) {
+    /**
+     * Returns a sentence, without its subject, for each part of a rule that has no effect.
+     *
+     * @param actions the actions of the operations, by name
+     */
+    public static List<String> warnings(
+            AccessSettings settings, PermissionRule rule, Map<String, Action> actions) {
         List<String> warnings = new ArrayList<>();
         for (Subject subject : rule.subjects()) {
             unreachable(settings, rule, subject)
@@ -34,7 +39,7 @@ public final class RuleReview {
                     rule.actions().stream()
                             .flatMap(
                                     action ->
-                                            impossible(action, pattern)
+                                            impossible(action, pattern, actions)
                                                     .or(
                                                             () ->
                                                                     overruled(
@@ -68,7 +73,8 @@ public final class RuleReview {
         };
     }
 
-    private static Optional<String> impossible(Action action, TopicPattern pattern) {
+    private static Optional<String> impossible(
+            Action action, TopicPattern pattern, Map<String, Action> actions) {
         return switch (action) {
             case PUBLISH, SEND, CONSUME, REGISTER ->
                     reason(
@@ -85,16 +91,18 @@ public final class RuleReview {
                     reason(pattern.value().contains(":"), "the name of a region has no colon");
             case MONITOR, TRANSPORT ->
                     reason(
-                            operations(action).map(TopicName::of).noneMatch(pattern::matches),
+                            operations(action, actions)
+                                    .map(TopicName::of)
+                                    .noneMatch(pattern::matches),
                             "the names of "
                                     + action.word()
                                     + " are "
-                                    + operations(action).sorted().toList());
+                                    + operations(action, actions).sorted().toList());
             default -> Optional.empty();
         };
     }
 
-    private static Stream<String> operations(Action action) {
+    private static Stream<String> operations(Action action, Map<String, Action> actions) {
         Stream<String> further =
                 action == Action.MONITOR
                         ? Stream.of(Permissions.OTHERS)
@@ -102,7 +110,7 @@ public final class RuleReview {
                                 .map("transaction."::concat);
         return Stream.concat(
                 further,
-                OperationActions.all().entrySet().stream()
+                actions.entrySet().stream()
                         .filter(entry -> entry.getValue() == action)
                         .map(Map.Entry::getKey));
     }

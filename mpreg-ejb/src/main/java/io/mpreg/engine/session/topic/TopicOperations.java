@@ -1,5 +1,11 @@
 package io.mpreg.engine.session.topic;
 
+import static io.mpreg.engine.gate.Action.PUBLISH;
+import static io.mpreg.engine.gate.Action.SUBSCRIBE;
+import static io.mpreg.engine.session.core.BreakerRule.UNLESS_FORCED;
+import static io.mpreg.engine.session.core.Threading.READER;
+import static io.mpreg.engine.session.core.Threading.WORKER;
+
 import io.mpreg.api.Guarantee;
 import io.mpreg.api.Message;
 import io.mpreg.api.MpregRequestException;
@@ -17,11 +23,11 @@ import io.mpreg.engine.gate.Action;
 import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.memory.IdIndex;
 import io.mpreg.engine.pubsub.spi.LocalSubscription;
-import io.mpreg.engine.session.core.OperationRegistry;
+import io.mpreg.engine.session.core.OperationRows;
 import io.mpreg.engine.session.core.PendingReply;
-import io.mpreg.engine.session.core.RequestFields;
 import io.mpreg.engine.session.core.SessionCore;
 import io.mpreg.engine.session.core.WireValues;
+import io.mpreg.wire.Fields;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -43,24 +49,25 @@ public final class TopicOperations {
         this.topics = session.client().topics();
     }
 
-    public static void operations(OperationRegistry<TopicOperations> registry) {
-        registry.nonBlocking("publish", TopicOperations::publish)
-                .nonBlocking("subscribe", TopicOperations::subscribe)
-                .nonBlocking("unsubscribe", TopicOperations::unsubscribe)
-                .nonBlocking("subscription.deny", TopicOperations::deny)
-                .blocking("latest", TopicOperations::latest);
+    public static void operations(OperationRows<TopicOperations> rows) {
+        rows.addByHand("publish", PUBLISH, READER, TopicOperations::publish);
+        rows.addByHand("subscribe", SUBSCRIBE, READER, TopicOperations::subscribe);
+        rows.breaker(UNLESS_FORCED)
+                .addByHand("unsubscribe", SUBSCRIBE, READER, TopicOperations::unsubscribe);
+        rows.addByHand("subscription.deny", SUBSCRIBE, READER, TopicOperations::deny);
+        rows.addByHand("latest", SUBSCRIBE, WORKER, TopicOperations::latest);
     }
 
-    private void publish(RequestFields fields, PendingReply answer) {
+    private void publish(Fields fields, PendingReply answer) {
         Publication publication =
                 new Publication(
                         fields.text("topic"),
                         fields.payload("payload"),
-                        fields.headers(),
-                        fields.ulid("messageId"),
+                        fields.correlatedHeaders(),
+                        fields.optionalUlid("messageId"),
                         fields.choice("guarantee", Guarantee.class, Guarantee.FIRE_AND_FORGET),
                         fields.choice("priority", Priority.class, Priority.NORMAL),
-                        fields.millis("ttlMs"),
+                        fields.optionalMillis("ttlMs"),
                         fields.integer("requiredAcks", 1, 1));
         boolean kept = publication.guarantee() != Guarantee.FIRE_AND_FORGET;
         answer.okWhenDone(
@@ -111,7 +118,7 @@ public final class TopicOperations {
                         });
     }
 
-    private void subscribe(RequestFields fields, PendingReply answer) {
+    private void subscribe(Fields fields, PendingReply answer) {
         String id =
                 fields.optionalText("subscription")
                         .orElseGet(() -> session.host().ulids().next().toString());
@@ -135,7 +142,7 @@ public final class TopicOperations {
                         fields.choice("choice", GroupChoice.class, GroupChoice.ROUND_ROBIN),
                         fields.strings("filter"),
                         backlog(fields),
-                        fields.ulid("sinceMessageId"),
+                        fields.optionalUlid("sinceMessageId"),
                         fields.optionalText("durable"),
                         fields.flag("persistent", false),
                         OptionalInt.of(0),
@@ -186,24 +193,24 @@ public final class TopicOperations {
         }
     }
 
-    private static Duration backlog(RequestFields fields) {
+    private static Duration backlog(Fields fields) {
         if (!fields.has("backlogSeconds")) {
             return Duration.ZERO;
         }
-        double seconds = fields.decimal("backlogSeconds");
+        double seconds = fields.number("backlogSeconds");
         if (!(seconds >= 0)) {
             throw fields.invalid("backlogSeconds", "it must not be negative");
         }
         return Duration.ofMillis((long) (Math.min(seconds, MAX_BACKLOG_SECONDS) * MILLIS));
     }
 
-    private void unsubscribe(RequestFields fields, PendingReply answer) {
+    private void unsubscribe(Fields fields, PendingReply answer) {
         SubscriptionFeed feed = feeds.remove(fields.text("subscription"));
         answer.ok("removed", feed != null && feed.unsubscribe());
     }
 
     /* The node cannot verify the sender, so a remote client reports under its own name. */
-    private void deny(RequestFields fields, PendingReply answer) {
+    private void deny(Fields fields, PendingReply answer) {
         String user = fields.text("user", "");
         String topic = fields.text("topic");
         String reason = fields.text("reason");
@@ -229,7 +236,7 @@ public final class TopicOperations {
         feed.allow(n);
     }
 
-    private void latest(RequestFields fields, PendingReply answer) {
+    private void latest(Fields fields, PendingReply answer) {
         answer.ok(
                 "messages",
                 topics.latest(fields.text("pattern"), fields.integer("limit", LATEST, 1)).stream()

@@ -1,0 +1,9 @@
+/**
+ * Forms, which map records to named JSON fields, and the operations of the protocol that are made
+ * of them. Client and node share each declaration; applications use none. Start at {@link
+ * io.mpreg.wire.form.Form}.
+ */
+@NullMarked
+package io.mpreg.wire.form;
+
+import org.jspecify.annotations.NullMarked;

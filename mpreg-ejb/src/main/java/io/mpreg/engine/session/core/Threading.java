@@ -1,0 +1,17 @@
+package io.mpreg.engine.session.core;
+
+import io.mpreg.wire.Fields;
+
+/** The choice of the thread on which a session starts a request. */
+@FunctionalInterface
+public interface Threading {
+
+    /** The operation never blocks, so it may run on the thread that read its frame. */
+    Threading READER = (context, request) -> false;
+
+    /** The operation may block or take long, so it runs on a worker. */
+    Threading WORKER = (context, request) -> true;
+
+    /** Returns whether a request needs a worker. It is not validated yet; this must not throw. */
+    boolean mayBlock(OperationContext context, Fields request);
+}

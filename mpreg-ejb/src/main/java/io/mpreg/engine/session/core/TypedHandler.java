@@ -1,0 +1,72 @@
+package io.mpreg.engine.session.core;
+
+import io.mpreg.engine.session.spi.SessionClient;
+import io.mpreg.wire.Fields;
+import io.mpreg.wire.form.Operation;
+import java.util.Map;
+import java.util.concurrent.CompletionStage;
+import java.util.function.BiFunction;
+import java.util.function.BiPredicate;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The handler of an operation that has forms. It takes a typed request, from a session or from a
+ * caller without one.
+ *
+ * <p><b>Threads.</b> Configured while the table is built, and immutable from then on.
+ *
+ * @param <Q> the request
+ * @param <R> the reply
+ */
+public final class TypedHandler<Q, R> implements ProtocolOperation<OperationContext> {
+
+    private final Operation<Q, R> operation;
+    private final BiFunction<OperationContext, Q, CompletionStage<R>> body;
+    private BiPredicate<SessionClient, Q> provisional = (client, request) -> false;
+    private @Nullable Function<Q, ?> lane;
+
+    TypedHandler(
+            Operation<Q, R> operation, BiFunction<OperationContext, Q, CompletionStage<R>> body) {
+        this.operation = operation;
+        this.body = body;
+    }
+
+    /**
+     * Declares that the operation changes a definition in the registry. Its reply has {@code
+     * provisional: true} while only this node knows the change.
+     */
+    public void provisionalIf(BiPredicate<SessionClient, Q> test) {
+        provisional = test;
+    }
+
+    /** Runs the handler on the session's lane for a key, beside the session's other requests. */
+    public void onLane(Function<Q, ?> key) {
+        lane = key;
+    }
+
+    /** Starts the operation on the calling thread. */
+    public CompletionStage<R> call(OperationContext context, Q request) {
+        return body.apply(context, request);
+    }
+
+    @Override
+    public void run(OperationContext context, Fields fields, PendingReply answer) {
+        Q request = operation.request().read(fields);
+        Runnable start =
+                () ->
+                        answer.okWhenDone(
+                                call(context, request), reply -> fields(context, request, reply));
+        if (lane == null) {
+            start.run();
+        } else {
+            context.origin().orElseThrow().runOnLane(lane.apply(request), answer, start);
+        }
+    }
+
+    private @Nullable Object[] fields(OperationContext context, Q request, R reply) {
+        Map<String, @Nullable Object> object = operation.reply().json(reply);
+        return PendingReply.marked(
+                provisional.test(context.client(), request), WireValues.fields(object));
+    }
+}
