@@ -4,6 +4,7 @@ import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPac
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.fields;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.methods;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
@@ -17,6 +18,9 @@ import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchCondition;
 import com.tngtech.archunit.lang.ArchRule;
+import io.mpreg.engine.cluster.link.OutboxFrame;
+import io.mpreg.engine.cluster.spi.CheckReturnValue;
+import io.mpreg.engine.cluster.spi.SendResult;
 import jakarta.ejb.Singleton;
 import jakarta.ejb.Stateless;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -211,6 +215,20 @@ class ArchitectureTest {
                     .haveNameMatching(
                             "java\\.util\\.Timer|java\\.util\\.concurrent\\.Executors"
                                     + "|java\\.util\\.concurrent\\.ForkJoinPool");
+
+    /** An implementation of a frame is called through the interface, which has the mark. */
+    @ArchTest
+    static final ArchRule noResultOfASendIsIgnoredByAccident =
+            methods()
+                    .that()
+                    .haveRawReturnType(SendResult.class)
+                    .and()
+                    .areDeclaredInClassesThat(
+                            DescribedPredicate.not(
+                                    JavaClass.Predicates.implement(OutboxFrame.class)
+                                            .or(JavaClass.Predicates.type(SendResult.class))))
+                    .should()
+                    .beAnnotatedWith(CheckReturnValue.class);
 
     @ArchTest
     static final ArchRule nothingIsSerialized =

@@ -3,8 +3,12 @@ package io.mpreg.engine.cluster;
 import io.mpreg.engine.cluster.catalog.ReplicatedCatalog;
 import io.mpreg.engine.cluster.link.LinkCounter;
 import io.mpreg.engine.cluster.link.MemberLinks;
+import io.mpreg.engine.cluster.link.MemberOutbox;
+import io.mpreg.engine.cluster.link.MemberOutboxes;
 import io.mpreg.engine.cluster.link.MemberRequests;
+import io.mpreg.engine.cluster.link.OutboxPolicy;
 import io.mpreg.engine.cluster.spi.Catalog;
+import io.mpreg.engine.cluster.spi.CheckReturnValue;
 import io.mpreg.engine.cluster.spi.ClusterSettings;
 import io.mpreg.engine.cluster.spi.Discovery;
 import io.mpreg.engine.cluster.spi.FrameHandler;
@@ -21,6 +25,7 @@ import io.mpreg.engine.time.HybridClock;
 import io.mpreg.engine.time.Platform;
 import io.mpreg.engine.time.Scheduler;
 import io.mpreg.engine.time.Timers;
+import io.mpreg.wire.bin.BinaryWriter;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.nio.charset.StandardCharsets;
@@ -196,11 +201,13 @@ public final class Cluster implements AutoCloseable {
      * Sends a copy of a frame of any size, without blocking. Frames keep their order per member and
      * lane.
      */
+    @CheckReturnValue
     public SendResult send(Member to, Lane lane, FrameType type, byte[] body) {
         return links.send(to, lane, type, body);
     }
 
     /** Sends a copy of a range of an array as a frame. */
+    @CheckReturnValue
     public SendResult send(
             Member to, Lane lane, FrameType type, byte[] body, int offset, int length) {
         return links.send(to, lane, type, body, offset, length);
@@ -221,13 +228,24 @@ public final class Cluster implements AutoCloseable {
      * Sends a frame in the lane {@code CALLS}, at the latest when the calling thread has handled
      * its input.
      */
-    public SendResult sendGathered(Member to, FrameType type, byte[] body, int length) {
-        return links.sendGathered(to, type, body, length);
+    @CheckReturnValue
+    public SendResult sendGathered(Member to, FrameType type, BinaryWriter body) {
+        return links.sendGathered(to, type, body.array(), body.size());
     }
 
-    /** Runs a task once, on a worker, when a lane has room or its member has left. */
-    public void whenWritable(Member to, Lane lane, Runnable task) {
-        links.whenWritable(to, lane, task);
+    /** Sends a frame whose loss something else makes up for. A full lane drops and counts it. */
+    public void sendBestEffort(Member to, Lane lane, FrameType type, byte[] body) {
+        links.sendBestEffort(to, lane, type, body);
+    }
+
+    /** Creates an outbox, in which frames wait for room in a lane. */
+    public MemberOutbox outbox(Member to, Lane lane, OutboxPolicy policy) {
+        return links.outbox(to, lane, policy);
+    }
+
+    /** Creates outboxes to all members, present and future. */
+    public MemberOutboxes outboxes(Lane lane, OutboxPolicy policy) {
+        return new MemberOutboxes(member -> outbox(member, lane, policy));
     }
 
     public void onFrame(FrameType type, FrameHandler handler) {

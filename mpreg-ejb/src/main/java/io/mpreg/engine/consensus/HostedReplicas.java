@@ -125,7 +125,8 @@ final class HostedReplicas {
         if (replica != null && replica.identity().groupHash() == group) {
             replica.receive(new ReplicaId(from.node(), sender), in, length);
         } else if (Objects.requireNonNull(lastChange.get()).isDone()) {
-            cluster.send(
+            // Each further frame of the sender gets the same answer.
+            cluster.sendBestEffort(
                     from,
                     Lane.REPLICATION,
                     host.frames().unknown(),

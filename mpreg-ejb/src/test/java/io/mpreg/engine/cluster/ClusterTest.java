@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.engine.cluster.SimulatedMembers.Incarnation;
+import io.mpreg.engine.cluster.link.MemberOutbox;
+import io.mpreg.engine.cluster.link.OutboxPolicy;
 import io.mpreg.engine.cluster.spi.FrameType;
 import io.mpreg.engine.cluster.spi.Lane;
 import io.mpreg.engine.cluster.spi.SendResult;
@@ -62,8 +64,8 @@ class ClusterTest {
         List<byte[]> frames = inbox(b);
         byte[] large = new byte[6 << 20];
         new Random(1).nextBytes(large);
-        a.cluster.send(b.self(), Lane.BULK, DATA, large);
-        a.cluster.send(b.self(), Lane.CALLS, DATA, new byte[0]);
+        a.cluster.sendBestEffort(b.self(), Lane.BULK, DATA, large);
+        a.cluster.sendBestEffort(b.self(), Lane.CALLS, DATA, new byte[0]);
         members.advance(500);
         assertThat(frames).containsExactly(new byte[0], large);
         assertThat(b.memory.used("cluster links")).isZero();
@@ -76,19 +78,23 @@ class ClusterTest {
         members.network.pause("n1");
         int sent = fill(a, b);
         AtomicBoolean writable = new AtomicBoolean();
-        a.cluster.whenWritable(b.self(), Lane.MESSAGES, () -> writable.set(true));
-        a.cluster.send(c.self(), Lane.MESSAGES, DATA, new byte[1]);
+        MemberOutbox outbox =
+                a.cluster.outbox(
+                        b.self(), Lane.MESSAGES, OutboxPolicy.keepAll(a.memory.account("test")));
+        outbox.send(DATA, new byte[1]);
+        outbox.whenSent(() -> writable.set(true));
+        a.cluster.sendBestEffort(c.self(), Lane.MESSAGES, DATA, new byte[1]);
         members.advance(100);
         assertThat(other).hasSize(1);
         assertThat(writable).isFalse();
         assertThat(a.memory.used("cluster links")).isBetween(4L << 20, 5L << 20);
-        assertThat(a.metric("laneFull")).isOne();
+        assertThat(a.metric("laneFull")).isEqualTo(2);
         assertFailed(ask(b), ErrorCode.LIMIT_REACHED);
 
         members.network.resume("n1");
         members.advance(500);
         assertThat(writable).isTrue();
-        assertThat(sleeper).hasSize(sent);
+        assertThat(sleeper).hasSize(sent + 1);
         assertThat(a.metric("batchesOut")).isLessThan(sent / 10);
     }
 
@@ -220,7 +226,7 @@ class ClusterTest {
                         (owner, key, value) -> {
                             throw new IllegalStateException("planned");
                         });
-        a.cluster.send(b.self(), Lane.CONTROL, DATA, new byte[1]);
+        a.cluster.sendBestEffort(b.self(), Lane.CONTROL, DATA, new byte[1]);
         a.put("one", "1");
         a.put("two", "2");
         members.converge();
@@ -231,7 +237,7 @@ class ClusterTest {
     void aTruncatedBatchCountsAsALoss() {
         members.network.intercept(
                 (from, to, message) -> Arrays.copyOf(message, message.length - 1));
-        a.cluster.send(b.self(), Lane.CALLS, DATA, new byte[9]);
+        a.cluster.sendBestEffort(b.self(), Lane.CALLS, DATA, new byte[9]);
         members.network.intercept((from, to, message) -> message);
         members.advance(10);
         assertThat(b.losses).containsExactly(a.self());

@@ -139,7 +139,7 @@ class MembershipSimulationTest {
             for (Member to : process.cluster.members()) {
                 long number = sent.merge(List.of(process.self(), to), 1L, Long::sum);
                 int length = random.nextInt(100) == 0 ? 130_000 : 20;
-                process.cluster.send(
+                process.cluster.sendBestEffort(
                         to,
                         Lane.MESSAGES,
                         NUMBERED,

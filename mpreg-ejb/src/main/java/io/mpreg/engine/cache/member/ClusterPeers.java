@@ -82,7 +82,7 @@ public final class ClusterPeers implements CachePeers {
             this.id = member.toString();
             this.listener = listener;
             link = new PeerLink(cluster, member, memory, dropped, this::greet);
-            transfers = new RegionTransfers(cluster, member);
+            transfers = new RegionTransfers(cluster, member, memory);
             barrier =
                     new DeliveryBarrier(
                             () ->
@@ -145,7 +145,7 @@ public final class ClusterPeers implements CachePeers {
                 (from, bytes, at, length) -> {
                     Peer peer = peer(from, listener);
                     BinaryReader in = new BinaryReader(bytes, at, at + length, null);
-                    for (int kind = in.next(); kind > PeerPacket.END; kind = in.next()) {
+                    for (int kind = in.next(); kind >= 0; kind = in.next()) {
                         peer.receive(PeerPacket.read(kind, in));
                     }
                 });

@@ -2,9 +2,14 @@ package io.mpreg.engine.cache.member;
 
 import io.mpreg.api.Correlation;
 import io.mpreg.api.Payload;
+import io.mpreg.engine.cluster.Cluster;
+import io.mpreg.engine.cluster.spi.CheckReturnValue;
+import io.mpreg.engine.cluster.spi.FrameType;
+import io.mpreg.engine.cluster.spi.Lane;
+import io.mpreg.engine.cluster.spi.Member;
+import io.mpreg.engine.cluster.spi.SendResult;
 import io.mpreg.wire.bin.BinaryReader;
 import io.mpreg.wire.bin.BinaryWriter;
-import java.util.List;
 
 /**
  * One message in a frame of the type {@link CacheFrames#MESSAGES}.
@@ -14,9 +19,6 @@ import java.util.List;
  */
 @SuppressWarnings("ArrayRecordComponent") // never compared, and the bytes are not modified
 record PeerPacket(int kind, long number, String correlation, byte[] bytes) {
-    /** The end of the list, after which a later release may append bytes. */
-    static final int END = 0;
-
     /** A message for one peer. */
     static final int DIRECT = 1;
 
@@ -26,8 +28,6 @@ record PeerPacket(int kind, long number, String correlation, byte[] bytes) {
     /** The end of a greeting, which makes up for all earlier broadcasts. */
     static final int GREETED = 3;
 
-    private static final int OVERHEAD = 96;
-
     static PeerPacket of(int kind, long number, Payload message) {
         return new PeerPacket(kind, number, Correlation.current().orElse(""), message.bytes());
     }
@@ -36,15 +36,17 @@ record PeerPacket(int kind, long number, String correlation, byte[] bytes) {
         return new PeerPacket(kind, in.number(), in.text(), in.rest());
     }
 
-    static BinaryWriter frame(List<PeerPacket> packets) {
-        BinaryWriter out = new BinaryWriter();
-        for (PeerPacket one : packets) {
-            out.begin(one.kind).number(one.number).text(one.correlation).rest(one.bytes).end();
-        }
-        return out.begin(END).end();
+    /** Writes the fields behind the number. */
+    void writeFields(BinaryWriter out) {
+        out.text(correlation).rest(bytes);
     }
 
-    int heap() {
-        return OVERHEAD + correlation.length() + bytes.length;
+    /** Sends the message in a frame of its own. */
+    @CheckReturnValue
+    SendResult sendAlone(Cluster cluster, Member to, Lane lane) {
+        BinaryWriter out = new BinaryWriter();
+        writeFields(out.begin(kind).number(number));
+        out.end();
+        return cluster.send(to, lane, FrameType.CACHE_MESSAGES, out.array(), 0, out.size());
     }
 }

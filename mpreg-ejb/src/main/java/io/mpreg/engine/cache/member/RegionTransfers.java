@@ -2,12 +2,16 @@ package io.mpreg.engine.cache.member;
 
 import io.mpreg.api.Payload;
 import io.mpreg.engine.cluster.Cluster;
-import io.mpreg.engine.cluster.spi.FrameType;
+import io.mpreg.engine.cluster.link.MemberOutbox;
+import io.mpreg.engine.cluster.link.OutboxFrame;
+import io.mpreg.engine.cluster.link.OutboxPolicy;
 import io.mpreg.engine.cluster.spi.Lane;
 import io.mpreg.engine.cluster.spi.Member;
 import io.mpreg.engine.cluster.spi.SendResult;
-import io.mpreg.wire.bin.BinaryWriter;
+import io.mpreg.engine.memory.MemoryAccount;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Deque;
 import java.util.List;
 import java.util.function.Supplier;
@@ -23,65 +27,55 @@ final class RegionTransfers {
      */
     private static final int MAX_PER_REGION = 4;
 
-    private record Transfer(String region, Deque<Supplier<Payload>> parts) {}
-
     private final Cluster cluster;
-    private final Member member;
-    private final Deque<Transfer> transfers = new ArrayDeque<>();
+    private final MemberOutbox outbox;
 
-    RegionTransfers(Cluster cluster, Member member) {
+    /** The region of each unfinished transfer. */
+    private final List<String> regions = new ArrayList<>();
+
+    RegionTransfers(Cluster cluster, Member member, MemoryAccount memory) {
         this.cluster = cluster;
-        this.member = member;
+        this.outbox = cluster.outbox(member, Lane.BULK, OutboxPolicy.keepAll(memory));
     }
 
     /** Returns false if the transfer is dropped. */
     synchronized boolean add(String region, List<Supplier<Payload>> parts) {
-        if (transfers.stream().filter(other -> other.region().equals(region)).count()
-                >= MAX_PER_REGION) {
+        if (Collections.frequency(regions, region) >= MAX_PER_REGION) {
             return false;
         }
-        transfers.add(new Transfer(region, new ArrayDeque<>(parts)));
-        if (transfers.size() == 1) {
-            cluster.workers().execute(this::drain);
-        }
+        regions.add(region);
+        outbox.add(new Transfer(region, parts));
         return true;
     }
 
-    private void drain() {
-        SendResult result;
-        do {
-            BinaryWriter out =
-                    PeerPacket.frame(
-                            List.of(PeerPacket.of(PeerPacket.DIRECT, 0, nextPart().get())));
-            result =
-                    cluster.send(
-                            member,
-                            Lane.BULK,
-                            FrameType.CACHE_MESSAGES,
-                            out.array(),
-                            0,
-                            out.size());
-            if (result == SendResult.FULL) {
-                cluster.whenWritable(member, Lane.BULK, this::drain);
-                return;
-            }
-        } while (advance(result));
+    private synchronized void ended(String region) {
+        regions.remove(region);
     }
 
-    private synchronized Supplier<Payload> nextPart() {
-        return transfers.element().parts().element();
-    }
+    private final class Transfer implements OutboxFrame {
+        private final String region;
+        private final Deque<Supplier<Payload>> parts;
 
-    /**
-     * Lets the transfers take turns, so that the peer sees each progress; returns whether any is
-     * left.
-     */
-    private synchronized boolean advance(SendResult result) {
-        Transfer transfer = transfers.remove();
-        transfer.parts().remove();
-        if (result == SendResult.QUEUED && !transfer.parts().isEmpty()) {
-            transfers.add(transfer);
+        Transfer(String region, List<Supplier<Payload>> parts) {
+            this.region = region;
+            this.parts = new ArrayDeque<>(parts);
         }
-        return !transfers.isEmpty();
+
+        @Override
+        public SendResult send(Member to) {
+            return PeerPacket.of(PeerPacket.DIRECT, 0, parts.element().get())
+                    .sendAlone(cluster, to, Lane.BULK);
+        }
+
+        /* The transfers take turns, so that the peer sees each progress. */
+        @Override
+        public void left(boolean sent) {
+            parts.remove();
+            if (sent && !parts.isEmpty()) {
+                outbox.add(this);
+            } else {
+                ended(region);
+            }
+        }
     }
 }

@@ -39,7 +39,7 @@ enum CatalogFrame {
     }
 
     void send(MemberLinks links, Member to, byte[] body) {
-        links.send(to, Lane.CONTROL, type, body);
+        links.sendBestEffort(to, Lane.CONTROL, type, body);
     }
 
     void send(MemberLinks links, Member to, long version) {

@@ -8,6 +8,8 @@ public enum LinkCounter {
     BYTES_IN("bytesIn"),
     /** Frames that a full lane refused. */
     LANE_FULL("laneFull"),
+    /** Frames and entries that an outbox dropped. */
+    OUTBOX_DROPPED("outboxDropped"),
     /** Bytes that still waited for a member when it left. */
     BYTES_DISCARDED("bytesDiscarded"),
     /** Batches from a sender outside the view. */

@@ -1,5 +1,6 @@
 package io.mpreg.engine.cluster.link;
 
+import io.mpreg.engine.cluster.spi.CheckReturnValue;
 import io.mpreg.engine.cluster.spi.Lane;
 import io.mpreg.engine.cluster.spi.Member;
 import io.mpreg.engine.cluster.spi.SendResult;
@@ -45,6 +46,7 @@ final class LinkSender {
                         .toArray(LaneQueue[]::new);
     }
 
+    @CheckReturnValue
     SendResult send(Lane lane, int type, byte[] body, int offset, int length) {
         SendResult result = enqueue(lane, type, body, offset, length);
         flush();
@@ -52,6 +54,7 @@ final class LinkSender {
     }
 
     /** Adds a frame, which leaves with the next flush. */
+    @CheckReturnValue
     synchronized SendResult enqueue(Lane lane, int type, byte[] body, int offset, int length) {
         if (closed) {
             return SendResult.NO_MEMBER;

@@ -1,5 +1,6 @@
 package io.mpreg.engine.cluster.link;
 
+import io.mpreg.engine.cluster.spi.CheckReturnValue;
 import io.mpreg.engine.cluster.spi.FrameHandler;
 import io.mpreg.engine.cluster.spi.FrameType;
 import io.mpreg.engine.cluster.spi.Group;
@@ -90,10 +91,12 @@ public final class MemberLinks {
         }
     }
 
+    @CheckReturnValue
     public SendResult send(Member to, Lane lane, FrameType type, byte[] body) {
         return send(to, lane, type, body, 0, body.length);
     }
 
+    @CheckReturnValue
     public SendResult send(
             Member to, Lane lane, FrameType type, byte[] body, int offset, int length) {
         Ends link = links.get(to);
@@ -102,11 +105,17 @@ public final class MemberLinks {
                 : link.sender.send(lane, type.code(), body, offset, length);
     }
 
+    /** Sends a frame whose loss something else makes up for. A full lane drops and counts it. */
+    public void sendBestEffort(Member to, Lane lane, FrameType type, byte[] body) {
+        var unused = send(to, lane, type, body);
+    }
+
     public void gatherCalls(Executor receiving, Executor flushing) {
         receivingCalls = receiving;
         flushingCalls = flushing;
     }
 
+    @CheckReturnValue
     public SendResult sendGathered(Member to, FrameType type, byte[] body, int length) {
         Ends link = links.get(to);
         if (link == null) {
@@ -117,8 +126,16 @@ public final class MemberLinks {
         return result;
     }
 
+    public MemberOutbox outbox(Member to, Lane lane, OutboxPolicy policy) {
+        return new MemberOutbox(this, context, to, lane, policy);
+    }
+
+    boolean isOpen(Member member) {
+        return links.containsKey(member);
+    }
+
     /** Runs a task on a worker when a lane has room or its member has left. */
-    public void whenWritable(Member to, Lane lane, Runnable task) {
+    void whenWritable(Member to, Lane lane, Runnable task) {
         Ends link = links.get(to);
         if (link == null) {
             context.workers.execute(task);

@@ -8,14 +8,15 @@ import io.mpreg.engine.cluster.spi.Lane;
 import io.mpreg.engine.cluster.spi.Member;
 import io.mpreg.engine.cluster.spi.RequestHandler;
 import io.mpreg.engine.cluster.spi.SendResult;
-import io.mpreg.engine.memory.MemoryAccount;
 import io.mpreg.engine.memory.MemoryBudget;
 import io.mpreg.engine.time.Timers;
 import io.mpreg.wire.bin.BinaryReader;
 import io.mpreg.wire.bin.BinaryWriter;
 import java.time.Duration;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
@@ -33,7 +34,7 @@ public final class MemberRequests {
 
     private final MemberLinks links;
     private final Timers timers;
-    private final MemoryAccount waitingReplies;
+    private final Map<Lane, MemberOutboxes> waitingReplies = new EnumMap<>(Lane.class);
     private final Map<Integer, RequestHandler> handlers = new ConcurrentHashMap<>();
     private final Map<Long, Open> open = new ConcurrentHashMap<>();
     private final AtomicLong ids = new AtomicLong();
@@ -43,7 +44,12 @@ public final class MemberRequests {
     public MemberRequests(MemberLinks links, Timers timers, MemoryBudget memory) {
         this.links = links;
         this.timers = timers;
-        this.waitingReplies = memory.account("cluster replies");
+        OutboxPolicy policy =
+                OutboxPolicy.dropBeyond(memory.limit(), memory.account("cluster replies"));
+        LANES.forEach(
+                lane ->
+                        waitingReplies.put(
+                                lane, new MemberOutboxes(to -> links.outbox(to, lane, policy))));
         links.onFrame(
                 FrameType.REQUEST,
                 (from, bytes, at, length) ->
@@ -165,15 +171,8 @@ public final class MemberRequests {
 
     /* A reply waits for a full lane while the memory budget allows; otherwise the request times out. */
     private void reply(Member to, Lane lane, byte[] frame) {
-        if (links.send(to, lane, FrameType.REPLY, frame) == SendResult.FULL
-                && waitingReplies.reserve(frame.length)) {
-            links.whenWritable(
-                    to,
-                    lane,
-                    () -> {
-                        waitingReplies.release(frame.length);
-                        reply(to, lane, frame);
-                    });
+        if (links.send(to, lane, FrameType.REPLY, frame) == SendResult.FULL) {
+            Objects.requireNonNull(waitingReplies.get(lane)).to(to).send(FrameType.REPLY, frame);
         }
     }
 

@@ -8,7 +8,9 @@ import io.microraft.model.message.InstallSnapshotRequest;
 import io.microraft.model.message.PreVoteRequest;
 import io.microraft.model.message.RaftMessage;
 import io.microraft.transport.Transport;
-import io.mpreg.engine.cluster.Cluster;
+import io.mpreg.engine.cluster.link.MemberOutboxes;
+import io.mpreg.engine.cluster.link.OutboxPolicy;
+import io.mpreg.engine.cluster.spi.FrameType;
 import io.mpreg.engine.cluster.spi.Lane;
 import io.mpreg.engine.cluster.spi.Member;
 import io.mpreg.engine.cluster.spi.SendResult;
@@ -18,7 +20,6 @@ import io.mpreg.wire.bin.BinaryWriter;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.Objects;
 import java.util.function.Supplier;
 
 /**
@@ -42,7 +43,7 @@ final class RaftLinks implements Transport {
     private final Supplier<RaftNodeImpl> node;
     private final long campaignsFrom;
     private final Map<String, Long> lastSent = new HashMap<>();
-    private final Map<Member, byte[]> waiting = new HashMap<>();
+    private final MemberOutboxes waiting;
     private BinaryWriter buffer = new BinaryWriter();
     private long echo;
     private int clockTerm;
@@ -63,6 +64,11 @@ final class RaftLinks implements Transport {
         this.failure = failure;
         this.node = node;
         this.campaignsFrom = campaignsFrom;
+        this.waiting =
+                host.cluster()
+                        .outboxes(
+                                Lane.REPLICATION,
+                                OutboxPolicy.keepAll(host.memory()).countedIn(host.dropped()));
     }
 
     /** Passes a frame to MicroRaft, whose response to the leader returns the frame's stamp. */
@@ -143,24 +149,10 @@ final class RaftLinks implements Transport {
 
     /* MicroRaft repeats a lost request only after a second, so the latest frame waits for a full lane. */
     private void transmit(Member to, byte[] frame, int size) {
-        Cluster cluster = host.cluster();
-        if (cluster.send(to, Lane.REPLICATION, host.frames().raft(), frame, 0, size)
-                != SendResult.FULL) {
-            return;
+        FrameType type = host.frames().raft();
+        if (host.cluster().send(to, Lane.REPLICATION, type, frame, 0, size) == SendResult.FULL) {
+            waiting.to(to).replace(type, Arrays.copyOf(frame, size));
         }
-        if (waiting.put(to, Arrays.copyOf(frame, size)) != null) {
-            host.dropped().increment();
-        } else {
-            cluster.whenWritable(
-                    to,
-                    Lane.REPLICATION,
-                    () -> node.get().getExecutor().submit(() -> transmitWaiting(to)));
-        }
-    }
-
-    private void transmitWaiting(Member to) {
-        byte[] frame = Objects.requireNonNull(waiting.remove(to));
-        transmit(to, frame, frame.length);
     }
 
     private boolean isWithheld(ReplicaId to, RaftMessage message, long now) {

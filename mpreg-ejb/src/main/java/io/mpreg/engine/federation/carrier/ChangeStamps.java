@@ -1,12 +1,16 @@
 package io.mpreg.engine.federation.carrier;
 
 import io.mpreg.engine.cache.spi.Invalidation;
+import io.mpreg.engine.cluster.link.MemberOutboxes;
+import io.mpreg.engine.cluster.link.OutboxPolicy;
 import io.mpreg.engine.cluster.spi.FrameType;
 import io.mpreg.engine.cluster.spi.Lane;
+import io.mpreg.engine.cluster.spi.Member;
 import io.mpreg.engine.federation.core.FederationHost;
 import io.mpreg.engine.federation.relay.Relay;
 import io.mpreg.wire.bin.BinaryReader;
 import io.mpreg.wire.bin.BinaryWriter;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLongArray;
 
 /**
@@ -20,13 +24,26 @@ final class ChangeStamps {
 
     private static final int SLOTS = 1 << 14;
 
+    /**
+     * The slot of a change of everything, which stands in for the stamps that an outbox dropped.
+     */
+    private static final int ALL = SLOTS;
+
+    private static final int MAX_WAITING_BYTES = 256 << 10;
+
     private final FederationHost host;
     private final Relay relay;
-    private final AtomicLongArray stamps = new AtomicLongArray(SLOTS);
+    private final AtomicLongArray stamps = new AtomicLongArray(SLOTS + 1);
+    private final Optional<MemberOutboxes> gateways;
 
     ChangeStamps(FederationHost host, Relay relay) {
         this.host = host;
         this.relay = relay;
+        OutboxPolicy policy =
+                OutboxPolicy.dropBeyond(MAX_WAITING_BYTES, host.memory)
+                        .repairedBy(
+                                gateway -> tell(gateway, ALL, host.node.monitor().clock().next()));
+        gateways = host.node.cluster().map(cluster -> cluster.outboxes(Lane.INVALIDATION, policy));
         host.node
                 .cluster()
                 .ifPresent(
@@ -46,26 +63,24 @@ final class ChangeStamps {
         long stamp = host.node.monitor().clock().next();
         int slot = slot(region, changed);
         stamps.accumulateAndGet(slot, stamp, Math::max);
-        relay.otherGateway()
-                .ifPresent(
-                        gateway ->
-                                host.node
-                                        .cluster()
-                                        .orElseThrow()
-                                        .send(
-                                                gateway,
-                                                Lane.INVALIDATION,
-                                                FrameType.FEDERATION_CHANGED,
-                                                BinaryWriter.record(
-                                                        out -> out.number(slot).number(stamp))));
+        relay.otherGateway().ifPresent(gateway -> tell(gateway, slot, stamp));
         return stamp;
+    }
+
+    private void tell(Member gateway, int slot, long stamp) {
+        gateways.orElseThrow()
+                .to(gateway)
+                .send(
+                        FrameType.FEDERATION_CHANGED,
+                        BinaryWriter.record(out -> out.number(slot).number(stamp)));
     }
 
     /** Notes a change of another cluster, and returns whether it is the latest for its entries. */
     boolean isLatest(String region, Invalidation changed, long given) {
         long stamp = Math.min(given, host.node.monitor().clock().next());
         return stamps.getAndAccumulate(slot(region, changed), stamp, Math::max) < stamp
-                && stamps.get(slot(region, "")) < stamp;
+                && stamps.get(slot(region, "")) < stamp
+                && stamps.get(ALL) < stamp;
     }
 
     private static int slot(String region, Invalidation changed) {

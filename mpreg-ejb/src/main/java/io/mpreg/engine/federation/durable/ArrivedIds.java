@@ -2,8 +2,11 @@ package io.mpreg.engine.federation.durable;
 
 import io.mpreg.api.Ulid;
 import io.mpreg.engine.cluster.Cluster;
+import io.mpreg.engine.cluster.link.MemberOutboxes;
+import io.mpreg.engine.cluster.link.OutboxPolicy;
 import io.mpreg.engine.cluster.spi.FrameType;
 import io.mpreg.engine.cluster.spi.Lane;
+import io.mpreg.engine.cluster.spi.Member;
 import io.mpreg.engine.federation.core.FederationHost;
 import io.mpreg.engine.federation.core.StateLog;
 import io.mpreg.engine.federation.relay.Relay;
@@ -16,6 +19,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
@@ -33,16 +37,26 @@ final class ArrivedIds {
     private static final int KEYS_PER_SENDER = 2 * StreamSender.WINDOW;
     private static final int KEY_BYTES = 80;
 
+    /** The bytes that wait for a gateway, beyond which it later gets all keys instead. */
+    private static final int MAX_WAITING_BYTES = 1 << 20;
+
     private final FederationHost host;
     private final Relay relay;
     private final Map<String, Set<Ulid>> keys = new LinkedHashMap<>(16, 0.75f, true);
     private final StateLog log;
+
+    /** The outboxes to the other gateways; empty for a node that is alone. */
+    private final Optional<MemberOutboxes> standbys;
 
     ArrivedIds(FederationHost host, Relay relay) {
         this.host = host;
         this.relay = relay;
         log = new StateLog(host, "arrived", () -> encode(keys));
         log.replay(record -> decode(record).forEach(this::remember));
+        OutboxPolicy policy =
+                OutboxPolicy.dropBeyond(MAX_WAITING_BYTES, host.memory)
+                        .repairedBy(this::sendAllKeys);
+        standbys = host.node.cluster().map(cluster -> cluster.outboxes(Lane.BULK, policy));
         host.node.cluster().ifPresent(this::join);
     }
 
@@ -57,24 +71,35 @@ final class ArrivedIds {
                                 log.append(record);
                             });
                 });
-        // Only the active gateway's keys are sure to be the latest; older ones would displace them.
         cluster.catalog()
                 .watch(
                         Relay.GATEWAYS,
-                        (gateway, key, value) ->
-                                host.storeLoop.execute(
-                                        () -> {
-                                            if (value != null
-                                                    && !keys.isEmpty()
-                                                    && relay.gateways().indexOf(cluster.self())
-                                                            == 0) {
-                                                cluster.send(
-                                                        gateway,
-                                                        Lane.BULK,
-                                                        FrameType.FEDERATION_ARRIVED,
-                                                        encode(keys));
-                                            }
-                                        }));
+                        (gateway, key, value) -> {
+                            if (value != null) {
+                                sendAllKeys(gateway);
+                            }
+                        });
+    }
+
+    /* Only the active gateway's keys are sure to be the latest; older ones would displace them. */
+    private void sendAllKeys(Member gateway) {
+        host.storeLoop.execute(
+                () -> {
+                    if (!keys.isEmpty()
+                            && relay.gateways().stream().limit(1).anyMatch(this::isSelf)) {
+                        send(gateway, encode(keys));
+                    }
+                });
+    }
+
+    private boolean isSelf(Member gateway) {
+        return host.node.cluster().map(cluster -> cluster.self().equals(gateway)).orElse(true);
+    }
+
+    private void send(Member gateway, byte[] record) {
+        if (!isSelf(gateway)) {
+            standbys.orElseThrow().to(gateway).send(FrameType.FEDERATION_ARRIVED, record);
+        }
     }
 
     boolean contains(String sender, Ulid key) {
@@ -85,19 +110,7 @@ final class ArrivedIds {
     CompletableFuture<?> add(String sender, List<Ulid> delivered) {
         remember(sender, delivered);
         byte[] record = encode(Map.of(sender, delivered));
-        host.node
-                .cluster()
-                .ifPresent(
-                        cluster ->
-                                relay.gateways().stream()
-                                        .filter(gateway -> !gateway.equals(cluster.self()))
-                                        .forEach(
-                                                gateway ->
-                                                        cluster.send(
-                                                                gateway,
-                                                                Lane.BULK,
-                                                                FrameType.FEDERATION_ARRIVED,
-                                                                record)));
+        relay.gateways().forEach(gateway -> send(gateway, record));
         return log.append(record);
     }
 

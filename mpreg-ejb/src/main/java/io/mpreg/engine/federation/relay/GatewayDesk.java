@@ -101,7 +101,7 @@ public final class GatewayDesk {
                                 .filter(member -> !member.equals(cluster.self()))
                                 .forEach(
                                         member ->
-                                                cluster.send(
+                                                cluster.sendBestEffort(
                                                         member,
                                                         Lane.BULK,
                                                         FrameType.FEDERATION_STATUS,

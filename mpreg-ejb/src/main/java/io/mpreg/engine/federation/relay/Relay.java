@@ -3,6 +3,7 @@ package io.mpreg.engine.federation.relay;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.federation.HopStrategy;
 import io.mpreg.engine.cluster.Cluster;
+import io.mpreg.engine.cluster.spi.CheckReturnValue;
 import io.mpreg.engine.cluster.spi.FrameType;
 import io.mpreg.engine.cluster.spi.Lane;
 import io.mpreg.engine.cluster.spi.Member;
@@ -158,6 +159,7 @@ public final class Relay {
                 });
     }
 
+    @CheckReturnValue
     private SendResult pass(Member to, FrameType type, Envelope envelope, HopStrategy strategy) {
         return host.node
                 .cluster()
@@ -182,12 +184,16 @@ public final class Relay {
                     .cluster()
                     .flatMap(cluster -> cluster.member(node))
                     .ifPresent(
-                            member ->
-                                    pass(
-                                            member,
-                                            FrameType.FEDERATION_ANSWER,
-                                            envelope,
-                                            HopStrategy.SHORTEST_PATH));
+                            member -> {
+                                // A stream repeats what is not acknowledged, and a caller probes
+                                // for its result.
+                                var unused =
+                                        pass(
+                                                member,
+                                                FrameType.FEDERATION_ANSWER,
+                                                envelope,
+                                                HopStrategy.SHORTEST_PATH);
+                            });
             return;
         }
         try {

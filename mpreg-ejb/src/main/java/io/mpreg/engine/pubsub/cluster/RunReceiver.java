@@ -134,7 +134,8 @@ final class RunReceiver {
             } finally {
                 peers.received.add(messages);
                 if (run.position() != 0) {
-                    peers.cluster.send(
+                    // A sender whose window stays shut asks again.
+                    peers.cluster.sendBestEffort(
                             from.member,
                             Lane.CONTROL,
                             FrameType.TOPIC_CREDIT,

@@ -1,6 +1,9 @@
 package io.mpreg.engine.pubsub.cluster;
 
 import io.mpreg.api.Guarantee;
+import io.mpreg.engine.cluster.link.MemberOutbox;
+import io.mpreg.engine.cluster.link.OutboxFrame;
+import io.mpreg.engine.cluster.link.OutboxPolicy;
 import io.mpreg.engine.cluster.spi.FrameType;
 import io.mpreg.engine.cluster.spi.Lane;
 import io.mpreg.engine.cluster.spi.Member;
@@ -52,14 +55,46 @@ final class TopicLink {
 
     private static final Duration DRAIN_TIME = Duration.ofSeconds(3);
 
-    private record Run(FrameType type, byte[] bytes, int messages) {
+    private final class Run implements OutboxFrame {
+        final FrameType type;
+        final byte[] bytes;
+        final int messages;
+
+        Run(FrameType type, byte[] bytes, int messages) {
+            this.type = type;
+            this.bytes = bytes;
+            this.messages = messages;
+        }
+
         long cost() {
             return bytes.length + (long) MESSAGE_COST * messages;
+        }
+
+        @Override
+        public int bytes() {
+            return bytes.length;
+        }
+
+        @Override
+        public SendResult send(Member member) {
+            return peers.cluster.send(member, Lane.MESSAGES, type, bytes);
+        }
+
+        @Override
+        public void left(boolean sent) {
+            (sent ? peers.sent : peers.lost).add(messages);
+            if (!sent) {
+                peers.lose(to);
+            }
         }
     }
 
     private final TopicPeers peers;
     private final Member to;
+
+    /** The runs within the window that wait for the lane. */
+    private final MemberOutbox outbox;
+
     private final Runnable flush = this::flush;
     private final Runnable flushSoon = this::flushSoon;
     private volatile long flushedNanos;
@@ -88,6 +123,7 @@ final class TopicLink {
     TopicLink(TopicPeers peers, Member to) {
         this.peers = peers;
         this.to = to;
+        this.outbox = peers.cluster.outbox(to, Lane.MESSAGES, OutboxPolicy.keepAll(peers.account));
         this.flushedNanos = peers.clock.nanos() - BUSY_NANOS;
     }
 
@@ -177,9 +213,7 @@ final class TopicLink {
     private void flush() {
         Run run = next();
         for (long budget = WINDOW; run != null; run = next()) {
-            if (!offer(run)) {
-                return;
-            }
+            outbox.send(run);
             budget -= Math.max(run.cost(), RUN_BYTES);
             if (budget <= 0) {
                 // This thread has other work, and publishers could keep it here for good.
@@ -189,31 +223,6 @@ final class TopicLink {
         }
         flushedNanos = peers.clock.nanos();
         wake();
-    }
-
-    /* Returns false if the run waits for room in the lane; the flush then goes on by itself. */
-    private boolean offer(Run run) {
-        SendResult result = peers.cluster.send(to, Lane.MESSAGES, run.type, run.bytes);
-        if (result == SendResult.FULL) {
-            peers.cluster.whenWritable(
-                    to,
-                    Lane.MESSAGES,
-                    () ->
-                            peers.workers.execute(
-                                    () -> {
-                                        if (offer(run)) {
-                                            flush();
-                                        }
-                                    }));
-            return false;
-        }
-        if (result == SendResult.QUEUED) {
-            peers.sent.add(run.messages);
-        } else {
-            peers.lost.add(run.messages);
-            peers.lose(to);
-        }
-        return true;
     }
 
     /* Takes the next run within the window, or ends the flush. */
@@ -252,7 +261,7 @@ final class TopicLink {
             probeLater();
         }
         if (asked != 0) {
-            peers.cluster.send(
+            peers.cluster.sendBestEffort(
                     to,
                     Lane.MESSAGES,
                     FrameType.TOPIC_BATCH,
@@ -313,8 +322,8 @@ final class TopicLink {
         if (relieved != null) {
             relieved.complete(null);
         }
-        if (empty != null) {
-            empty.complete(null);
+        if (empty != null && !empty.isDone()) {
+            outbox.whenSent(() -> empty.complete(null));
         }
     }
 

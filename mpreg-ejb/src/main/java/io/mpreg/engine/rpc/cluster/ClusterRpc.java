@@ -1,7 +1,10 @@
 package io.mpreg.engine.rpc.cluster;
 
 import io.mpreg.engine.cluster.Cluster;
+import io.mpreg.engine.cluster.link.MemberOutboxes;
+import io.mpreg.engine.cluster.link.OutboxPolicy;
 import io.mpreg.engine.cluster.spi.FrameType;
+import io.mpreg.engine.cluster.spi.Lane;
 import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.queue.QueueLeaders;
 import io.mpreg.engine.rpc.durable.KeptCalls;
@@ -22,7 +25,7 @@ import java.util.function.Supplier;
 public final class ClusterRpc {
     private final RpcHost host;
     private final Cluster cluster;
-    private final CallSender sender;
+    private final MemberOutboxes outboxes;
     private final OutgoingCalls outgoing;
     private final IncomingCalls incoming;
     private final FunctionCatalog functions;
@@ -40,9 +43,14 @@ public final class ClusterRpc {
         OpenRequests open = durable.services().requests();
         this.host = host;
         this.cluster = cluster;
-        sender = new CallSender(cluster);
-        outgoing = new OutgoingCalls(cluster, sender, host.platform().clock());
-        incoming = new IncomingCalls(host, cluster, sender, providers, open.resultCache());
+        // The limits of requests bound calls, results and cancellations; this one, the refusals.
+        outboxes =
+                cluster.outboxes(
+                        Lane.CALLS,
+                        OutboxPolicy.dropBeyond(
+                                cluster.settings().laneBytes(), host.requestMemory()));
+        outgoing = new OutgoingCalls(cluster, outboxes, host.platform().clock());
+        incoming = new IncomingCalls(host, cluster, outboxes, providers, open.resultCache());
         functions =
                 new FunctionCatalog(
                         host, cluster, providers, outgoing, triggers::appearedElsewhere);
@@ -75,7 +83,7 @@ public final class ClusterRpc {
     public void metrics(BiConsumer<String, Supplier<? extends Number>> registry) {
         outgoing.metrics(registry);
         incoming.metrics(registry);
-        registry.accept("rpc.cluster.waiting", sender::waiting);
+        registry.accept("rpc.cluster.waiting", outboxes::size);
     }
 
     /** Stops running replicated requests. */

@@ -5,8 +5,12 @@ import io.mpreg.api.MpregSystem;
 import io.mpreg.api.Payload;
 import io.mpreg.api.rpc.Cacheability;
 import io.mpreg.engine.cluster.Cluster;
+import io.mpreg.engine.cluster.link.MemberOutboxes;
+import io.mpreg.engine.cluster.link.OutboxFrame;
 import io.mpreg.engine.cluster.spi.FrameType;
+import io.mpreg.engine.cluster.spi.Lane;
 import io.mpreg.engine.cluster.spi.Member;
+import io.mpreg.engine.cluster.spi.SendResult;
 import io.mpreg.engine.monitor.Event;
 import io.mpreg.engine.rpc.provider.Attempt;
 import io.mpreg.engine.rpc.provider.AttemptEnd;
@@ -17,7 +21,6 @@ import io.mpreg.engine.rpc.run.RequestMemory;
 import io.mpreg.engine.rpc.spi.ResultCache;
 import io.mpreg.engine.rpc.spi.RpcHost;
 import io.mpreg.wire.bin.BinaryReader;
-import io.mpreg.wire.bin.BinaryWriter;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -43,7 +46,8 @@ final class IncomingCalls {
     private static final Duration SWEEP = Duration.ofSeconds(1);
 
     private final RpcHost host;
-    private final CallSender sender;
+    private final Cluster cluster;
+    private final MemberOutboxes outboxes;
     private final Providers providers;
     private final Supplier<ResultCache> cache;
     private final Map<Key, Call> open = new ConcurrentHashMap<>();
@@ -56,11 +60,12 @@ final class IncomingCalls {
     IncomingCalls(
             RpcHost host,
             Cluster cluster,
-            CallSender sender,
+            MemberOutboxes outboxes,
             Providers providers,
             Supplier<ResultCache> cache) {
         this.host = host;
-        this.sender = sender;
+        this.cluster = cluster;
+        this.outboxes = outboxes;
         this.providers = providers;
         this.cache = cache;
         cluster.onFrame(FrameType.CALL_INVOKE, this::invoked);
@@ -111,11 +116,17 @@ final class IncomingCalls {
         call.start();
     }
 
-    /* A refusal does not wait for a full lane, because nothing would bound the waiting ones. */
     private void refuse(Key key, AttemptEnd end) {
         refused.increment();
-        sender.trySend(
-                key.caller(), FrameType.CALL_END, new CallFrames.End(key.number(), 0, end).write());
+        sendEnd(key, end);
+    }
+
+    /* Ends an attempt that has no result. If the outbox drops the frame, the caller times out. */
+    private void sendEnd(Key key, AttemptEnd end) {
+        outboxes.to(key.caller())
+                .send(
+                        FrameType.CALL_END,
+                        new CallFrames.End(key.number(), 0, end).write().toBytes());
     }
 
     /* The caller's node records the rest of the call. */
@@ -153,18 +164,13 @@ final class IncomingCalls {
             if (call.key.caller().equals(member)) {
                 call.cancel();
                 // The member may still be there, unaware of the loss.
-                sender.trySend(
-                        member,
-                        FrameType.CALL_END,
-                        new CallFrames.End(
-                                        call.key.number(),
-                                        0,
-                                        new AttemptEnd.Lost(
-                                                "the link to "
-                                                        + here()
-                                                        + " was lost during the call; the function may have run",
-                                                true))
-                                .write());
+                sendEnd(
+                        call.key,
+                        new AttemptEnd.Lost(
+                                "the link to "
+                                        + here()
+                                        + " was lost during the call; the function may have run",
+                                true));
             }
         }
     }
@@ -191,7 +197,7 @@ final class IncomingCalls {
         }
     }
 
-    private final class Call implements Attempt.Listener, CallSender.Frame {
+    private final class Call implements Attempt.Listener, OutboxFrame {
         private final Key key;
         private final Provider provider;
         private final Attempt attempt;
@@ -228,10 +234,12 @@ final class IncomingCalls {
 
         @Override
         public void progressed(double percent, String step) {
-            sender.trySend(
+            // The next report or the result replaces it.
+            cluster.sendBestEffort(
                     key.caller(),
+                    Lane.CALLS,
                     FrameType.CALL_PROGRESS,
-                    new CallFrames.Progress(key.number(), percent, step).write());
+                    new CallFrames.Progress(key.number(), percent, step).write().toBytes());
         }
 
         @Override
@@ -245,23 +253,21 @@ final class IncomingCalls {
                     }
                 }
             } finally {
-                sender.send(key.caller(), this);
+                outboxes.to(key.caller()).send(this);
             }
         }
 
         @Override
-        public FrameType type() {
-            return FrameType.CALL_END;
-        }
-
-        @Override
-        public BinaryWriter encode() {
-            return new CallFrames.End(
-                            key.number(),
-                            provider.outstanding(),
-                            Objects.requireNonNull(result),
-                            attempt.measurement())
-                    .write();
+        public SendResult send(Member to) {
+            return cluster.sendGathered(
+                    to,
+                    FrameType.CALL_END,
+                    new CallFrames.End(
+                                    key.number(),
+                                    provider.outstanding(),
+                                    Objects.requireNonNull(result),
+                                    attempt.measurement())
+                            .write());
         }
 
         @Override
@@ -272,7 +278,7 @@ final class IncomingCalls {
         void cancel() {
             attempt.cancel();
             if (result != null) {
-                sender.withdraw(key.caller(), this);
+                outboxes.to(key.caller()).withdraw(this);
             }
             release();
         }

@@ -1,13 +1,15 @@
 package io.mpreg.engine.rpc.cluster;
 
 import io.mpreg.engine.cluster.Cluster;
+import io.mpreg.engine.cluster.link.MemberOutboxes;
+import io.mpreg.engine.cluster.link.OutboxFrame;
 import io.mpreg.engine.cluster.spi.FrameType;
 import io.mpreg.engine.cluster.spi.Member;
+import io.mpreg.engine.cluster.spi.SendResult;
 import io.mpreg.engine.rpc.provider.Attempt;
 import io.mpreg.engine.rpc.provider.AttemptEnd;
 import io.mpreg.engine.time.Clock;
 import io.mpreg.wire.bin.BinaryReader;
-import io.mpreg.wire.bin.BinaryWriter;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -23,14 +25,16 @@ import java.util.function.Supplier;
  * result continues its request on the receiving thread.
  */
 final class OutgoingCalls {
-    private final CallSender sender;
+    private final Cluster cluster;
+    private final MemberOutboxes outboxes;
     private final Clock clock;
     private final AtomicLong numbers = new AtomicLong();
     private final LongAdder lost = new LongAdder();
     private final Map<Long, Call> open = new ConcurrentHashMap<>();
 
-    OutgoingCalls(Cluster cluster, CallSender sender, Clock clock) {
-        this.sender = sender;
+    OutgoingCalls(Cluster cluster, MemberOutboxes outboxes, Clock clock) {
+        this.cluster = cluster;
+        this.outboxes = outboxes;
         this.clock = clock;
         cluster.onFrame(FrameType.CALL_END, this::ended);
         cluster.onFrame(FrameType.CALL_PROGRESS, this::progressed);
@@ -42,7 +46,7 @@ final class OutgoingCalls {
         provider.opened();
         open.put(call.number, call);
         attempt.onCancel(call::cancel);
-        sender.send(provider.member(), call);
+        outboxes.to(provider.member()).send(call);
     }
 
     void metrics(BiConsumer<String, Supplier<? extends Number>> registry) {
@@ -80,7 +84,7 @@ final class OutgoingCalls {
         }
     }
 
-    private final class Call implements CallSender.Frame {
+    private final class Call implements OutboxFrame {
         private final long number;
         private final RemoteProvider provider;
         private final Attempt attempt;
@@ -94,14 +98,12 @@ final class OutgoingCalls {
         }
 
         @Override
-        public FrameType type() {
-            return FrameType.CALL_INVOKE;
-        }
-
-        @Override
-        public BinaryWriter encode() {
-            return new CallFrames.Invoke(number, provider.id(), attempt.invocation())
-                    .write(clock.nanos());
+        public SendResult send(Member to) {
+            return cluster.sendGathered(
+                    to,
+                    FrameType.CALL_INVOKE,
+                    new CallFrames.Invoke(number, provider.id(), attempt.invocation())
+                            .write(clock.nanos()));
         }
 
         @Override
@@ -113,7 +115,7 @@ final class OutgoingCalls {
         public void left(boolean queued) {
             sent = queued;
             if (queued && abandoned) {
-                sender.send(provider.member(), new Cancel(number));
+                sendCancellation();
             } else if (!queued && close()) {
                 lose(false);
             }
@@ -141,10 +143,18 @@ final class OutgoingCalls {
         boolean abandon() {
             abandoned = true;
             if (sent) {
-                sender.send(provider.member(), new Cancel(number));
+                sendCancellation();
                 return true;
             }
-            return !sender.withdraw(provider.member(), this);
+            return !outboxes.to(provider.member()).withdraw(this);
+        }
+
+        private void sendCancellation() {
+            outboxes.to(provider.member())
+                    .send(
+                            to ->
+                                    cluster.sendGathered(
+                                            to, FrameType.CALL_CANCEL, CallFrames.cancel(number)));
         }
 
         void lose(boolean started) {
@@ -159,18 +169,6 @@ final class OutgoingCalls {
                                             ? "', was lost during the call; the function may have run"
                                             : "', was lost before the call left; the function has not run"),
                             started));
-        }
-    }
-
-    private record Cancel(long number) implements CallSender.Frame {
-        @Override
-        public FrameType type() {
-            return FrameType.CALL_CANCEL;
-        }
-
-        @Override
-        public BinaryWriter encode() {
-            return CallFrames.cancel(number);
         }
     }
 }

@@ -10,12 +10,15 @@ import io.mpreg.api.rpc.Ref;
 import io.mpreg.api.rpc.RpcContext;
 import io.mpreg.api.rpc.RpcRequest;
 import io.mpreg.api.rpc.RpcResult;
+import io.mpreg.engine.cluster.FullLanes;
+import io.mpreg.engine.cluster.spi.Lane;
 import io.mpreg.wire.Fields;
 import io.mpreg.wire.json.Json;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
@@ -147,6 +150,23 @@ class RemoteCallTest extends ClusterFixture {
         assertThat(metric("a", "waiting")).isPositive().isEqualTo(waiting - 1);
         assertThat(outcome(all.get(0))).isEqualTo("MPREG-1006");
         assertThat(outcome(all.get(12))).isEqualTo("c");
+    }
+
+    @Test
+    void aRefusalWaitsForAFullLaneSoThatTheCallFailsOver() {
+        keys.put("mpreg.rpc.max-requests", "1");
+        nodes.start("d");
+        hold("d", F.version("2"));
+        serve("c", F);
+        begin("b", request());
+        CompletionStage<RpcResult> result = rpc("a").executeAsync(request());
+        nodes.network().pause("a");
+        FullLanes.fill(nodes.node("d").cluster().orElseThrow(), "a", Lane.CALLS);
+        pass(100);
+        assertThat(metric("d", "refused")).isOne();
+        nodes.network().resume("a");
+
+        assertThat(outcome(result)).isEqualTo("c");
     }
 
     @Test
