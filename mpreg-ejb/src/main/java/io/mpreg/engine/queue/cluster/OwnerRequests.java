@@ -67,7 +67,7 @@ public final class OwnerRequests {
                         FrameType.QUEUE_OPERATION,
                         (from, request) ->
                                 CompletableFuture.completedFuture(request)
-                                        .thenComposeAsync(this::answer, context::execute)
+                                        .thenComposeAsync(this::answer, context.workers())
                                         .exceptionally(
                                                 failure ->
                                                         BinaryWriter.record(
@@ -178,7 +178,7 @@ public final class OwnerRequests {
                         ArgumentForm.read(in, Caller.class),
                         Codecs.plain(),
                         context.gate(),
-                        context.cluster().workers());
+                        context.workers());
         return pinned(
                         queue,
                         () ->

@@ -83,7 +83,8 @@ final class RemoteAttachment implements OwnerAttachment, CooperativeTask {
                             out.text(seat.key()).number(seat.rank()).number(seat.heldMillis());
                         });
         Timers.Timer timer =
-                context.schedule(context.settings().ownerWait(), () -> answer.complete(false));
+                context.workers()
+                        .after(context.settings().ownerWait(), () -> answer.complete(false));
         return answer.whenComplete(
                 (taken, failure) -> {
                     timer.cancel();
@@ -187,9 +188,11 @@ final class RemoteAttachment implements OwnerAttachment, CooperativeTask {
     private synchronized void renewLater(ForwardedDelivery delivery) {
         if (!renewing && delivery.timeout > 0) {
             renewing = true;
-            context.schedule(
-                    Duration.ofMillis(Math.min(MAX_RENEWAL_MILLIS, delivery.timeout / 3 + 1)),
-                    this::renew);
+            context.workers()
+                    .after(
+                            Duration.ofMillis(
+                                    Math.min(MAX_RENEWAL_MILLIS, delivery.timeout / 3 + 1)),
+                            this::renew);
         }
     }
 
@@ -213,7 +216,7 @@ final class RemoteAttachment implements OwnerAttachment, CooperativeTask {
         } catch (RuntimeException e) {
             // Servers refuse tasks with different exceptions. Other consumers may take the
             // deliveries.
-            context.schedule(REFUSED, () -> fail(link.unavailable()));
+            context.workers().after(REFUSED, () -> fail(link.unavailable()));
             return false;
         }
     }

@@ -6,7 +6,6 @@ import io.mpreg.api.MpregRequestException;
 import io.mpreg.engine.cluster.spi.Member;
 import io.mpreg.engine.queue.cluster.directory.OwnerContext;
 import io.mpreg.engine.queue.cluster.directory.QueueLocation;
-import io.mpreg.engine.queue.cluster.directory.StepLoop;
 import io.mpreg.engine.queue.cluster.protocol.OwnerFrames;
 import io.mpreg.engine.queue.live.LiveQueue;
 import io.mpreg.engine.queue.spi.client.ConsumerEnd;
@@ -14,6 +13,7 @@ import io.mpreg.engine.queue.spi.client.NodeConsumer;
 import io.mpreg.engine.queue.spi.client.NodeDelivery;
 import io.mpreg.engine.queue.state.ConsumerState.Seat;
 import io.mpreg.engine.time.Deadlines;
+import io.mpreg.engine.time.SerialLoop;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -39,7 +39,7 @@ public final class RoamingConsumer implements NodeConsumer {
     private final RoamingConsumers all;
     private final OwnerContext context;
     private final ConsumerRequest request;
-    private final StepLoop loop;
+    private final SerialLoop.Step loop;
 
     /** Keeps the deliveries of two owners from reaching the listener at once. */
     private final ReentrantLock listening = new ReentrantLock();
@@ -66,7 +66,7 @@ public final class RoamingConsumer implements NodeConsumer {
         this.all = all;
         this.context = context;
         this.request = request;
-        this.loop = new StepLoop(context, this::step);
+        this.loop = context.workers().loop().step(this::step);
         this.since = context.now();
         this.existedAt = since;
     }

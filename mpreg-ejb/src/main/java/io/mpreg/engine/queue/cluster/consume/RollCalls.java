@@ -6,11 +6,12 @@ import io.mpreg.engine.cluster.spi.Lane;
 import io.mpreg.engine.cluster.spi.Member;
 import io.mpreg.engine.queue.cluster.directory.OwnerContext;
 import io.mpreg.engine.queue.cluster.directory.QueueDirectory;
-import io.mpreg.engine.queue.cluster.directory.StepLoop;
 import io.mpreg.engine.queue.live.LiveQueue;
 import io.mpreg.engine.queue.live.LocalConsumer;
 import io.mpreg.engine.queue.state.QueueState;
 import io.mpreg.engine.time.Deadlines;
+import io.mpreg.engine.time.Scheduler;
+import io.mpreg.engine.time.SerialLoop;
 import io.mpreg.wire.bin.BinaryReader;
 import io.mpreg.wire.bin.BinaryWriter;
 import io.mpreg.wire.text.LogText;
@@ -51,7 +52,7 @@ final class RollCalls {
     private final Cluster cluster;
     private final QueueDirectory directory;
     private final BiFunction<String, Member, List<String>> seats;
-    private final StepLoop loop;
+    private final SerialLoop.Step loop;
     private final Queue<Call> open = new ConcurrentLinkedQueue<>();
     private final Queue<LiveQueue> recovered;
     private final Set<String> met = ConcurrentHashMap.newKeySet();
@@ -87,7 +88,7 @@ final class RollCalls {
         this.cluster = context.cluster();
         this.directory = directory;
         this.seats = seats;
-        this.loop = new StepLoop(context, this::step);
+        this.loop = context.workers().loop().step(this::step);
         this.recovered = new ConcurrentLinkedQueue<>(context.host().allOwn());
         met.add(cluster.self().node());
         cluster.onRequest(FrameType.QUEUE_ROLL_CALL, this::answer);
@@ -140,7 +141,7 @@ final class RollCalls {
                     }
                 });
         if (!open.isEmpty()) {
-            loop.wakeAfter(OwnerContext.RETRY);
+            loop.wakeAfter(Scheduler.POLL);
         }
     }
 

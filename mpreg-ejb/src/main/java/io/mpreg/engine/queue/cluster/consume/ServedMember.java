@@ -3,7 +3,6 @@ package io.mpreg.engine.queue.cluster.consume;
 import io.mpreg.api.codec.Codecs;
 import io.mpreg.api.queue.ConsumerSpec;
 import io.mpreg.api.queue.Refusal;
-import io.mpreg.concurrent.SerialExecutor;
 import io.mpreg.engine.cluster.spi.ErrorCodec;
 import io.mpreg.engine.cluster.spi.FrameType;
 import io.mpreg.engine.cluster.spi.Member;
@@ -17,6 +16,7 @@ import io.mpreg.engine.queue.live.LiveQueue;
 import io.mpreg.engine.queue.live.LocalDelivery;
 import io.mpreg.engine.queue.spi.client.ConsumerEnd;
 import io.mpreg.engine.queue.state.ConsumerState.Seat;
+import io.mpreg.engine.time.SerialLoop;
 import io.mpreg.wire.bin.BinaryReader;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -41,7 +41,7 @@ final class ServedMember {
     private final QueueDirectory directory;
     private final LongAdder dropped;
     private final ConsumerChannel channel;
-    private final SerialExecutor<Runnable> serial;
+    private final SerialLoop serial;
     private final Map<Long, ServedConsumer> consumers = new HashMap<>();
 
     /** Consecutive acknowledgements of one queue, which share a step and a write. */
@@ -54,16 +54,16 @@ final class ServedMember {
         this.directory = directory;
         this.dropped = dropped;
         this.channel = new ConsumerChannel(context, member, FrameType.QUEUE_TO_CONSUMERS);
-        this.serial = context.serial();
+        this.serial = context.workers().loop();
     }
 
     void received(byte[] frame) {
-        serial.offer(() -> handle(new BinaryReader(frame, 0, frame.length, null)));
+        serial.execute(() -> handle(new BinaryReader(frame, 0, frame.length, null)));
     }
 
     /** Ends all consumers after a loss of frames, of which the member may not know. */
     void reset(ConsumerEnd how) {
-        serial.offer(
+        serial.execute(
                 () -> {
                     consumers.values().forEach(served -> served.end(how, Long.MAX_VALUE));
                     consumers.clear();
@@ -73,7 +73,7 @@ final class ServedMember {
 
     /** Forgets the consumers that have ended and have nothing left to settle. */
     void tidy() {
-        serial.offer(
+        serial.execute(
                 () ->
                         consumers
                                 .values()
@@ -111,7 +111,7 @@ final class ServedMember {
                         ArgumentForm.read(in, Caller.class),
                         Codecs.plain(),
                         context.gate(),
-                        context.cluster().workers());
+                        context.workers());
         Seat seat = new Seat(in.text(), in.number(), in.number());
         client.permissions().authorizeRead(Action.CONSUME, spec.queue());
         LiveQueue queue = directory.pin(spec.queue());

@@ -2,7 +2,6 @@ package io.mpreg.engine.queue.cluster.directory;
 
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
-import io.mpreg.concurrent.SerialExecutor;
 import io.mpreg.engine.cluster.Cluster;
 import io.mpreg.engine.cluster.spi.Member;
 import io.mpreg.engine.gate.Gate;
@@ -13,11 +12,10 @@ import io.mpreg.engine.queue.definition.QueueHome;
 import io.mpreg.engine.queue.live.QueueContext;
 import io.mpreg.engine.queue.spi.OwnerSettings;
 import io.mpreg.engine.registry.spi.SharedRegistry;
-import io.mpreg.engine.time.Deadlines;
+import io.mpreg.engine.time.Scheduler;
 import io.mpreg.engine.time.Timers;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -30,8 +28,9 @@ public record OwnerContext(
         QueueDefinitions definitions,
         Gate gate,
         MemoryAccount memory) {
-    /** The pause between two attempts to reach an owner. */
-    public static final Duration RETRY = Duration.ofMillis(25);
+    public Scheduler workers() {
+        return cluster.workers();
+    }
 
     public OwnerSettings settings() {
         return shared.settings.owners();
@@ -55,47 +54,24 @@ public record OwnerContext(
         return cluster.self().equals(member);
     }
 
-    /** Runs a task on a worker of the cluster, or on the calling thread if there is none. */
+    /** Runs a task on a worker. */
     public void execute(Runnable task) {
-        try {
-            cluster.workers().execute(task);
-        } catch (RejectedExecutionException e) {
-            task.run();
-        }
+        workers().execute(task);
     }
 
     /** Runs a task on a worker after a delay. */
     public Timers.Timer schedule(Duration delay, Runnable task) {
-        return shared.platform.timers().schedule(delay, () -> execute(task));
-    }
-
-    /** Creates an executor that runs tasks in order. Its callers bound their number. */
-    public SerialExecutor<Runnable> serial() {
-        return new SerialExecutor<>(
-                cluster.workers(), 64, Integer.MAX_VALUE, new SerialExecutor.Handler<>() {});
+        return workers().after(delay, task);
     }
 
     /** Polls a condition. The result is false if it has not come true within the limit. */
     public CompletableFuture<Boolean> until(BooleanSupplier condition, Duration limit) {
-        CompletableFuture<Boolean> result = new CompletableFuture<>();
-        poll(condition, Deadlines.after(now(), limit), result);
-        return result;
-    }
-
-    private void poll(BooleanSupplier condition, long end, CompletableFuture<Boolean> result) {
-        boolean met = condition.getAsBoolean();
-        if (met || now() >= end) {
-            result.complete(met);
-        } else {
-            schedule(RETRY, () -> poll(condition, end, result));
-        }
+        return workers().until(condition, limit);
     }
 
     /** Makes an attempt after a pause. */
     public <T> CompletableFuture<T> later(Supplier<CompletableFuture<T>> attempt) {
-        CompletableFuture<Boolean> pause = new CompletableFuture<>();
-        schedule(RETRY, () -> pause.complete(true));
-        return pause.thenCompose(over -> attempt.get());
+        return workers().pause(Scheduler.POLL).thenCompose(over -> attempt.get());
     }
 
     /** Blocks until a future is done or a time has passed. */

@@ -3,7 +3,6 @@ package io.mpreg.engine.queue.cluster.directory;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.MpregLimitException;
 import io.mpreg.api.queue.QueueSettings;
-import io.mpreg.concurrent.SerialExecutor;
 import io.mpreg.engine.gate.Action;
 import io.mpreg.engine.gate.Permissions;
 import io.mpreg.engine.gate.UserLimits;
@@ -12,6 +11,7 @@ import io.mpreg.engine.queue.definition.QueueDefinition;
 import io.mpreg.engine.queue.definition.QueueDefinitions;
 import io.mpreg.engine.queue.definition.QueueHome;
 import io.mpreg.engine.queue.spi.StoredQueue;
+import io.mpreg.engine.time.SerialLoop;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -37,13 +37,13 @@ public final class QueueCreation {
     private final OwnerContext context;
     private final QueueDirectory directory;
     private final QueueDefinitions definitions;
-    private final List<SerialExecutor<Runnable>> creators;
+    private final List<SerialLoop> creators;
 
     public QueueCreation(OwnerContext context, QueueDirectory directory) {
         this.context = context;
         this.directory = directory;
         this.definitions = context.definitions();
-        this.creators = Stream.generate(context::serial).limit(THREADS).toList();
+        this.creators = Stream.generate(context.workers()::loop).limit(THREADS).toList();
     }
 
     /**
@@ -60,7 +60,7 @@ public final class QueueCreation {
 
     /** Creates a missing queue for a sender, which is null if it is the node, without blocking. */
     public CompletableFuture<Boolean> createFor(String name, @Nullable Permissions sender) {
-        Executor creator = creators.get(Math.floorMod(name.hashCode(), THREADS))::offer;
+        Executor creator = creators.get(Math.floorMod(name.hashCode(), THREADS));
         return CompletableFuture.completedFuture(name)
                 .thenComposeAsync(
                         any ->
@@ -112,7 +112,8 @@ public final class QueueCreation {
                                 || context.registry().actsAlone();
         if (!decided.getAsBoolean()
                 && !context.await(
-                        context.until(decided, context.settings().ownerWait().plus(SLACK)))) {
+                        context.workers()
+                                .until(decided, context.settings().ownerWait().plus(SLACK)))) {
             throw notCurrent(name);
         }
         return Optional.ofNullable(definitions.find(name));

@@ -1,7 +1,6 @@
 package io.mpreg.engine.queue.cluster.directory;
 
 import io.mpreg.api.MpregException;
-import io.mpreg.concurrent.SerialExecutor;
 import io.mpreg.engine.cluster.spi.Member;
 import io.mpreg.engine.queue.definition.KnownQueue;
 import io.mpreg.engine.queue.definition.QueueDefinition;
@@ -10,6 +9,7 @@ import io.mpreg.engine.queue.live.LiveQueue;
 import io.mpreg.engine.queue.spi.StoredQueue;
 import io.mpreg.engine.queue.state.QueueContents;
 import io.mpreg.engine.registry.spi.SharedRegistry;
+import io.mpreg.engine.time.SerialLoop;
 import io.mpreg.engine.topic.TopicName;
 import io.mpreg.wire.text.LogText;
 import java.lang.System.Logger;
@@ -52,7 +52,7 @@ public final class QueueKeeper {
     private final QueueDirectory directory;
     private final QueueDefinitions definitions;
     private final SharedRegistry registry;
-    private final List<SerialExecutor<Runnable>> workers;
+    private final List<SerialLoop> workers;
     private final Set<String> due = ConcurrentHashMap.newKeySet();
     private final AtomicInteger looking = new AtomicInteger();
 
@@ -92,7 +92,7 @@ public final class QueueKeeper {
         this.directory = directory;
         this.definitions = context.definitions();
         this.registry = definitions.registry();
-        this.workers = Stream.generate(context::serial).limit(THREADS).toList();
+        this.workers = Stream.generate(context.workers()::loop).limit(THREADS).toList();
     }
 
     /** Offers the stored queues that the registry lacks, and follows the directory. */
@@ -107,7 +107,7 @@ public final class QueueKeeper {
                         .toList());
         context.host().replication().restored().forEach(definitions::offerTentatively);
         directory.watch(this::check);
-        registry.onCurrent(() -> context.execute(this::checkAll));
+        registry.onCurrent(() -> context.workers().execute(this::checkAll));
         registry.keepLapseWhile(() -> !surveyed.get() || looking.get() > 0 || !salvaging.isEmpty());
         context.host().allOwn().forEach(queue -> check(queue.name()));
     }
@@ -173,7 +173,7 @@ public final class QueueKeeper {
                         || salvaging.contains(name);
         if (concerned && due.add(name)) {
             looking.incrementAndGet();
-            workers.get(Math.floorMod(name.hashCode(), THREADS)).offer(() -> look(name));
+            workers.get(Math.floorMod(name.hashCode(), THREADS)).execute(() -> look(name));
         }
     }
 

@@ -46,7 +46,7 @@ final class QueueArrivals {
         this.context = context;
         this.directory = directory;
         context.cluster().onRequest(FrameType.QUEUE_TRANSFER, this::receive);
-        context.cluster().onLost(member -> context.execute(this::tidy));
+        context.cluster().onLost(member -> context.workers().execute(this::tidy));
     }
 
     CompletableFuture<byte[]> receive(Member from, byte[] request) {
@@ -57,7 +57,7 @@ final class QueueArrivals {
                 .whenCurrent()
                 .thenApply(current -> request)
                 .thenComposeAsync(
-                        bytes -> store(from, TransferBatch.of(bytes, millis)), context::execute)
+                        bytes -> store(from, TransferBatch.of(bytes, millis)), context.workers())
                 .thenApply(done -> new byte[0]);
     }
 
@@ -144,7 +144,7 @@ final class QueueArrivals {
         return before.thenCompose(
                         known ->
                                 new BatchImport(source.into, batch)
-                                        .run(batch.first() ? known : Set.of(), context::execute))
+                                        .run(batch.first() ? known : Set.of(), context.workers()))
                 .whenComplete(
                         (stored, failure) -> mine.complete(failure == null ? ids : before.join()));
     }

@@ -75,14 +75,16 @@ final class QueueDeparture {
         CompletableFuture.completedFuture(true)
                 .thenComposeAsync(
                         begun ->
-                                context.until(
-                                        () -> !queue.isPinned(), ChronoUnit.FOREVER.getDuration()),
-                        context::execute)
+                                context.workers()
+                                        .until(
+                                                () -> !queue.isPinned(),
+                                                ChronoUnit.FOREVER.getDuration()),
+                        context.workers())
                 .thenCompose(
                         unused -> {
                             queue.freeze();
-                            return context.until(
-                                    () -> queue.call(QueueState::unsettled) == 0, SETTLING);
+                            return context.workers()
+                                    .until(() -> queue.call(QueueState::unsettled) == 0, SETTLING);
                         })
                 .thenRun(this::close)
                 .exceptionally(
@@ -114,7 +116,7 @@ final class QueueDeparture {
                         since == Long.MIN_VALUE ? all.marks() : List.of());
         release(Objects.requireNonNull(moves.get(false)))
                 .thenApply(deleted -> false)
-                .whenCompleteAsync(this::released, context::execute);
+                .whenCompleteAsync(this::released, context.workers());
     }
 
     private void next() {
@@ -123,8 +125,8 @@ final class QueueDeparture {
                         batch ->
                                 carrier.apply(batch.toBytes(context.shared().millis()))
                                         .thenComposeAsync(
-                                                stored -> release(batch), context::execute))
-                .whenCompleteAsync(this::released, context::execute);
+                                                stored -> release(batch), context.workers()))
+                .whenCompleteAsync(this::released, context.workers());
     }
 
     /* The marks go last, or they would make duplicates of their own messages. */

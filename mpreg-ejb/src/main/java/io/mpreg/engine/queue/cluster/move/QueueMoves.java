@@ -10,9 +10,9 @@ import io.mpreg.engine.queue.cluster.directory.HeldQueue;
 import io.mpreg.engine.queue.cluster.directory.OwnerContext;
 import io.mpreg.engine.queue.cluster.directory.QueueDirectory;
 import io.mpreg.engine.queue.cluster.directory.QueueKeeper;
-import io.mpreg.engine.queue.cluster.directory.StepLoop;
 import io.mpreg.engine.queue.cluster.protocol.OwnerFrames;
 import io.mpreg.engine.queue.live.LiveQueue;
+import io.mpreg.engine.time.SerialLoop;
 import io.mpreg.engine.topic.TopicName;
 import io.mpreg.wire.text.LogText;
 import java.lang.System.Logger;
@@ -49,7 +49,7 @@ public final class QueueMoves {
     private final QueueDirectory directory;
     private final QueueArrivals arrivals;
     private final QueueKeeper keeper;
-    private final StepLoop loop;
+    private final SerialLoop.Step loop;
 
     /** The names to look at. */
     private final Set<String> due = new ConcurrentSkipListSet<>();
@@ -68,7 +68,7 @@ public final class QueueMoves {
         this.context = context;
         this.directory = directory;
         this.arrivals = new QueueArrivals(context, directory, keeper);
-        this.loop = new StepLoop(context, this::step);
+        this.loop = context.workers().loop().step(this::step);
         keeper.onMerge(this::check);
     }
 
@@ -92,7 +92,8 @@ public final class QueueMoves {
         if (directory.hosts().successors().isEmpty()) {
             return;
         }
-        context.awaitDone(context.until(context.registry()::isWritable, ELECTION), ELECTION);
+        context.awaitDone(
+                context.workers().until(context.registry()::isWritable, ELECTION), ELECTION);
         if (!context.registry().isWritable()) {
             LOG.log(
                     Logger.Level.WARNING,
@@ -199,7 +200,7 @@ public final class QueueMoves {
                                         LogText.of(to.node()),
                                         LogText.of(ErrorCodec.typed(failure).getMessage()));
                                 if (merge || directory.hosts().successors().contains(to)) {
-                                    context.schedule(AFTER_FAILURE, again);
+                                    context.workers().after(AFTER_FAILURE, again);
                                 } else {
                                     // The successor is stopping too, or is lost.
                                     again.run();

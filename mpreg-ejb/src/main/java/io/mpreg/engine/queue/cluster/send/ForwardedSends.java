@@ -119,9 +119,12 @@ public final class ForwardedSends {
     /** Waits for a queue that an earlier send is about to create. */
     public void awaitCreation(String queue) {
         context.await(
-                context.until(
-                        () -> directory.names().contains(queue) || !lines.containsKey(queue),
-                        context.settings().ownerWait()));
+                context.workers()
+                        .until(
+                                () ->
+                                        directory.names().contains(queue)
+                                                || !lines.containsKey(queue),
+                                context.settings().ownerWait()));
     }
 
     public Parking parking() {
@@ -150,7 +153,7 @@ public final class ForwardedSends {
 
     /** Waits a moment for the open sends. */
     public void drain() {
-        context.awaitDone(context.until(this::isIdle, LINGER), LINGER);
+        context.awaitDone(context.workers().until(this::isIdle, LINGER), LINGER);
     }
 
     /** Parks or fails the open sends. */

@@ -7,7 +7,6 @@ import io.mpreg.engine.cluster.spi.ErrorCodec;
 import io.mpreg.engine.cluster.spi.Member;
 import io.mpreg.engine.queue.cluster.directory.OwnerContext;
 import io.mpreg.engine.queue.cluster.directory.QueueLocation;
-import io.mpreg.engine.queue.cluster.directory.StepLoop;
 import io.mpreg.engine.queue.live.LiveQueue;
 import io.mpreg.engine.queue.live.QueueSend;
 import io.mpreg.engine.queue.live.WriteResult;
@@ -17,6 +16,8 @@ import io.mpreg.engine.queue.spi.SendOrigin;
 import io.mpreg.engine.queue.state.Copy;
 import io.mpreg.engine.queue.state.QueueContents;
 import io.mpreg.engine.time.Deadlines;
+import io.mpreg.engine.time.Scheduler;
+import io.mpreg.engine.time.SerialLoop;
 import io.mpreg.wire.bin.BinaryReader;
 import io.mpreg.wire.text.LogText;
 import java.lang.System.Logger;
@@ -45,7 +46,7 @@ final class ParkedMessages {
     private final Parking parking;
     private final OwnerContext context;
     private final String target;
-    private final StepLoop loop;
+    private final SerialLoop.Step loop;
     private final AtomicInteger storing = new AtomicInteger();
 
     /** The number of messages that have left; it changes under the queue's lock. */
@@ -75,7 +76,7 @@ final class ParkedMessages {
         this.context = parking.context;
         this.target = target;
         this.queue = queue;
-        this.loop = new StepLoop(context, this::step);
+        this.loop = context.workers().loop().step(this::step);
         this.usedAt = context.now();
         this.uncertain = Math.min(size(), SendRun.MAX_ITEMS);
         lastParked.set(size());
@@ -159,7 +160,7 @@ final class ParkedMessages {
             return;
         }
         if (context.now() < resumeAt) {
-            loop.wakeAfter(OwnerContext.RETRY);
+            loop.wakeAfter(Scheduler.POLL);
         } else if (owner != null) {
             begin(() -> forward(owner));
         } else if (creates) {
@@ -202,7 +203,7 @@ final class ParkedMessages {
         return parking.carrier
                 .send(owner, new SendRun(target, 0, 0, true, items))
                 .thenComposeAsync(
-                        outcomes -> answered(items.get(0).send(), outcomes), context::execute);
+                        outcomes -> answered(items.get(0).send(), outcomes), context.workers());
     }
 
     private CompletableFuture<Boolean> answered(QueueSend oldest, List<SendOutcome> outcomes) {
@@ -217,7 +218,7 @@ final class ParkedMessages {
         }
         MpregException refusal = outcomes.get(0).refusal();
         if (refusal == null) {
-            resumeAt = Deadlines.after(context.now(), OwnerContext.RETRY);
+            resumeAt = Deadlines.after(context.now(), Scheduler.POLL);
         } else if (refusal.code() == ErrorCode.PAYLOAD_TOO_LARGE && oldest.deadReason().isEmpty()) {
             QueueSend dead =
                     QueueSend.dead(
@@ -225,7 +226,7 @@ final class ParkedMessages {
                             oldest.content(),
                             "queue '" + target + "' has refused it: " + refusal.getMessage());
             return parking.park(QueueEngineSettings.UNROUTABLE, new SendRun.Item(dead, false))
-                    .thenComposeAsync(stored -> remove(1), context::execute);
+                    .thenComposeAsync(stored -> remove(1), context.workers());
         } else {
             stall(refusal);
         }

@@ -1,7 +1,6 @@
 package io.mpreg.engine.queue.cluster.send;
 
 import io.mpreg.api.ErrorCode;
-import io.mpreg.concurrent.SerialExecutor;
 import io.mpreg.engine.cluster.spi.ErrorCodec;
 import io.mpreg.engine.cluster.spi.FrameType;
 import io.mpreg.engine.cluster.spi.Lane;
@@ -9,6 +8,7 @@ import io.mpreg.engine.cluster.spi.Member;
 import io.mpreg.engine.queue.cluster.directory.OwnerContext;
 import io.mpreg.engine.queue.cluster.directory.QueueDirectory;
 import io.mpreg.engine.queue.live.LiveQueue;
+import io.mpreg.engine.time.SerialLoop;
 import io.mpreg.wire.bin.BinaryReader;
 import io.mpreg.wire.bin.BinaryWriter;
 import java.time.Duration;
@@ -26,7 +26,7 @@ final class SendCarrier {
     private static final Duration ANSWER = Duration.ofSeconds(25);
     private final OwnerContext context;
     private final QueueDirectory directory;
-    private final Map<Member, SerialExecutor<Runnable>> senders = new ConcurrentHashMap<>();
+    private final Map<Member, SerialLoop> senders = new ConcurrentHashMap<>();
     private final Map<LiveQueue, Map<String, SendIntake>> intakes = new ConcurrentHashMap<>();
 
     SendCarrier(OwnerContext context, QueueDirectory directory) {
@@ -76,12 +76,12 @@ final class SendCarrier {
         return CompletableFuture.completedFuture(request)
                 .thenComposeAsync(
                         bytes -> write(from, SendRun.of(bytes, millis)),
-                        senders.computeIfAbsent(from, key -> context.serial())::offer)
+                        senders.computeIfAbsent(from, key -> context.workers().loop()))
                 .whenComplete((outcomes, failure) -> context.memory().release(size))
                 .thenApplyAsync(
                         outcomes ->
                                 BinaryWriter.record(out -> outcomes.forEach(one -> one.write(out))),
-                        context::execute);
+                        context.workers());
     }
 
     private CompletableFuture<List<SendOutcome>> write(Member from, SendRun run) {

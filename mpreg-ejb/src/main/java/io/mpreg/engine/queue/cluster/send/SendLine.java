@@ -6,9 +6,10 @@ import io.mpreg.api.MpregRequestException;
 import io.mpreg.engine.cluster.spi.Member;
 import io.mpreg.engine.queue.cluster.directory.OwnerContext;
 import io.mpreg.engine.queue.cluster.directory.QueueLocation;
-import io.mpreg.engine.queue.cluster.directory.StepLoop;
 import io.mpreg.engine.queue.cluster.protocol.OwnerFrames;
 import io.mpreg.engine.time.Deadlines;
+import io.mpreg.engine.time.Scheduler;
+import io.mpreg.engine.time.SerialLoop;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -28,7 +29,7 @@ final class SendLine {
     private final ForwardedSends sends;
     private final OwnerContext context;
     private final String queue;
-    private final StepLoop loop;
+    private final SerialLoop.Step loop;
 
     // Guarded by this.
     private final List<OpenSend> added = new ArrayList<>();
@@ -52,7 +53,7 @@ final class SendLine {
         this.sends = sends;
         this.context = context;
         this.queue = queue;
-        this.loop = new StepLoop(context, this::step);
+        this.loop = context.workers().loop().step(this::step);
     }
 
     /** Adds a send; returns false if the line has ended. */
@@ -67,7 +68,7 @@ final class SendLine {
         return true;
     }
 
-    StepLoop loop() {
+    SerialLoop.Step loop() {
         return loop;
     }
 
@@ -94,7 +95,7 @@ final class SendLine {
             if (waiting.isEmpty()) {
                 loop.wake();
             } else {
-                loop.wakeAfter(OwnerContext.RETRY);
+                loop.wakeAfter(Scheduler.POLL);
             }
         }
     }
@@ -123,7 +124,7 @@ final class SendLine {
                 waiting.addFirst(repeats.removeLast());
             }
             owner = null;
-            resumeAt = Deadlines.after(context.now(), OwnerContext.RETRY);
+            resumeAt = Deadlines.after(context.now(), Scheduler.POLL);
         }
     }
 
