@@ -98,9 +98,23 @@ public final class StorageOutcomes {
         return excluded.test(queue);
     }
 
-    /** Records a write in flight for a durable name. */
-    void writing(Subscriber by, PersistentMessages.Write write) {
-        writes.put(by, write);
+    /**
+     * Starts to write the message ahead of its dispatch, if the subscriber's name is persistent.
+     */
+    public void save(UnifiedMessage message, Subscriber by) {
+        PersistentMessages persistence = by.persistence();
+        if (persistence == null) {
+            return;
+        }
+        if (persistence.repeatsRecovered(message)) {
+            storedEarlier(by, persistence.name());
+            return;
+        }
+        try {
+            writes.put(by, persistence.save(message));
+        } catch (MpregException e) {
+            refused(by, persistence.name(), e);
+        }
     }
 
     /** Removes and returns the write in flight for a subscriber; null if there is none. */
@@ -120,7 +134,7 @@ public final class StorageOutcomes {
     }
 
     /** Records that a durable name stored the message before the node restarted. */
-    void storedEarlier(Subscriber by, String durable) {
+    private void storedEarlier(Subscriber by, String durable) {
         storedEarlier.add(by);
         destinations.add(
                 new Destination(

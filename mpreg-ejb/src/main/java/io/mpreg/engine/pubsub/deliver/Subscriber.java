@@ -1,9 +1,7 @@
 package io.mpreg.engine.pubsub.deliver;
 
-import io.mpreg.api.MpregException;
 import io.mpreg.api.topic.SlowConsumerPolicy;
 import io.mpreg.engine.pubsub.backlog.BacklogReplay;
-import io.mpreg.engine.pubsub.buffer.DeliveryBatch;
 import io.mpreg.engine.pubsub.buffer.MovedMessages;
 import io.mpreg.engine.pubsub.buffer.PendingMessages;
 import io.mpreg.engine.pubsub.buffer.PersistentMessages;
@@ -17,8 +15,6 @@ import io.mpreg.engine.pubsub.spi.SubscriptionView;
 import io.mpreg.engine.route.InterestKind;
 import io.mpreg.engine.route.RouteReceiver;
 import io.mpreg.engine.route.UnifiedMessage;
-import io.mpreg.wire.text.LogText;
-import java.lang.System.Logger;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -27,25 +23,19 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One subscription: accepts messages from publishers, buffers them in order, and starts their
- * delivery to its listener.
+ * One subscription: accepts messages from publishers and buffers them in order. Listeners come and
+ * go in its {@link SubscriberLifecycle}, and its {@link DeliveryLoop} delivers.
  *
  * <p><b>Threads.</b> Safe for use by any number of threads. Its lock is never held while foreign
  * code runs.
  */
 public final class Subscriber implements RouteReceiver, PendingDrops.Source {
 
-    private static final Logger LOG = System.getLogger(Subscriber.class.getName());
-
     private final ExchangeContext shared;
     private final Consumer<Subscriber> onDisconnect;
     private final SubscriberLock lock;
+    private final SubscriberLifecycle lifecycle;
     private final DeliveryLoop loop;
-
-    private volatile String id;
-    private volatile SubscriptionTerms terms;
-    private volatile @Nullable MpregException tooSlow;
-    private volatile @Nullable Consumer<List<UnifiedMessage>> successor;
 
     /** The index in the {@link SubscriberSet}, whose lock guards it. */
     int position = SubscriberSet.ABSENT;
@@ -68,13 +58,12 @@ public final class Subscriber implements RouteReceiver, PendingDrops.Source {
             @Nullable PersistentMessages persistence,
             Consumer<Subscriber> onDisconnect) {
         this.shared = shared;
-        this.id = id;
-        this.terms = terms;
         this.onDisconnect = onDisconnect;
         this.lock = new SubscriberLock(shared.platform.clock());
         this.pending =
                 new PendingMessages(shared.settings, shared.bufferMemory, terms, persistence);
-        this.loop = new DeliveryLoop(shared, this, lock, pending, terms.credit());
+        this.lifecycle = new SubscriberLifecycle(shared, lock, pending, id, terms);
+        this.loop = new DeliveryLoop(shared, lifecycle, lock, pending, this);
     }
 
     /** Creates a subscription with a listener. */
@@ -85,7 +74,7 @@ public final class Subscriber implements RouteReceiver, PendingDrops.Source {
             @Nullable PersistentMessages persistence,
             Consumer<Subscriber> onDisconnect) {
         this(shared, to.id(), terms, persistence, onDisconnect);
-        loop.listener = to;
+        lifecycle.begin(to);
     }
 
     @Override
@@ -95,14 +84,14 @@ public final class Subscriber implements RouteReceiver, PendingDrops.Source {
 
     @Override
     public String id() {
-        return id;
+        return lifecycle.id();
     }
 
     @Override
     public Optional<String> remark() {
         List<String> remarks = new ArrayList<>(2);
-        if (!terms.filter().isEmpty()) {
-            remarks.add("if its headers have " + terms.filter());
+        if (!terms().filter().isEmpty()) {
+            remarks.add("if its headers have " + terms().filter());
         }
         PersistentMessages persistence = persistence();
         if (persistence != null) {
@@ -114,39 +103,40 @@ public final class Subscriber implements RouteReceiver, PendingDrops.Source {
     }
 
     public SubscriptionTerms terms() {
-        return terms;
+        return lifecycle.terms();
     }
 
     public boolean isEnded() {
-        return loop.ended;
+        return lifecycle.isEnded();
     }
 
     public boolean isDetached() {
-        return loop.listener == null;
+        return lifecycle.listener() == null;
     }
 
     public @Nullable ListenerAdapter listener() {
-        return loop.listener;
+        return lifecycle.listener();
     }
 
     @Override
     public SubscriptionOwner owner() {
-        ListenerAdapter to = loop.listener;
+        ListenerAdapter to = lifecycle.listener();
         return to == null ? SubscriptionOwner.NOBODY : to.owner();
     }
 
-    /** Returns whether messages still go to this listener. */
-    boolean isFor(ListenerAdapter to) {
-        return loop.isFor(to);
+    public SubscriberLifecycle lifecycle() {
+        return lifecycle;
     }
 
     public boolean wants(UnifiedMessage message) {
-        return terms.wants(message);
+        return terms().wants(message);
     }
 
     /** Returns the number of pending messages, plus one while the listener runs. */
     int load() {
-        return loop.load();
+        synchronized (lock) {
+            return pending.size() + (lock.isDelivering() ? 1 : 0);
+        }
     }
 
     /** Returns the storage of a persistent name, or else null. */
@@ -189,10 +179,10 @@ public final class Subscriber implements RouteReceiver, PendingDrops.Source {
         boolean start = false;
         boolean report = false;
         synchronized (lock) {
-            if (loop.ended) {
+            if (lifecycle.isEnded()) {
                 return OfferResult.ENDED;
             }
-            boolean away = loop.isAway();
+            boolean away = lifecycle.isAway();
             StorageOutcomes outcomes = pending.isGuaranteed(message) ? shared.outcomes() : null;
             PersistentMessages.Write write = outcomes == null ? null : outcomes.take(this);
             if (outcomes != null && write != null) {
@@ -207,11 +197,11 @@ public final class Subscriber implements RouteReceiver, PendingDrops.Source {
                 report = coalesced(pending.add(message));
             } else if (!insist) {
                 return OfferResult.FULL;
-            } else if (SlowConsumerRule.blocks(terms.onSlow(), away)
+            } else if (SlowConsumerRule.blocks(terms().onSlow(), away)
                     && shared.blockedOffers.add(this, message)) {
                 return OfferResult.TAKEN;
             } else {
-                report = SlowConsumerRule.onFull(pending, message, terms.onSlow(), away, drops());
+                report = SlowConsumerRule.onFull(pending, message, terms().onSlow(), away, drops());
             }
             start = start || loop.schedule();
         }
@@ -238,32 +228,16 @@ public final class Subscriber implements RouteReceiver, PendingDrops.Source {
         return replaced != null && drops().add(replaced, DropReason.COALESCED);
     }
 
-    /** Starts to write a guaranteed message ahead of its dispatch, if this name is persistent. */
-    public void save(UnifiedMessage message, StorageOutcomes outcomes) {
-        PersistentMessages persistence = persistence();
-        if (persistence == null) {
-            return;
-        }
-        if (persistence.repeatsRecovered(message)) {
-            outcomes.storedEarlier(this, persistence.name());
-            return;
-        }
-        try {
-            outcomes.writing(this, persistence.save(message));
-        } catch (MpregException e) {
-            outcomes.refused(this, persistence.name(), e);
-        }
-    }
-
     /** Offers a message, waiting up to the block time for room. */
     void offerBlocking(UnifiedMessage message) {
         boolean start;
         boolean report = false;
         synchronized (lock) {
-            if (!loop.isMine()) {
-                lock.await(shared.settings.blockTime(), () -> loop.ended || hasRoom(message));
+            if (!lock.isCalledByListener()) {
+                lock.await(
+                        shared.settings.blockTime(), () -> lifecycle.isEnded() || hasRoom(message));
             }
-            if (loop.ended) {
+            if (lifecycle.isEnded()) {
                 return;
             }
             if (hasRoom(message)) {
@@ -279,34 +253,22 @@ public final class Subscriber implements RouteReceiver, PendingDrops.Source {
     }
 
     private boolean hasRoom(UnifiedMessage message) {
-        return pending.hasRoom(message, loop.isAway());
-    }
-
-    /** Opens the subscription with messages recovered from the store. */
-    void restore(List<UnifiedMessage> kept) {
-        synchronized (lock) {
-            pending.restore(kept);
-            loop.open();
-        }
+        return pending.hasRoom(message, lifecycle.isAway());
     }
 
     /** Takes over another subscription's pending messages, as far as the terms cover them. */
     void inherit(List<UnifiedMessage> left, SubscriptionTerms wanted) {
-        boolean start;
         synchronized (lock) {
-            pending.inherit(left, wanted, !loop.isOpening());
-            start = loop.schedule();
+            pending.inherit(left, wanted, !lifecycle.isOpening());
         }
-        afterUnlock(start, false);
+        loop.wake();
     }
 
     /** Suspends or resumes delivery while older messages may come from another node. */
     public void pause(boolean paused) {
-        synchronized (lock) {
-            loop.pause(paused);
-        }
+        lifecycle.pause(paused);
         if (!paused) {
-            wake();
+            loop.wake();
         }
     }
 
@@ -320,12 +282,10 @@ public final class Subscriber implements RouteReceiver, PendingDrops.Source {
     /** Adds the stored messages of another node; returns the number of replayed messages. */
     public int merge(List<UnifiedMessage> moved) {
         synchronized (lock) {
-            MovedMessages.merge(pending, moved, terms);
+            MovedMessages.merge(pending, moved, terms());
             return pending.replayed();
         }
     }
-
-    // ---- outgoing messages
 
     /** Returns the approximate heap size of the pending messages. */
     public long bytes() {
@@ -341,68 +301,35 @@ public final class Subscriber implements RouteReceiver, PendingDrops.Source {
             report =
                     pending.bytes() > max
                             && SlowConsumerRule.onMemoryShortage(
-                                    pending, max, terms.onSlow(), drops());
+                                    pending, max, terms().onSlow(), drops());
         }
         afterUnlock(false, report);
-    }
-
-    /** Drops the expired messages of a batch and refunds their credit. */
-    void expire(DeliveryBatch batch, ListenerAdapter to) {
-        int before = batch.count();
-        boolean report;
-        synchronized (lock) {
-            report = pending.expire(batch, shared.platform.clock().millis(), drops());
-        }
-        afterUnlock(false, report);
-        request(to, before - batch.count());
-    }
-
-    /** Removes the events that a listener must not get from a batch, and refunds their credit. */
-    void withhold(DeliveryBatch batch, ListenerAdapter to) {
-        int before = batch.count();
-        synchronized (lock) {
-            pending.remove(batch, to::hides);
-        }
-        request(to, before - batch.count());
-    }
-
-    /** Grants credit, if the listener is still the current one. */
-    void request(ListenerAdapter by, int messages) {
-        boolean start;
-        synchronized (lock) {
-            loop.allow(loop.listener == by ? messages : 0);
-            start = loop.schedule();
-        }
-        afterUnlock(start, false);
-    }
-
-    /** Starts delivery if any message is deliverable. */
-    void wake() {
-        boolean start;
-        synchronized (lock) {
-            start = loop.schedule();
-        }
-        afterUnlock(start, false);
     }
 
     /* Runs the effects that must happen outside the locks. */
     private void afterUnlock(boolean start, boolean report) {
         if (start) {
-            shared.sequencer.defer(loop.starter());
+            loop.startAfterUnlock();
         }
         if (report) {
             shared.sequencer.defer(drops());
         }
     }
 
-    private PendingDrops drops() {
+    @Override
+    public PendingDrops drops() {
         if (drops == null) {
             drops = new PendingDrops(shared.events, this, lock);
         }
         return drops;
     }
 
-    // ---- listener lifecycle
+    // ---- listeners
+
+    /** Grants credit, if the listener is still the current one. */
+    void request(ListenerAdapter by, int messages) {
+        loop.request(by, messages);
+    }
 
     /**
      * Starts delivery with these backlog messages, followed by the live ones.
@@ -410,27 +337,9 @@ public final class Subscriber implements RouteReceiver, PendingDrops.Source {
      * @return the number of replayed messages
      */
     int open(List<UnifiedMessage> kept) {
-        int replayed;
-        boolean start;
-        synchronized (lock) {
-            pending.join(loop.ended ? List.of() : kept, terms);
-            replayed = pending.replayed();
-            loop.open();
-            start = loop.schedule();
-        }
-        afterUnlock(start, false);
+        int replayed = lifecycle.open(kept);
+        loop.wake();
         return replayed;
-    }
-
-    /** Suspends delivery until the next {@link #open}; returns false if that listener has left. */
-    boolean hold(ListenerAdapter current) {
-        synchronized (lock) {
-            if (!isFor(current)) {
-                return false;
-            }
-            loop.hold();
-            return true;
-        }
     }
 
     /** Starts delivery with a replay, unless that waits for other nodes. */
@@ -440,154 +349,25 @@ public final class Subscriber implements RouteReceiver, PendingDrops.Source {
 
     /** Attaches a new listener; returns the number of pending messages, which count as replayed. */
     public int attach(SubscriptionTerms other, ListenerAdapter to) {
-        int replayed;
-        boolean start;
-        synchronized (lock) {
-            switchTo(other, to, true, false);
-            replayed = pending.replayed();
-            start = loop.schedule();
-        }
-        afterUnlock(start, false);
+        int replayed = lifecycle.attach(other, to);
+        loop.wake();
         return replayed;
-    }
-
-    /**
-     * Attaches a new listener, which gets nothing before {@link #open}.
-     *
-     * @param past whether all pending messages count as replayed
-     */
-    void prepare(SubscriptionTerms other, ListenerAdapter to, boolean past) {
-        synchronized (lock) {
-            switchTo(other, to, past, true);
-        }
-    }
-
-    private void switchTo(
-            SubscriptionTerms other, ListenerAdapter to, boolean past, boolean waits) {
-        pending.applyTerms(other, past);
-        id = to.id();
-        terms = other;
-        tooSlow = null;
-        loop.switchTo(to, other.credit(), waits);
-    }
-
-    /**
-     * Detaches a listener at its owner's request; messages accumulate from now on. Waits for a
-     * running call unless the listener takes batches.
-     *
-     * @return false if it was not the current listener
-     */
-    public boolean detach(ListenerAdapter from) {
-        return detach(from, !from.isBatched(), false);
-    }
-
-    /** Detaches a listener like {@link #detach}, for a replacement that is about to attach. */
-    public boolean detachForReplacement(ListenerAdapter from) {
-        return detach(from, !from.isBatched(), true);
-    }
-
-    /** Detaches a listener on the node's decision, and always waits for a running call. */
-    public boolean detachAndWait(ListenerAdapter from) {
-        return detach(from, true, false);
-    }
-
-    private boolean detach(ListenerAdapter from, boolean waits, boolean forAnother) {
-        synchronized (lock) {
-            if (!isFor(from)) {
-                return false;
-            }
-            loop.leave(forAnother);
-            if (waits) {
-                awaitQuiet();
-            }
-            return true;
-        }
-    }
-
-    /**
-     * Ends the subscription if that listener is the current one.
-     *
-     * @return whether it was
-     */
-    boolean stop(ListenerAdapter from) {
-        synchronized (lock) {
-            if (loop.listener != from) {
-                return false;
-            }
-            loop.end();
-            return true;
-        }
-    }
-
-    /**
-     * Ends the subscription and waits for a running listener.
-     *
-     * @return the pending messages
-     */
-    List<UnifiedMessage> end() {
-        synchronized (lock) {
-            loop.end();
-            awaitQuiet();
-            return loop.drain();
-        }
-    }
-
-    private void awaitQuiet() {
-        if (!loop.awaitQuiet(shared.settings.quietTime())) {
-            LOG.log(
-                    Logger.Level.WARNING,
-                    "the listener of subscription ''{0}'' is still running {1} after its end",
-                    LogText.of(id),
-                    shared.settings.quietTime());
-        }
-    }
-
-    /** Sets the successor that gets the pending messages when the subscription ends. */
-    void handOverTo(Consumer<List<UnifiedMessage>> next) {
-        successor = next;
-    }
-
-    /** Passes undelivered messages of an ended subscription to its successor, or else its group. */
-    void handOver(List<UnifiedMessage> left) {
-        if (left.isEmpty()) {
-            return;
-        }
-        Consumer<List<UnifiedMessage>> next = successor;
-        if (next != null) {
-            next.accept(left);
-        } else {
-            terms.group().ifPresent(group -> shared.groups.handOver(group, left));
-        }
     }
 
     /** Disconnects the subscriber if its slow-consumer policy says so. */
     @Override
     public void onDropped(DropRun lost) {
-        if (!SlowConsumerRule.disconnects(terms.onSlow(), lost.reason())) {
-            return;
+        if (SlowConsumerRule.disconnects(terms().onSlow(), lost.reason())
+                && lifecycle.disconnect(() -> Disconnection.failure(shared, lost))) {
+            new Disconnection(shared, () -> onDisconnect.accept(this)).run();
         }
-        synchronized (lock) {
-            if (loop.ended || tooSlow != null) {
-                return;
-            }
-            // A persistent name outlives its slow listener.
-            loop.ended = !pending.isPersistent();
-            tooSlow = Disconnection.failure(shared, lost);
-            lock.wake();
-        }
-        new Disconnection(shared, () -> onDisconnect.accept(this)).run();
-    }
-
-    /** Returns the error if the subscriber was disconnected as too slow, or else null. */
-    public @Nullable MpregException tooSlow() {
-        return tooSlow;
     }
 
     public SubscriptionView view() {
         SubscriptionOwner owner = owner();
         return new SubscriptionView(
-                id,
-                terms,
+                id(),
+                terms(),
                 !isDetached(),
                 isPersistent(),
                 owner.client(),

@@ -3,9 +3,11 @@ package io.mpreg.engine.pubsub.deliver;
 import io.mpreg.engine.time.Clock;
 import java.time.Duration;
 import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
- * The monitor lock of a subscriber, with a count of the threads that wait on it.
+ * The monitor lock of a subscriber, with a count of the threads that wait on it, and the thread
+ * that is calling the listener.
  *
  * <p><b>Threads.</b> Callers synchronize on this object.
  */
@@ -15,9 +17,38 @@ final class SubscriberLock {
 
     private final Clock clock;
     private int waiting;
+    private @Nullable Thread delivering;
 
     SubscriberLock(Clock clock) {
         this.clock = clock;
+    }
+
+    /** Records that the calling thread is about to call the listener. */
+    void beginDelivery() {
+        delivering = Thread.currentThread();
+    }
+
+    void endDelivery() {
+        delivering = null;
+        wake();
+    }
+
+    boolean isDelivering() {
+        return delivering != null;
+    }
+
+    /** Returns whether the calling thread is the listener's, which must not wait for itself. */
+    boolean isCalledByListener() {
+        return delivering == Thread.currentThread();
+    }
+
+    /**
+     * Waits until the listener has returned, unless the listener is the caller.
+     *
+     * @return false on timeout
+     */
+    boolean awaitQuiet(Duration time) {
+        return isCalledByListener() || await(time, () -> delivering == null);
     }
 
     boolean hasWaiters() {

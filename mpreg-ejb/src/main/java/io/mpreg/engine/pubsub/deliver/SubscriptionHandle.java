@@ -55,7 +55,7 @@ public final class SubscriptionHandle implements LocalSubscription {
 
     /** Suspends delivery until {@link #open}; returns false if the subscription is over. */
     public boolean hold() {
-        return subscriber.hold(listener);
+        return subscriber.lifecycle().hold(listener);
     }
 
     /** Starts a delivery that has waited for the backlogs of other nodes. */
@@ -92,7 +92,7 @@ public final class SubscriptionHandle implements LocalSubscription {
 
     /** Returns whether this handle's listener gets no more messages. */
     public boolean isOver() {
-        return !subscriber.isFor(listener);
+        return !subscriber.lifecycle().isFor(listener);
     }
 
     @Override

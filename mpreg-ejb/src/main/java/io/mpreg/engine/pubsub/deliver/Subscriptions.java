@@ -46,7 +46,7 @@ public final class Subscriptions {
     }
 
     private boolean leave(Subscriber subscriber, ListenerAdapter from) {
-        return subscriber.stop(from) && close(subscriber);
+        return subscriber.lifecycle().stop(from) && close(subscriber);
     }
 
     /**
@@ -118,11 +118,11 @@ public final class Subscriptions {
             SubscriptionTerms terms,
             ListenerAdapter to,
             BacklogReplay replay) {
-        if (!known.detachForReplacement(from)) {
+        if (!known.lifecycle().detachForReplacement(from)) {
             return OptionalInt.empty();
         }
         SubscriptionTerms before = known.terms();
-        Runnable applyTerms = () -> known.prepare(terms, to, replay.isWanted());
+        Runnable applyTerms = () -> known.lifecycle().prepare(terms, to, replay.isWanted());
 
         if (before.group().isPresent() || terms.group().isPresent()) {
             shared.groups.move(known, terms, spec, replay, applyTerms);
@@ -150,7 +150,7 @@ public final class Subscriptions {
         SubscriptionTerms terms = subscriber.terms();
         forceSlot();
         all.add(subscriber);
-        subscriber.restore(messages);
+        subscriber.lifecycle().restore(messages);
         terms.patterns().patterns().forEach(pattern -> shared.router.add(pattern, subscriber));
     }
 
@@ -175,7 +175,7 @@ public final class Subscriptions {
     public void closeInto(
             @Nullable Subscriber before, Subscriber successor, SubscriptionTerms terms) {
         if (before != null) {
-            before.handOverTo(left -> successor.inherit(left, terms));
+            before.lifecycle().handOverTo(left -> successor.inherit(left, terms));
             close(before);
         }
     }
@@ -193,12 +193,11 @@ public final class Subscriptions {
         } else {
             terms.patterns().patterns().forEach(p -> shared.router.remove(p, subscriber));
         }
-        List<UnifiedMessage> left = subscriber.end();
-        subscriber.handOver(left);
+        subscriber.lifecycle().drain();
         shared.others().changed(subscriber);
         ListenerAdapter to = subscriber.listener();
         if (to != null) {
-            to.end(subscriber.tooSlow());
+            to.end(subscriber.lifecycle().tooSlow());
         }
         if (first) {
             releaseSlot();

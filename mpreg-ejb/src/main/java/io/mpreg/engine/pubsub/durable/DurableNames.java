@@ -141,7 +141,7 @@ public final class DurableNames implements AutoCloseable {
             before.unsubscribe();
             return null;
         }
-        if (!leaving.detachForReplacement(before.listener())) {
+        if (!leaving.lifecycle().detachForReplacement(before.listener())) {
             return null;
         }
         before.listener().end(null);
@@ -203,7 +203,7 @@ public final class DurableNames implements AutoCloseable {
             @Nullable Subscriber leaving) {
         ListenerAdapter before = known.listener();
         if (before != null) {
-            known.detachAndWait(before);
+            known.lifecycle().detachAndWait(before);
             before.end(takenOver(spec.durable().orElse(name), before));
         }
         cancel(expiries.remove(name));
@@ -231,7 +231,7 @@ public final class DurableNames implements AutoCloseable {
     }
 
     private boolean detach(String name, Subscriber subscriber, ListenerAdapter listener) {
-        if (!subscriber.detach(listener)) {
+        if (!subscriber.lifecycle().detach(listener)) {
             return false;
         }
         listener.end(null);
@@ -290,8 +290,8 @@ public final class DurableNames implements AutoCloseable {
     private void drop(String name, Subscriber subscriber) {
         ListenerAdapter slow = subscriber.listener();
         if (subscriber.isPersistent() && slow != null) {
-            MpregException why = subscriber.tooSlow();
-            if (subscriber.detachAndWait(slow)) {
+            MpregException why = subscriber.lifecycle().tooSlow();
+            if (subscriber.lifecycle().detachAndWait(slow)) {
                 slow.end(why);
                 expireLater(name, subscriber);
             }
@@ -339,7 +339,7 @@ public final class DurableNames implements AutoCloseable {
     /** Ends the listener of a name that a subscriber on another node takes over. */
     public void displace(String name, Subscriber subscriber) {
         ListenerAdapter before = subscriber.listener();
-        if (before != null && subscriber.detachAndWait(before)) {
+        if (before != null && subscriber.lifecycle().detachAndWait(before)) {
             before.end(takenOver(plain(name), before));
             expireLater(name, subscriber);
         }

@@ -122,6 +122,9 @@ public final class PendingDrops implements Runnable {
         /** Returns the current owner of the subscription. */
         SubscriptionOwner owner();
 
+        /** Returns its unreported drops, created for the first one. Needs the subscriber's lock. */
+        PendingDrops drops();
+
         /** Reacts to drops that have been reported. Called without the subscriber's lock. */
         void onDropped(DropRun run);
     }

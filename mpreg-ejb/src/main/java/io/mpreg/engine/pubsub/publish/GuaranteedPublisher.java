@@ -156,7 +156,7 @@ public final class GuaranteedPublisher {
         int matched;
         try {
             // Write outside the sequencer lock, because the store may wait for room.
-            publisher.recipients(message).forEach(recipient -> recipient.save(message, outcomes));
+            publisher.recipients(message).forEach(recipient -> outcomes.save(message, recipient));
             matched = publisher.publish(context, message, waits, outcomes);
         } finally {
             outcomes.discard();
@@ -186,7 +186,7 @@ public final class GuaranteedPublisher {
 
         StorageOutcomes outcomes = new StorageOutcomes();
         try {
-            publisher.recipients(message).forEach(recipient -> recipient.save(message, outcomes));
+            publisher.recipients(message).forEach(recipient -> outcomes.save(message, recipient));
             shared.sequencer.exclusively(
                     () -> publisher.once(message, outcomes, dispatch, () -> {}));
         } finally {
