@@ -3,19 +3,17 @@ package io.mpreg.network;
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.engine.cluster.Cluster;
+import io.mpreg.engine.cluster.Questions;
+import io.mpreg.engine.cluster.spi.BodyCodec;
 import io.mpreg.engine.cluster.spi.FrameType;
 import io.mpreg.engine.cluster.spi.Lane;
 import io.mpreg.engine.cluster.spi.Member;
+import io.mpreg.engine.cluster.spi.MemberQuestion;
 import io.mpreg.engine.gate.Tickets;
-import io.mpreg.wire.bin.BinaryReader;
-import io.mpreg.wire.bin.BinaryWriter;
+import io.mpreg.wire.form.FieldTypes;
+import io.mpreg.wire.form.Form;
 import java.time.Duration;
-import java.time.Instant;
-import java.util.HashSet;
 import java.util.Optional;
-import java.util.Set;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.regex.Matcher;
@@ -33,7 +31,15 @@ import java.util.regex.Pattern;
  */
 public final class ClusterTickets {
 
-    private static final Duration TIMEOUT = Duration.ofSeconds(2);
+    /* A user's expiry is the token issuer's time, which each node compares with its own clock. */
+    private static final MemberQuestion<String, Optional<User>> REDEEM =
+            MemberQuestion.of(
+                            FrameType.TICKET_REDEEM,
+                            BodyCodec.of(FieldTypes.TEXT),
+                            BodyCodec.of(Form.exact(User.class).build().optional()))
+                    .in(Lane.CONTROL)
+                    .within(Duration.ofSeconds(2));
+
     private static final Pattern OF_A_MEMBER =
             Pattern.compile("(?<secret>[\\w-]{1,64})\\.(?<node>[\\w-]{1,64})");
 
@@ -55,9 +61,7 @@ public final class ClusterTickets {
         this.suffix = cluster.map(members -> "." + members.self().node()).orElse("");
         this.waiting = new Semaphore(maxWaiting);
         cluster.ifPresent(
-                members ->
-                        members.onRequest(
-                                FrameType.TICKET_REDEEM, (from, body) -> answer(own, body)));
+                members -> members.questions().answer(REDEEM, Runnable::run, own::redeem));
     }
 
     public String issue(User user) {
@@ -81,7 +85,7 @@ public final class ClusterTickets {
                 cluster.filter(members -> parts.matches() && !ticket.endsWith(suffix))
                         .flatMap(members -> members.member(parts.group("node")));
         return issuer.isPresent()
-                ? ask(cluster.orElseThrow(), issuer.get(), parts.group("secret"))
+                ? ask(cluster.orElseThrow().questions(), issuer.get(), parts.group("secret"))
                 : redeemOwn(ticket);
     }
 
@@ -90,23 +94,13 @@ public final class ClusterTickets {
         return unchecked.sum();
     }
 
-    private Optional<User> ask(Cluster members, Member issuer, String secret) {
+    private Optional<User> ask(Questions questions, Member issuer, String secret) {
         if (!waiting.tryAcquire()) {
             throw notChecked("too many handshakes wait for other nodes");
         }
         try {
-            byte[] question = BinaryWriter.record(out -> out.text(secret));
-            byte[] answer =
-                    members.await(
-                            members.ask(
-                                    issuer,
-                                    Lane.CONTROL,
-                                    FrameType.TICKET_REDEEM,
-                                    question,
-                                    TIMEOUT));
-            BinaryReader in = BinaryReader.record(answer);
-            return in.octet() == 0 ? Optional.empty() : Optional.of(read(in));
-        } catch (CompletionException e) {
+            return questions.await(questions.ask(issuer, REDEEM, secret));
+        } catch (MpregException e) {
             throw notChecked("node " + issuer.node() + ", which issued it, did not answer");
         } finally {
             waiting.release();
@@ -118,35 +112,5 @@ public final class ClusterTickets {
         return MpregException.of(
                 ErrorCode.UNAVAILABLE,
                 "the ticket could not be checked: " + cause + "; try again with a new ticket");
-    }
-
-    private static CompletableFuture<byte[]> answer(Tickets<User> own, byte[] question) {
-        Optional<User> holder = own.redeem(BinaryReader.record(question).text());
-        return CompletableFuture.completedFuture(
-                BinaryWriter.record(
-                        out -> {
-                            out.octet(holder.isPresent() ? 1 : 0);
-                            holder.ifPresent(user -> write(user, out));
-                        }));
-    }
-
-    /* The expiry is the token issuer's time, which each node compares with its own clock. */
-    private static void write(User user, BinaryWriter out) {
-        out.text(user.name()).text(user.expiry().map(Instant::toString).orElse(""));
-        out.number(user.roles().size());
-        user.roles().forEach(out::text);
-    }
-
-    private static User read(BinaryReader in) {
-        String name = in.text();
-        String expiry = in.text();
-        Set<String> roles = new HashSet<>();
-        for (long left = in.number(); left > 0; left--) {
-            roles.add(in.text());
-        }
-        return new User(
-                name,
-                roles,
-                expiry.isEmpty() ? Optional.empty() : Optional.of(Instant.parse(expiry)));
     }
 }

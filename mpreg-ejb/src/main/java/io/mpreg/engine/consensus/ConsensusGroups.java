@@ -3,10 +3,11 @@ package io.mpreg.engine.consensus;
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.engine.cluster.Cluster;
+import io.mpreg.engine.cluster.Questions;
+import io.mpreg.engine.cluster.spi.BodyCodec;
 import io.mpreg.engine.cluster.spi.FrameType;
-import io.mpreg.engine.cluster.spi.Lane;
 import io.mpreg.engine.cluster.spi.Member;
-import io.mpreg.engine.cluster.spi.RequestHandler;
+import io.mpreg.engine.cluster.spi.MemberQuestion;
 import io.mpreg.engine.consensus.raft.ConsensusFrames;
 import io.mpreg.engine.consensus.raft.ReplicaHost;
 import io.mpreg.engine.consensus.spi.Placement;
@@ -16,15 +17,12 @@ import io.mpreg.engine.consensus.spi.ReplicaIdentity;
 import io.mpreg.engine.consensus.spi.ReplicatedMachine;
 import io.mpreg.engine.memory.MemoryAccount;
 import io.mpreg.engine.time.Platform;
-import io.mpreg.wire.bin.BinaryReader;
-import io.mpreg.wire.bin.BinaryWriter;
+import io.mpreg.wire.form.Nothing;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.BiConsumer;
@@ -41,17 +39,26 @@ public final class ConsensusGroups implements AutoCloseable {
     /** The number of groups of each size. */
     private static final int SLOTS = 8;
 
-    private static final byte[] DONE = new byte[0];
+    private record Slot(String name, int size) {}
+
+    private record Move(String group, Placement placement) {}
+
+    private static final MemberQuestion<Slot, Nothing> FOUND =
+            ConsensusFrames.question(
+                    FrameType.REPLICA_FOUND, BodyCodec.of(Slot.class), BodyCodec.NOTHING);
+    private static final MemberQuestion<Move, Nothing> PLACE =
+            ConsensusFrames.question(
+                    FrameType.REPLICA_PLACE, BodyCodec.of(Move.class), BodyCodec.NOTHING);
 
     private final Cluster cluster;
     private final ReplicaHost host;
     private final GroupDirectory directory;
     private final HostedReplicas replicas;
     private final SplittableRandom random;
-    private final Map<FrameType, RequestHandler> handlers = new ConcurrentHashMap<>();
+    private final Questions questions;
 
     /** The recent foundings by slot, which may have no leader yet. */
-    private final Map<String, CompletableFuture<byte[]>> foundings = new ConcurrentHashMap<>();
+    private final Map<String, CompletableFuture<Nothing>> foundings = new ConcurrentHashMap<>();
 
     /**
      * Creates the groups of a node that has not joined its cluster yet.
@@ -67,6 +74,7 @@ public final class ConsensusGroups implements AutoCloseable {
             Duration replaceAfter,
             Function<ReplicaIdentity, ReplicatedMachine> machines) {
         this.cluster = cluster;
+        this.questions = cluster.questions();
         this.random = new SplittableRandom(cluster.self().incarnation());
         this.directory = new GroupDirectory(cluster, ConsensusFrames.QUEUES.catalogKind());
         this.host =
@@ -85,24 +93,12 @@ public final class ConsensusGroups implements AutoCloseable {
 
     /** Restores this node's replicas. */
     public void start() {
-        onRequest(
+        questions.answerLater(
                 host.frames().join(),
-                (from, request) ->
-                        replicas.join(ReplicaIdentity.of(request)).thenApply(any -> DONE));
-        onRequest(
-                FrameType.REPLICA_FOUND,
-                (from, request) -> {
-                    BinaryReader in = BinaryReader.record(request);
-                    return foundOnce(in.text(), (int) in.number());
-                });
-        onRequest(
-                FrameType.REPLICA_PLACE,
-                (from, request) -> {
-                    BinaryReader in = BinaryReader.record(request);
-                    return placeHere(in.text(), Placement.read(in));
-                });
-        onRequest(FrameType.REPLICA_SURVEY, (from, request) -> recovery().survey(request));
-        onRequest(FrameType.REPLICA_SECEDE, (from, request) -> recovery().secede(request));
+                (from, identity) -> replicas.join(identity).thenApply(any -> Nothing.VALUE));
+        questions.answerLater(FOUND, (from, slot) -> foundOnce(slot.name, slot.size));
+        questions.answerLater(PLACE, (from, move) -> placeHere(move.group, move.placement));
+        recovery().serve();
         replicas.start();
         directory.announceHost(true);
     }
@@ -118,53 +114,12 @@ public final class ConsensusGroups implements AutoCloseable {
 
     /** Returns the command for groups whose majority is gone for good. */
     public GroupRecovery recovery() {
-        return new GroupRecovery(this, replicas, this::token);
-    }
-
-    /** Registers the handler of a request that this node may also {@link #ask} itself. */
-    private void onRequest(FrameType type, RequestHandler handler) {
-        handlers.put(type, handler);
-        cluster.onRequest(type, handler);
-    }
-
-    /** Sends a request to any member, this one included. */
-    CompletableFuture<byte[]> ask(Member to, FrameType type, byte[] request) {
-        if (!to.equals(cluster.self())) {
-            return cluster.ask(to, Lane.REPLICATION, type, request, ConsensusFrames.TIMEOUT);
-        }
-        CompletableFuture<byte[]> reply =
-                CompletableFuture.completedFuture(request)
-                        .thenCompose(
-                                body ->
-                                        Objects.requireNonNull(handlers.get(type))
-                                                .answer(to, body));
-        host.platform()
-                .timers()
-                .schedule(
-                        ConsensusFrames.TIMEOUT,
-                        () ->
-                                reply.completeExceptionally(
-                                        MpregException.of(
-                                                ErrorCode.TIMED_OUT,
-                                                "request '"
-                                                        + type
-                                                        + "' took too long; try again")));
-        return reply;
+        return new GroupRecovery(questions, directory, replicas, this::token);
     }
 
     /** Joins a future that depends on other members, and throws its own failure. */
     public <T> T await(CompletableFuture<T> future) {
-        try {
-            return cluster.await(future);
-        } catch (CompletionException e) {
-            throw e.getCause() instanceof MpregException known
-                    ? MpregException.of(
-                            known.code(),
-                            String.valueOf(known.getMessage()),
-                            known.details(),
-                            known)
-                    : e;
-        }
+        return questions.await(future);
     }
 
     /**
@@ -191,15 +146,15 @@ public final class ConsensusGroups implements AutoCloseable {
      * afterwards.
      */
     public CompletableFuture<?> found(String name, int size) {
-        return ask(
+        return questions.ask(
                 directory.hosts().stream().findFirst().orElse(cluster.self()),
-                FrameType.REPLICA_FOUND,
-                BinaryWriter.record(out -> out.text(slot(name, size)).number(size)));
+                FOUND,
+                new Slot(slot(name, size), size));
     }
 
-    private CompletableFuture<byte[]> foundOnce(String slot, int size) {
+    private CompletableFuture<Nothing> foundOnce(String slot, int size) {
         if (startingWith(slot).stream().anyMatch(group -> group.leader().isPresent())) {
-            return CompletableFuture.completedFuture(DONE);
+            return CompletableFuture.completedFuture(Nothing.VALUE);
         }
         List<ReplicaId> founders =
                 directory.nodesByLoad().stream()
@@ -218,7 +173,7 @@ public final class ConsensusGroups implements AutoCloseable {
         String id = groupId(slot, token());
         CompletableFuture<Boolean> begin = new CompletableFuture<>();
         // The first leader starts last, so that its first campaign finds the others.
-        CompletableFuture<byte[]> founding =
+        CompletableFuture<Nothing> founding =
                 begin.thenCompose(
                                 any ->
                                         CompletableFuture.allOf(
@@ -228,7 +183,7 @@ public final class ConsensusGroups implements AutoCloseable {
                                                         .toArray(CompletableFuture<?>[]::new)))
                         .handle((any, failure) -> true)
                         .thenCompose(any -> invite(id, founders.get(0), founders));
-        CompletableFuture<byte[]> earlier = foundings.putIfAbsent(slot, founding);
+        CompletableFuture<Nothing> earlier = foundings.putIfAbsent(slot, founding);
         if (earlier != null) {
             return earlier;
         }
@@ -240,34 +195,33 @@ public final class ConsensusGroups implements AutoCloseable {
                                 .schedule(ConsensusFrames.TIMEOUT, () -> foundings.remove(slot)));
     }
 
-    private CompletableFuture<byte[]> invite(
+    private CompletableFuture<Nothing> invite(
             String group, ReplicaId founder, List<ReplicaId> founders) {
         return cluster.member(founder.node())
                 .map(
                         member ->
-                                ask(
+                                questions.ask(
                                         member,
                                         host.frames().join(),
-                                        new ReplicaIdentity(group, founder, 0, founders).toBytes()))
-                .orElseGet(() -> CompletableFuture.completedFuture(DONE));
+                                        new ReplicaIdentity(group, founder, 0, founders)))
+                .orElseGet(() -> CompletableFuture.completedFuture(Nothing.VALUE));
     }
 
     private void place(String group, Placement placement) {
-        await(
-                ask(
-                        directory.leader(group).orElseThrow(() -> leaderless(group)),
-                        FrameType.REPLICA_PLACE,
-                        BinaryWriter.record(out -> placement.write(out.text(group)))));
+        Member leader = directory.leader(group).orElseThrow(() -> leaderless(group));
+        questions.await(questions.ask(leader, PLACE, new Move(group, placement)));
     }
 
-    private CompletableFuture<byte[]> placeHere(String group, Placement placement) {
+    private CompletableFuture<Nothing> placeHere(String group, Placement placement) {
         return replicas.of(group)
                 .orElseThrow(() -> leaderless(group))
                 .place(placement)
                 .thenCompose(
                         stored ->
                                 stored
-                                        ? cluster.catalog().propagated().thenApply(any -> DONE)
+                                        ? cluster.catalog()
+                                                .propagated()
+                                                .thenApply(any -> Nothing.VALUE)
                                         : CompletableFuture.failedFuture(leaderless(group)));
     }
 

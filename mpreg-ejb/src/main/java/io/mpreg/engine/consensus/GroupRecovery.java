@@ -1,10 +1,14 @@
 package io.mpreg.engine.consensus;
 
+import io.mpreg.engine.cluster.Questions;
+import io.mpreg.engine.cluster.spi.BodyCodec;
 import io.mpreg.engine.cluster.spi.FrameType;
 import io.mpreg.engine.cluster.spi.Member;
+import io.mpreg.engine.cluster.spi.MemberQuestion;
+import io.mpreg.engine.consensus.raft.ConsensusFrames;
 import io.mpreg.engine.consensus.raft.RaftReplica;
-import io.mpreg.wire.bin.BinaryReader;
-import io.mpreg.wire.bin.BinaryWriter;
+import io.mpreg.wire.form.FieldTypes;
+import io.mpreg.wire.form.Nothing;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -19,12 +23,29 @@ import java.util.function.LongSupplier;
  * <p><b>Threads.</b> Thread-safe.
  */
 public final class GroupRecovery {
-    private final ConsensusGroups groups;
+    private record Secession(String group, String successor) {}
+
+    private static final MemberQuestion<String, RaftReplica.LogEnd> SURVEY =
+            ConsensusFrames.question(
+                    FrameType.REPLICA_SURVEY,
+                    BodyCodec.of(FieldTypes.TEXT),
+                    BodyCodec.of(RaftReplica.LogEnd.class));
+    private static final MemberQuestion<Secession, Nothing> SECEDE =
+            ConsensusFrames.question(
+                    FrameType.REPLICA_SECEDE, BodyCodec.of(Secession.class), BodyCodec.NOTHING);
+
+    private final Questions questions;
+    private final GroupDirectory directory;
     private final HostedReplicas replicas;
     private final LongSupplier tokens;
 
-    GroupRecovery(ConsensusGroups groups, HostedReplicas replicas, LongSupplier tokens) {
-        this.groups = groups;
+    GroupRecovery(
+            Questions questions,
+            GroupDirectory directory,
+            HostedReplicas replicas,
+            LongSupplier tokens) {
+        this.questions = questions;
+        this.directory = directory;
         this.replicas = replicas;
         this.tokens = tokens;
     }
@@ -34,15 +55,8 @@ public final class GroupRecovery {
      */
     public Optional<Member> best(String group) {
         Map<Member, RaftReplica.LogEnd> ends = new LinkedHashMap<>();
-        for (Member holder : groups.directory().holders(group)) {
-            BinaryReader in =
-                    BinaryReader.record(
-                            groups.await(
-                                    groups.ask(
-                                            holder,
-                                            FrameType.REPLICA_SURVEY,
-                                            BinaryWriter.record(out -> out.text(group)))));
-            ends.put(holder, new RaftReplica.LogEnd((int) in.number(), in.number()));
+        for (Member holder : directory.holders(group)) {
+            ends.put(holder, questions.await(questions.ask(holder, SURVEY, group)));
         }
         return ends.entrySet().stream()
                 .max(Map.Entry.comparingByValue(RaftReplica.LogEnd.ORDER))
@@ -56,26 +70,23 @@ public final class GroupRecovery {
         String successor =
                 ConsensusGroups.groupId(
                         group.substring(0, group.lastIndexOf('-') + 1), tokens.getAsLong());
-        groups.await(
-                groups.ask(
-                        survivor,
-                        FrameType.REPLICA_SECEDE,
-                        BinaryWriter.record(out -> out.text(group).text(successor))));
+        questions.await(questions.ask(survivor, SECEDE, new Secession(group, successor)));
         return successor;
     }
 
-    CompletableFuture<byte[]> survey(byte[] request) {
-        return replicas.of(BinaryReader.record(request).text())
-                .map(RaftReplica::end)
-                .orElseGet(() -> CompletableFuture.completedFuture(new RaftReplica.LogEnd(0, 0)))
-                .thenApply(
-                        end ->
-                                BinaryWriter.record(
-                                        out -> out.number(end.term()).number(end.index())));
+    /** Answers the members from now on. */
+    void serve() {
+        questions.answerLater(SURVEY, (from, group) -> survey(group));
+        questions.answerLater(
+                SECEDE,
+                (from, order) ->
+                        replicas.secede(order.group, order.successor)
+                                .thenApply(done -> Nothing.VALUE));
     }
 
-    CompletableFuture<byte[]> secede(byte[] request) {
-        BinaryReader in = BinaryReader.record(request);
-        return replicas.secede(in.text(), in.text()).thenApply(done -> new byte[0]);
+    private CompletableFuture<RaftReplica.LogEnd> survey(String group) {
+        return replicas.of(group)
+                .map(RaftReplica::end)
+                .orElseGet(() -> CompletableFuture.completedFuture(new RaftReplica.LogEnd(0, 0)));
     }
 }

@@ -78,15 +78,14 @@ final class HostedReplicas {
                         replica.unknown(new ReplicaId(from.node(), in.number()));
                     }
                 });
-        cluster.onRequest(
-                host.frames().fetch(),
-                (from, request) -> {
-                    BinaryReader in = BinaryReader.record(request);
-                    RaftReplica replica =
-                            Objects.requireNonNull(byToken.get(in.number()), "the replica is gone");
-                    return CompletableFuture.supplyAsync(
-                            () -> replica.fetch(in), cluster.workers());
-                });
+        cluster.questions()
+                .answer(
+                        host.frames().fetch(),
+                        cluster.workers(),
+                        wanted ->
+                                Objects.requireNonNull(
+                                                byToken.get(wanted.token()), "the replica is gone")
+                                        .fetch(wanted.refs()));
         if (disk.exists()) {
             open();
         }

@@ -7,9 +7,9 @@ import io.mpreg.engine.consensus.raft.ReplicaHost;
 import io.mpreg.engine.consensus.spi.ElasticMachine;
 import io.mpreg.engine.consensus.spi.MachineImage;
 import io.mpreg.engine.consensus.spi.ReplicaDisk;
-import io.mpreg.engine.consensus.spi.ReplicaIdentity;
 import io.mpreg.engine.memory.MemoryAccount;
 import io.mpreg.engine.time.Platform;
+import io.mpreg.wire.form.Nothing;
 import java.time.Duration;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -64,15 +64,15 @@ public final class VotingGroups implements AutoCloseable {
 
     /** Restores this node's replicas. It accepts a new one if its group passes a test. */
     public void start(Predicate<String> accepted) {
-        cluster.onRequest(
-                ConsensusFrames.VOTERS.join(),
-                (from, request) -> {
-                    ReplicaIdentity identity = ReplicaIdentity.of(request);
-                    if (!accepted.test(identity.group())) {
-                        throw MpregRequestException.notFound("group", identity.group());
-                    }
-                    return replicas.join(identity).thenApply(joined -> new byte[0]);
-                });
+        cluster.questions()
+                .answerLater(
+                        ConsensusFrames.VOTERS.join(),
+                        (from, identity) -> {
+                            if (!accepted.test(identity.group())) {
+                                throw MpregRequestException.notFound("group", identity.group());
+                            }
+                            return replicas.join(identity).thenApply(joined -> Nothing.VALUE);
+                        });
         replicas.start();
     }
 

@@ -1,5 +1,6 @@
 package io.mpreg.engine.gate;
 
+import io.mpreg.wire.form.Form;
 import java.text.Normalizer;
 import java.util.Collections;
 import java.util.Objects;
@@ -28,6 +29,12 @@ public record Caller(String application, String principal, Set<String> roles, Or
 
     /** The node itself. */
     public static final Caller NODE = new Caller("mpreg", "", Set.of(), Origin.NODE);
+
+    /**
+     * The JSON form in stored requests and transactions. A question between members derives the
+     * same one, so the names of the components must not change.
+     */
+    public static final Form<Caller> FORM = Form.of(Caller.class);
 
     public Caller {
         Objects.requireNonNull(application, "application");

@@ -35,7 +35,7 @@ final class ClusterWatch {
         ClusterWatch watch = new ClusterWatch(systems);
         systems.metrics().add(watch::report);
         if (systems.cluster().isPresent()) {
-            systems.queries().findMissingIn(watch::away);
+
             systems.monitor().outage(watch::healthReasons);
             watch.feed(systems.monitor().alerts(), memberAlertLimit);
         }
@@ -89,10 +89,7 @@ final class ClusterWatch {
     }
 
     private List<String> away() {
-        return status(systems).nodes().stream()
-                .filter(node -> node.state() == RegistryStatus.State.AWAY)
-                .map(RegistryStatus.Node::node)
-                .toList();
+        return List.copyOf(systems.queries().missingMembers());
     }
 
     /** Returns whether the node is kept out of its cluster, because another node has its id. */

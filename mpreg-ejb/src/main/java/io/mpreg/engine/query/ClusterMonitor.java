@@ -1,7 +1,5 @@
 package io.mpreg.engine.query;
 
-import io.mpreg.api.ErrorCode;
-import io.mpreg.api.MpregException;
 import io.mpreg.api.MpregRequestException;
 import io.mpreg.api.MpregSystem;
 import io.mpreg.api.Ulid;
@@ -17,12 +15,14 @@ import io.mpreg.api.monitor.MonitorEvent;
 import io.mpreg.api.monitor.RecentRequest;
 import io.mpreg.api.monitor.SystemPair;
 import io.mpreg.api.monitor.TimelineKey;
+import io.mpreg.engine.cluster.Questions;
+import io.mpreg.engine.cluster.spi.MemberAnswers;
+import io.mpreg.engine.cluster.spi.MemberQuestion;
 import io.mpreg.engine.gate.Action;
 import io.mpreg.engine.gate.DataSources;
 import io.mpreg.engine.gate.Permissions;
 import io.mpreg.engine.monitor.PairReading;
-import io.mpreg.wire.Fields;
-import io.mpreg.wire.monitor.MonitorForms;
+import io.mpreg.wire.form.Nothing;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -38,14 +38,17 @@ import java.util.stream.Stream;
 final class ClusterMonitor implements MonitorClient {
 
     private final MonitorClient local;
-    private final MemberPoll poll;
+    private final Questions questions;
     private final Timelines timelines;
     private final Permissions permissions;
 
     ClusterMonitor(
-            MonitorClient local, MemberPoll poll, Timelines timelines, Permissions permissions) {
+            MonitorClient local,
+            Questions questions,
+            Timelines timelines,
+            Permissions permissions) {
         this.local = local;
-        this.poll = poll;
+        this.questions = questions;
         this.timelines = timelines;
         this.permissions = permissions;
     }
@@ -93,35 +96,36 @@ final class ClusterMonitor implements MonitorClient {
         EventQuery bounded = query.limit(bounded(query.limit()));
         EventSearch search = new EventSearch(bounded);
         return search.page(
-                poll.ask("search", Map.of("caller", caller(), "query", MonitorForms.of(bounded))));
+                FoundEvents.merge(
+                        askAll(
+                                MonitorQuestions.SEARCH,
+                                new MonitorQuestions.Search(permissions.caller(), bounded))));
     }
 
     @Override
     public ClusterAnswer<SystemPair> pairs() {
         authorize("monitor.pairs");
-        MemberPoll.Answers answers = poll.ask("pairs", Map.of());
+        MemberAnswers<List<PairReading>> answers = askAll(MonitorQuestions.PAIRS, Nothing.VALUE);
         Map<PairReading, PairReading> sums =
                 new TreeMap<>(
                         Comparator.comparing(PairReading::from).thenComparing(PairReading::to));
-        answers.items(QueryForms::pair).forEach(pair -> sums.merge(pair, pair, PairReading::plus));
+        answers.stream()
+                .flatMap(List::stream)
+                .forEach(pair -> sums.merge(pair, pair, PairReading::plus));
         return merged(answers, sums.values().stream().map(PairReading::summary));
     }
 
     @Override
     public ClusterAnswer<ActiveOperation> active(Optional<MpregSystem> system, int limit) {
         authorize("monitor.active");
-        List<String> systems =
-                Stream.of(MpregSystem.values())
-                        .filter(one -> system.orElse(one) == one)
-                        .map(MpregSystem::name)
-                        .toList();
-        MemberPoll.Answers answers =
-                poll.ask(
-                        "active",
-                        Map.of("caller", caller(), "systems", systems, "limit", bounded(limit)));
+        MemberAnswers<List<ActiveOperation>> answers =
+                askAll(
+                        MonitorQuestions.ACTIVE,
+                        new MonitorQuestions.Active(permissions.caller(), system, bounded(limit)));
         return merged(
                 answers,
-                answers.items(MonitorForms::operation)
+                answers.stream()
+                        .flatMap(List::stream)
                         .sorted(Comparator.comparing(ActiveOperation::startedAt))
                         .limit(bounded(limit)));
     }
@@ -129,10 +133,11 @@ final class ClusterMonitor implements MonitorClient {
     @Override
     public ClusterAnswer<Alert> alerts() {
         authorize("monitor.alerts");
-        MemberPoll.Answers answers = poll.ask("alerts", Map.of());
+        MemberAnswers<List<Alert>> answers = askAll(MonitorQuestions.ALERTS, Nothing.VALUE);
         // Several members report the same missing member or link; each has its own systems.
         Map<List<String>, Alert> distinct = new LinkedHashMap<>();
-        answers.items(MonitorForms::alert)
+        answers.stream()
+                .flatMap(List::stream)
                 .filter(alert -> Visibility.of(permissions, alert))
                 .sorted(
                         Comparator.comparing(Alert::severity)
@@ -155,11 +160,8 @@ final class ClusterMonitor implements MonitorClient {
     @Override
     public ClusterAnswer<MemberFigures> members() {
         authorize("monitor.members");
-        MemberPoll.Answers answers = poll.ask("members", Map.of());
-        return merged(
-                answers,
-                answers.items(MonitorForms::member)
-                        .sorted(Comparator.comparing(MemberFigures::node)));
+        MemberAnswers<MemberFigures> answers = askAll(MonitorQuestions.FIGURES, Nothing.VALUE);
+        return merged(answers, answers.stream().sorted(Comparator.comparing(MemberFigures::node)));
     }
 
     @Override
@@ -169,35 +171,30 @@ final class ClusterMonitor implements MonitorClient {
         if (session.isEmpty()) {
             return List.of();
         }
-        MemberPoll.Answers answers =
-                poll.ask(
-                        "requests",
-                        Map.of("caller", caller(), "session", session.get(), "limit", most));
-        Optional<List<Fields>> found = answers.items(item -> item.objects("requests")).findFirst();
+        MemberAnswers<Optional<List<RecentRequest>>> answers =
+                askAll(
+                        MonitorQuestions.HISTORY,
+                        new MonitorQuestions.History(permissions.caller(), session.get(), most));
+        Optional<List<RecentRequest>> found =
+                answers.stream().flatMap(Optional::stream).findFirst();
         if (found.isPresent()) {
-            return found.get().stream().map(MonitorForms::request).toList();
+            return found.get();
         }
         // The answer must not tell whether another user's session exists.
         authorize(Permissions.OTHERS);
-        throw answers.unanswered().isEmpty()
-                ? MpregRequestException.notFound("session", session.get())
-                : MpregException.of(
-                        ErrorCode.UNAVAILABLE,
-                        "the session may be on one of the nodes "
-                                + answers.unanswered()
-                                + ", which did not answer");
+        throw answers.notFound("session", session.get());
     }
 
     private void authorize(String operation) {
         permissions.authorize(Action.MONITOR, operation);
     }
 
-    private Map<String, Object> caller() {
-        return QueryForms.of(permissions.caller());
+    private <Q, A> MemberAnswers<A> askAll(MemberQuestion<Q, A> question, Q request) {
+        return questions.await(questions.askAll(question, request));
     }
 
-    private static <T> ClusterAnswer<T> merged(MemberPoll.Answers answers, Stream<T> items) {
-        return new ClusterAnswer<>(items.toList(), answers.unanswered());
+    private static <T> ClusterAnswer<T> merged(MemberAnswers<?> answers, Stream<T> items) {
+        return new ClusterAnswer<>(items.toList(), answers.silent());
     }
 
     private static int bounded(int limit) {

@@ -2,12 +2,7 @@ package io.mpreg.engine.query;
 
 import io.mpreg.api.MpregRequestException;
 import io.mpreg.api.NodeInfo;
-import io.mpreg.api.monitor.MonitorEvent;
-import io.mpreg.wire.monitor.MonitorForms;
 import java.util.Comparator;
-import java.util.Map;
-import java.util.NavigableMap;
-import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -44,21 +39,6 @@ record EventPosition(long stamp, String origin, long sequence)
                 Long.parseUnsignedLong(parts.group(1), 16),
                 parts.group(3),
                 Long.parseLong(parts.group(2), 16));
-    }
-
-    /** Returns the form in which an event at this position travels. */
-    Map<String, Object> item(MonitorEvent event) {
-        Map<String, Object> item = MonitorForms.of(event);
-        item.put("position", text());
-        return item;
-    }
-
-    /** Returns the events of all answers in causal order, each once. */
-    static NavigableMap<EventPosition, MonitorEvent> merge(MemberPoll.Answers answers) {
-        NavigableMap<EventPosition, MonitorEvent> all = new TreeMap<>();
-        answers.items(item -> item)
-                .forEach(item -> all.put(parse(item.text("position")), MonitorForms.event(item)));
-        return all;
     }
 
     String text() {

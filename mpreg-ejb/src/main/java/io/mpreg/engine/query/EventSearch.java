@@ -13,12 +13,12 @@ import io.mpreg.engine.topic.TopicName;
 import io.mpreg.engine.topic.TopicPattern;
 import java.time.Instant;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -62,10 +62,10 @@ final class EventSearch {
         }
     }
 
-    /** Returns the newest matches as items: one more than the limit, if there is a further page. */
-    Stream<?> run(MonitorReader events, NodeInfo node, Permissions reader) {
+    /** Returns the newest matches: one more than the limit, if there is a further page. */
+    FoundEvents run(MonitorReader events, NodeInfo node, Permissions reader) {
         if (!given(query.node()).map(node.node()::equals).orElse(true)) {
-            return Stream.empty();
+            return new FoundEvents(new TreeMap<>(), List.of());
         }
         String origin = EventPosition.origin(node);
         NavigableMap<EventPosition, RecordedEvent> page = new TreeMap<>();
@@ -85,14 +85,14 @@ final class EventSearch {
                         }
                     }
                 });
-        return page.entrySet().stream()
-                .map(found -> found.getKey().item(events.shown(found.getValue())));
+        NavigableMap<EventPosition, MonitorEvent> found = new TreeMap<>();
+        page.forEach((position, recorded) -> found.put(position, events.shown(recorded)));
+        return new FoundEvents(found, List.of());
     }
 
-    /** Merges the answers of all members. */
-    EventPage page(MemberPoll.Answers answers) {
-        NavigableMap<EventPosition, MonitorEvent> all =
-                EventPosition.merge(answers).descendingMap();
+    /** Returns the page of the events of all members. */
+    EventPage page(FoundEvents found) {
+        NavigableMap<EventPosition, MonitorEvent> all = found.events().descendingMap();
         return new EventPage(
                 all.values().stream().limit(query.limit()).toList(),
                 all.size() > query.limit()
@@ -101,7 +101,7 @@ final class EventSearch {
                                 .findFirst()
                                 .map(EventPosition::text)
                         : Optional.empty(),
-                answers.unanswered());
+                found.unanswered());
     }
 
     private boolean matchesKind(Event event) {

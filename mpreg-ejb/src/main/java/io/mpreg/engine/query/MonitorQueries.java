@@ -7,21 +7,19 @@ import io.mpreg.api.monitor.MemberFigures;
 import io.mpreg.api.monitor.MonitorClient;
 import io.mpreg.api.monitor.RecentRequest;
 import io.mpreg.engine.cluster.Cluster;
+import io.mpreg.engine.cluster.Questions;
 import io.mpreg.engine.gate.Gate;
 import io.mpreg.engine.gate.Permissions;
 import io.mpreg.engine.monitor.Activity;
 import io.mpreg.engine.monitor.NodeMonitor;
 import io.mpreg.engine.time.Platform;
-import io.mpreg.wire.Fields;
-import io.mpreg.wire.monitor.MonitorForms;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.PriorityQueue;
 import java.util.Set;
-import java.util.function.Supplier;
+import java.util.concurrent.Executor;
 import java.util.stream.Stream;
 
 /**
@@ -46,9 +44,10 @@ public final class MonitorQueries {
     private final NodeMonitor monitor;
     private final NodeInfo node;
     private final Gate gate;
-    private final MemberPoll poll;
+    private final Optional<Cluster> cluster;
+    private final Questions questions;
     private final Timelines timelines;
-    private volatile Supplier<List<String>> missing = List::of;
+
     private volatile RequestHistories histories = (session, reader) -> Optional.empty();
 
     /** Creates the queries of a node whose cluster has not started yet. */
@@ -61,20 +60,22 @@ public final class MonitorQueries {
         this.monitor = monitor;
         this.node = node;
         this.gate = gate;
-        this.poll = new MemberPoll(cluster, this::missingMembers);
-        this.timelines = new Timelines(monitor, node, poll, platform.workers());
+        this.cluster = cluster;
+        this.questions = Questions.of(cluster, node.node());
+        Executor workers = cluster.<Executor>map(Cluster::workers).orElse(Runnable::run);
+        this.timelines = new Timelines(monitor, node, questions, workers, platform.workers());
         cluster.map(Cluster::clock).ifPresent(monitor::orderBy);
-        poll.serve("search", this::search);
-        poll.serve("active", this::active);
-        poll.serve("requests", this::requests);
-        poll.serve("pairs", question -> monitor.pairs().stream().map(QueryForms::of));
-        poll.serve("alerts", question -> monitor.alerts().active().stream().map(MonitorForms::of));
-        poll.serve("members", question -> Stream.of(MonitorForms.of(figures())));
+        questions.answer(MonitorQuestions.SEARCH, workers, this::search);
+        questions.answer(MonitorQuestions.ACTIVE, workers, this::active);
+        questions.answer(MonitorQuestions.HISTORY, workers, this::history);
+        questions.answer(MonitorQuestions.PAIRS, workers, nothing -> monitor.pairs());
+        questions.answer(MonitorQuestions.ALERTS, workers, nothing -> monitor.alerts().active());
+        questions.answer(MonitorQuestions.FIGURES, workers, nothing -> figures());
     }
 
     /** Returns the monitor as a caller sees it. */
     public MonitorClient client(Permissions permissions) {
-        return new ClusterMonitor(monitor.client(), poll, timelines, permissions);
+        return new ClusterMonitor(monitor.client(), questions, timelines, permissions);
     }
 
     public Timelines timelines() {
@@ -85,47 +86,28 @@ public final class MonitorQueries {
         histories = source;
     }
 
-    /** Sets the source of {@link #missingMembers}. */
-    public void findMissingIn(Supplier<List<String>> source) {
-        missing = source;
-    }
-
     private MemberFigures figures() {
         return new MemberFigures(
                 node.node(), monitor.client().health(), monitor.client().metrics());
     }
 
-    private Permissions asker(Fields question) {
-        return gate.permissions(QueryForms.caller(question.object("caller")));
+    private FoundEvents search(MonitorQuestions.Search search) {
+        return new EventSearch(search.query())
+                .run(monitor.client(), node, gate.permissions(search.caller()));
     }
 
-    private Stream<?> search(Fields question) {
-        return new EventSearch(MonitorForms.query(question.object("query")))
-                .run(monitor.client(), node, asker(question));
+    private Optional<List<RecentRequest>> history(MonitorQuestions.History wanted) {
+        return histories
+                .of(wanted.session(), gate.permissions(wanted.caller()))
+                .map(requests -> requests.stream().limit(wanted.limit()).toList());
     }
 
-    private Stream<?> requests(Fields question) {
-        return histories.of(question.text("session"), asker(question)).stream()
-                .map(
-                        requests ->
-                                Map.of(
-                                        "requests",
-                                        requests.stream()
-                                                .limit(question.whole("limit"))
-                                                .map(MonitorForms::of)
-                                                .toList()));
-    }
-
-    private Stream<?> active(Fields question) {
-        Permissions reader = asker(question);
-        return question.texts("systems").stream()
-                .flatMap(
-                        system ->
-                                oldest(
-                                        MpregSystem.valueOf(system),
-                                        reader,
-                                        question.integer("limit")))
-                .map(MonitorForms::of);
+    private List<ActiveOperation> active(MonitorQuestions.Active wanted) {
+        Permissions reader = gate.permissions(wanted.caller());
+        return Stream.of(MpregSystem.values())
+                .filter(system -> wanted.system().orElse(system) == system)
+                .flatMap(system -> oldest(system, reader, wanted.limit()))
+                .toList();
     }
 
     private Stream<ActiveOperation> oldest(MpregSystem system, Permissions reader, int limit) {
@@ -157,6 +139,6 @@ public final class MonitorQueries {
 
     /** Returns the nodes that have left the cluster without an orderly stop. */
     public Set<String> missingMembers() {
-        return Set.copyOf(missing.get());
+        return cluster.map(members -> members.standing().missing()).orElse(Set.of());
     }
 }

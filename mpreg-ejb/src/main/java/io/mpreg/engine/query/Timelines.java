@@ -6,14 +6,20 @@ import io.mpreg.api.NodeInfo;
 import io.mpreg.api.monitor.ClusterAnswer;
 import io.mpreg.api.monitor.MonitorEvent;
 import io.mpreg.api.monitor.TimelineKey;
+import io.mpreg.engine.cluster.Questions;
+import io.mpreg.engine.cluster.spi.BodyCodec;
+import io.mpreg.engine.cluster.spi.FrameType;
+import io.mpreg.engine.cluster.spi.MemberAnswers;
+import io.mpreg.engine.cluster.spi.MemberQuestion;
 import io.mpreg.engine.monitor.MonitorReader;
 import io.mpreg.engine.monitor.NodeMonitor;
 import io.mpreg.engine.monitor.RecordedEvent;
 import io.mpreg.wire.Fields;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -43,13 +49,16 @@ public final class Timelines {
         CompletableFuture<byte[]> ask(String cluster, byte[] question, Duration timeout);
     }
 
-    private static final String KIND = "timeline";
     private static final Duration FEDERATED_TIMEOUT = Duration.ofSeconds(4);
     private static final int MAX_FOREIGN_QUESTIONS = 16;
 
     private record Question(TimelineKey key, String id, List<String> passed, Duration timeout) {
 
-        static Question read(Fields fields) {
+        /** The encoding between members. Clusters exchange it too, so it must not change. */
+        static final BodyCodec<Question> CODEC =
+                BodyCodec.FIELDS.convert(Question::read, Question::fields);
+
+        private static Question read(Fields fields) {
             return new Question(
                     fields.choice("key", TimelineKey.class, TimelineKey.MESSAGE),
                     fields.text("id"),
@@ -62,34 +71,57 @@ public final class Timelines {
                                             FEDERATED_TIMEOUT.toMillis()))));
         }
 
+        private Fields fields() {
+            return new Fields(
+                    Map.of(
+                            "key",
+                            key.name(),
+                            "id",
+                            id,
+                            "passed",
+                            passed,
+                            "timeoutMs",
+                            timeout.toMillis()));
+        }
+
         /* The next step must end first, so that its partial answer arrives. */
-        Map<String, Object> forNextStep(String cluster) {
-            return Map.of(
-                    "key",
-                    key.name(),
-                    "id",
+        Question forNextStep(String cluster) {
+            return new Question(
+                    key,
                     id,
-                    "passed",
                     Stream.concat(passed.stream(), Stream.of(cluster)).distinct().toList(),
-                    "timeoutMs",
-                    timeout.toMillis() * 7 / 8);
+                    Duration.ofMillis(Math.max(1, timeout.toMillis() * 7 / 8)));
         }
     }
 
+    private static final MemberQuestion<Question, FoundEvents> TIMELINE =
+            MemberQuestion.of(FrameType.MONITOR_TIMELINE, Question.CODEC, FoundEvents.CODEC);
+
     private final MonitorReader reader;
     private final NodeInfo node;
-    private final MemberPoll poll;
+    private final Questions questions;
     private final Executor workers;
     private final Semaphore foreignQuestions = new Semaphore(MAX_FOREIGN_QUESTIONS);
     private final LongAdder refused = new LongAdder();
     private volatile @Nullable Neighbours neighbours;
 
-    Timelines(NodeMonitor monitor, NodeInfo node, MemberPoll poll, Executor workers) {
+    /**
+     * Answers the members from now on.
+     *
+     * @param forMembers runs the questions of other members
+     * @param workers runs those of other clusters
+     */
+    Timelines(
+            NodeMonitor monitor,
+            NodeInfo node,
+            Questions questions,
+            Executor forMembers,
+            Executor workers) {
         this.reader = monitor.client();
         this.node = node;
-        this.poll = poll;
+        this.questions = questions;
         this.workers = workers;
-        poll.serveLater(KIND, question -> answerHere(Question.read(question)));
+        questions.answerLater(TIMELINE, forMembers, (from, question) -> answerHere(question));
         monitor.gauge("monitor.refused", refused::sum);
     }
 
@@ -113,54 +145,42 @@ public final class Timelines {
                             MAX_FOREIGN_QUESTIONS));
         }
         return CompletableFuture.completedFuture(question)
-                .thenComposeAsync(
-                        bytes -> askMembers(Question.read(MemberPoll.read(bytes))), workers)
+                .thenComposeAsync(bytes -> askMembers(Question.CODEC.read(bytes)), workers)
                 .thenApplyAsync(
-                        answers -> MemberPoll.write(export(answers, neighbour, shown)), workers)
+                        found -> FoundEvents.CODEC.write(export(found, neighbour, shown)), workers)
                 .whenComplete((answer, failure) -> foreignQuestions.release());
     }
 
-    private Fields export(
-            MemberPoll.Answers answers, String neighbour, Predicate<MonitorEvent> shown) {
-        Map<EventPosition, MonitorEvent> events = EventPosition.merge(answers);
+    private FoundEvents export(FoundEvents found, String neighbour, Predicate<MonitorEvent> shown) {
         boolean crossed =
-                events.values().stream()
+                found.events().values().stream()
                         .anyMatch(
                                 event ->
                                         event.cluster().equals(node.cluster())
                                                 && neighbour.equals(neighbourOf(event)));
-        return reply(
-                events.entrySet().stream()
-                        .filter(event -> crossed && shown.test(event.getValue()))
-                        .map(event -> event.getKey().item(event.getValue())),
-                unanswered(answers).stream()
+        return new FoundEvents(
+                found.filter(event -> crossed && shown.test(event)).events(),
+                found.unanswered().stream()
                         .map(name -> name.contains("/") ? name : node.cluster() + "/" + name)
                         .toList());
     }
 
     ClusterAnswer<MonitorEvent> read(TimelineKey key, String id, Predicate<MonitorEvent> shown) {
-        MemberPoll.Answers answers =
-                poll.await(
-                        askMembers(
-                                new Question(
-                                        key,
-                                        id,
-                                        List.of(),
-                                        neighbours == null
-                                                ? MemberPoll.TIMEOUT
-                                                : FEDERATED_TIMEOUT)));
+        Duration timeout = neighbours == null ? TIMELINE.timeout() : FEDERATED_TIMEOUT;
+        FoundEvents found = questions.await(askMembers(new Question(key, id, List.of(), timeout)));
         return new ClusterAnswer<>(
-                EventPosition.merge(answers).values().stream().filter(shown).toList(),
-                unanswered(answers));
+                found.events().values().stream().filter(shown).toList(), found.unanswered());
     }
 
-    private CompletableFuture<MemberPoll.Answers> askMembers(Question question) {
-        return poll.ask(KIND, question.forNextStep(node.cluster()), question.timeout());
+    private CompletableFuture<FoundEvents> askMembers(Question question) {
+        return questions
+                .askAll(TIMELINE.within(question.timeout()), question.forNextStep(node.cluster()))
+                .thenApply(FoundEvents::merge);
     }
 
-    private CompletableFuture<Fields> answerHere(Question question) {
-        List<Map<String, Object>> own = new ArrayList<>();
-        Map<String, CompletableFuture<Fields>> asked = new TreeMap<>();
+    private CompletableFuture<FoundEvents> answerHere(Question question) {
+        NavigableMap<EventPosition, MonitorEvent> own = new TreeMap<>();
+        Map<String, CompletableFuture<FoundEvents>> asked = new TreeMap<>();
         Neighbours way = neighbours;
         String origin = EventPosition.origin(node);
         long stamp = 0;
@@ -168,59 +188,31 @@ public final class Timelines {
             // The node's own order holds even if its wall clock was set back.
             stamp = Math.max(stamp, recorded.stamp());
             MonitorEvent event = reader.shown(recorded);
-            own.add(new EventPosition(stamp, origin, recorded.sequence()).item(event));
+            own.put(new EventPosition(stamp, origin, recorded.sequence()), event);
             String next = neighbourOf(event);
             if (way != null && next != null && !question.passed().contains(next)) {
-                asked.computeIfAbsent(next, cluster -> askNeighbour(way, cluster, question));
+                asked.computeIfAbsent(next + "/*", nodes -> askNeighbour(way, next, question));
             }
         }
-        return MemberPoll.collect(asked, cluster -> cluster + "/*")
+        return MemberAnswers.collect(asked, Set.of())
                 .thenApply(
                         far ->
-                                reply(
-                                        Stream.concat(own.stream(), far.items(Fields::fields)),
-                                        unanswered(far)));
+                                FoundEvents.merge(
+                                        far.with(node.node(), new FoundEvents(own, List.of()))));
     }
 
     /* Decoding here turns a malformed answer into a missing one. */
-    private CompletableFuture<Fields> askNeighbour(
+    private CompletableFuture<FoundEvents> askNeighbour(
             Neighbours way, String cluster, Question question) {
         return CompletableFuture.completedFuture(
-                        MemberPoll.write(new Fields(question.forNextStep(node.cluster()))))
+                        Question.CODEC.write(question.forNextStep(node.cluster())))
                 .thenCompose(bytes -> way.ask(cluster, bytes, question.timeout()))
+                .thenApply(FoundEvents.CODEC::read)
                 .thenApply(
-                        bytes -> {
-                            MemberPoll.Answers far =
-                                    new MemberPoll.Answers(
-                                            List.of(MemberPoll.read(bytes)), List.of());
-                            return reply(
-                                    EventPosition.merge(far).entrySet().stream()
-                                            .filter(
-                                                    event ->
-                                                            !question.passed()
-                                                                    .contains(
-                                                                            event.getValue()
-                                                                                    .cluster()))
-                                            .map(event -> event.getKey().item(event.getValue())),
-                                    unanswered(far));
-                        });
+                        far -> far.filter(event -> !question.passed().contains(event.cluster())));
     }
 
     private static @Nullable String neighbourOf(MonitorEvent event) {
         return event.system() == MpregSystem.FEDERATION ? event.details().get("cluster") : null;
-    }
-
-    private static Fields reply(Stream<?> items, List<String> unanswered) {
-        return new Fields(Map.of("items", items.toList(), "unanswered", unanswered));
-    }
-
-    private static List<String> unanswered(MemberPoll.Answers answers) {
-        return Stream.concat(
-                        answers.unanswered().stream(),
-                        answers.given().stream()
-                                .flatMap(answer -> answer.texts("unanswered").stream()))
-                .distinct()
-                .sorted()
-                .toList();
     }
 }

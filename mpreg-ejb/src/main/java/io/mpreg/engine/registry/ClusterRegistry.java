@@ -4,7 +4,7 @@ import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.NodeInfo;
 import io.mpreg.engine.cluster.Cluster;
-import io.mpreg.engine.cluster.spi.FrameType;
+import io.mpreg.engine.cluster.Questions;
 import io.mpreg.engine.cluster.spi.Member;
 import io.mpreg.engine.consensus.VotingGroups;
 import io.mpreg.engine.consensus.spi.ReplicaDisk;
@@ -26,17 +26,13 @@ import io.mpreg.engine.registry.state.DefinitionKey;
 import io.mpreg.engine.registry.state.Definitions;
 import io.mpreg.engine.registry.state.Lineage;
 import io.mpreg.engine.registry.state.NodeRecord;
-import io.mpreg.engine.registry.state.Proposal;
-import io.mpreg.engine.registry.state.Renewal;
+import io.mpreg.engine.registry.state.RegistryQuestions;
 import io.mpreg.engine.registry.voter.RegistryLeader;
 import io.mpreg.engine.registry.voter.RegistryMachine;
 import io.mpreg.engine.time.Platform;
 import io.mpreg.engine.time.UlidSource;
-import io.mpreg.wire.bin.BinaryReader;
-import io.mpreg.wire.bin.BinaryWriter;
-import java.time.Duration;
+import io.mpreg.wire.form.Nothing;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -56,7 +52,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ClusterRegistry implements SharedRegistry, AutoCloseable {
     private static final DefinitionKind NODES = DefinitionKind.of(NodeRecord.KIND);
-    private static final Duration ANSWER = Duration.ofSeconds(2);
 
     private final Cluster cluster;
     private final RegistryDisk disk;
@@ -116,31 +111,16 @@ public final class ClusterRegistry implements SharedRegistry, AutoCloseable {
     }
 
     private void answerAsLeader() {
-        context.onRequest(
-                FrameType.REGISTRY_RENEW,
-                (from, request) -> leader().renew(from, Renewal.of(request)));
-        context.onRequest(
-                FrameType.REGISTRY_PROPOSE,
-                (from, request) -> {
-                    BinaryReader in = BinaryReader.record(request);
-                    return leader().propose(in.number(), Proposal.read(in), request.length);
-                });
-        context.onRequest(
-                FrameType.REGISTRY_RETIRE,
-                (from, request) ->
-                        CompletableFuture.completedFuture(
-                                new byte[] {(byte) (leader().canSpare(from) ? 1 : 0)}));
-        context.onRequest(
-                FrameType.REGISTRY_NODES,
-                (from, request) ->
-                        CompletableFuture.completedFuture(
-                                BinaryWriter.record(
-                                        out ->
-                                                out.list(
-                                                        leader().leased().entrySet(),
-                                                        (one, to) ->
-                                                                to.text(one.getKey())
-                                                                        .number(one.getValue())))));
+        Questions questions = cluster.questions();
+        questions.answerLater(
+                RegistryQuestions.RENEW, (from, renewal) -> leader().renew(from, renewal));
+        questions.answerLater(
+                RegistryQuestions.PROPOSE,
+                (from, change) -> leader().propose(change.run(), change.proposal()));
+        questions.answerLater(
+                RegistryQuestions.RETIRE,
+                (from, nothing) -> CompletableFuture.completedFuture(leader().canSpare(from)));
+        questions.answer(RegistryQuestions.NODES, Runnable::run, nothing -> leader().leased());
     }
 
     private RegistryLeader leader() {
@@ -277,30 +257,13 @@ public final class ClusterRegistry implements SharedRegistry, AutoCloseable {
 
     /** Returns the registry with what its leader knows of the nodes, if it answers. */
     public CompletableFuture<RegistryStatus> survey() {
-        return member.leader()
-                .map(
-                        leader ->
-                                context.ask(leader, FrameType.REGISTRY_NODES, new byte[0], ANSWER)
-                                        .handle(
-                                                (reply, failure) -> {
-                                                    Map<String, Long> leased = new HashMap<>();
-                                                    if (failure == null) {
-                                                        BinaryReader.record(reply)
-                                                                .list(
-                                                                        in ->
-                                                                                leased.put(
-                                                                                        in.text(),
-                                                                                        in
-                                                                                                .number()));
-                                                    }
-                                                    return status(
-                                                            Optional.of(leased)
-                                                                    .filter(
-                                                                            any ->
-                                                                                    failure
-                                                                                            == null));
-                                                }))
-                .orElseGet(() -> CompletableFuture.completedFuture(status()));
+        Member leader = member.leader().orElse(null);
+        return leader == null
+                ? CompletableFuture.completedFuture(status())
+                : context.ask(leader, RegistryQuestions.NODES, Nothing.VALUE)
+                        .thenApply(Optional::of)
+                        .exceptionally(silent -> Optional.empty())
+                        .thenApply(this::status);
     }
 
     private RegistryStatus status(Optional<Map<String, Long>> leased) {

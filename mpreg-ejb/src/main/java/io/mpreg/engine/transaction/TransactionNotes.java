@@ -13,7 +13,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The formats of the notes that transactions keep in the journal of the queues. The first byte is
@@ -55,22 +55,10 @@ final class TransactionNotes {
     }
 
     static byte[] prepared(Prepared note) {
-        Caller sender = note.sender;
-        byte[] head =
-                Json.write(
-                        Map.of(
-                                "application",
-                                sender.application(),
-                                "principal",
-                                sender.principal(),
-                                "roles",
-                                List.copyOf(sender.roles()),
-                                "origin",
-                                sender.origin().name(),
-                                "since",
-                                note.since,
-                                "queues",
-                                note.queues));
+        Map<String, @Nullable Object> fields = Caller.FORM.json(note.sender);
+        fields.put("since", note.since);
+        fields.put("queues", note.queues);
+        byte[] head = Json.write(fields);
         byte[] operation = note.operation.toBytes();
         ByteBuffer out =
                 ByteBuffer.allocate(1 + ID_BYTES + Integer.BYTES + head.length + operation.length)
@@ -120,15 +108,10 @@ final class TransactionNotes {
     private static Prepared readPrepared(ByteBuffer in) {
         Ulid transaction = id(in);
         Fields head = Fields.of(Json.parse(bytes(in, in.getInt())));
-        Caller sender =
-                new Caller(
-                        head.text("application"),
-                        head.text("principal"),
-                        Set.copyOf(head.texts("roles")),
-                        Caller.Origin.valueOf(head.text("origin")));
+
         return new Prepared(
                 transaction,
-                sender,
+                Caller.FORM.read(head),
                 head.whole("since"),
                 DeferredOperation.fromBytes(bytes(in, in.remaining())),
                 head.texts("queues"));

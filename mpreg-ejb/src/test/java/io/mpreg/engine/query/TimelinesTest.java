@@ -7,6 +7,7 @@ import io.mpreg.api.NodeInfo;
 import io.mpreg.api.monitor.ClusterAnswer;
 import io.mpreg.api.monitor.MonitorEvent;
 import io.mpreg.api.monitor.TimelineKey;
+import io.mpreg.engine.cluster.Questions;
 import io.mpreg.engine.monitor.Event;
 import io.mpreg.engine.monitor.MonitorSettings;
 import io.mpreg.engine.monitor.NodeMonitor;
@@ -17,7 +18,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -45,7 +45,8 @@ class TimelinesTest {
                     new Timelines(
                             monitor,
                             node,
-                            new MemberPoll(Optional.empty(), Set::of),
+                            Questions.of(Optional.empty(), "n"),
+                            Runnable::run,
                             Runnable::run);
             own.follow(
                     (to, question, timeout) ->

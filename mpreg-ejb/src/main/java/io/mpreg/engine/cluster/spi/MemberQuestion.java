@@ -22,6 +22,12 @@ public record MemberQuestion<Q, A>(
         return new MemberQuestion<>(type, request, answer, Lane.BULK, DEFAULT_TIMEOUT);
     }
 
+    /** Declares such a question between two records. */
+    public static <Q extends Record, A extends Record> MemberQuestion<Q, A> of(
+            FrameType type, Class<Q> request, Class<A> answer) {
+        return of(type, BodyCodec.of(request), BodyCodec.of(answer));
+    }
+
     /** Returns this question in another lane. */
     public MemberQuestion<Q, A> in(Lane other) {
         return new MemberQuestion<>(type, request, answer, other, timeout);

@@ -1,7 +1,14 @@
 package io.mpreg.engine.consensus.raft;
 
+import io.mpreg.engine.cluster.spi.BodyCodec;
 import io.mpreg.engine.cluster.spi.FrameType;
+import io.mpreg.engine.cluster.spi.Lane;
+import io.mpreg.engine.cluster.spi.MemberQuestion;
+import io.mpreg.engine.consensus.spi.Attachment;
+import io.mpreg.engine.consensus.spi.ReplicaIdentity;
+import io.mpreg.wire.form.Nothing;
 import java.time.Duration;
+import java.util.List;
 
 /**
  * The frames between the replicas of one family of groups. A frame for a replica begins with its
@@ -12,15 +19,27 @@ import java.time.Duration;
  * @param unknown the answer of a node that does not have the addressed replica
  */
 public record ConsensusFrames(
-        String catalogKind, FrameType raft, FrameType unknown, FrameType fetch, FrameType join) {
+        String catalogKind,
+        FrameType raft,
+        FrameType unknown,
+        MemberQuestion<Wanted, List<Attachment>> fetch,
+        MemberQuestion<ReplicaIdentity, Nothing> join) {
+    /**
+     * The references of the attachments that a replica lacks, and the token of one that has them.
+     */
+    public record Wanted(long token, List<Long> refs) {}
+
+    /** The timeout of the questions. */
+    public static final Duration TIMEOUT = Duration.ofSeconds(10);
+
     /** The groups of replicated queues. */
     public static final ConsensusFrames QUEUES =
             new ConsensusFrames(
                     "replica-group",
                     FrameType.REPLICA_RAFT,
                     FrameType.REPLICA_UNKNOWN,
-                    FrameType.REPLICA_FETCH,
-                    FrameType.REPLICA_JOIN);
+                    fetch(FrameType.REPLICA_FETCH),
+                    join(FrameType.REPLICA_JOIN));
 
     /** The group of the registry's voters. */
     public static final ConsensusFrames VOTERS =
@@ -28,9 +47,24 @@ public record ConsensusFrames(
                     "voter-group",
                     FrameType.VOTER_RAFT,
                     FrameType.VOTER_UNKNOWN,
-                    FrameType.VOTER_FETCH,
-                    FrameType.VOTER_JOIN);
+                    fetch(FrameType.VOTER_FETCH),
+                    join(FrameType.VOTER_JOIN));
 
-    /** The timeout of the requests. */
-    public static final Duration TIMEOUT = Duration.ofSeconds(10);
+    /** Declares a question between the hosts of replicas. */
+    public static <Q, A> MemberQuestion<Q, A> question(
+            FrameType type, BodyCodec<Q> request, BodyCodec<A> answer) {
+        return new MemberQuestion<>(type, request, answer, Lane.REPLICATION, TIMEOUT);
+    }
+
+    private static MemberQuestion<Wanted, List<Attachment>> fetch(FrameType type) {
+        BodyCodec<List<Attachment>> found =
+                BodyCodec.binary(
+                        (all, out) -> out.list(all, Attachment::write),
+                        in -> in.list(Attachment::read));
+        return question(type, BodyCodec.of(Wanted.class), found).in(Lane.BULK);
+    }
+
+    private static MemberQuestion<ReplicaIdentity, Nothing> join(FrameType type) {
+        return question(type, BodyCodec.of(ReplicaIdentity.class), BodyCodec.NOTHING);
+    }
 }

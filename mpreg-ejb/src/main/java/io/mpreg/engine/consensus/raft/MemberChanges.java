@@ -5,7 +5,6 @@ import io.microraft.Ordered;
 import io.microraft.RaftEndpoint;
 import io.microraft.impl.RaftNodeImpl;
 import io.microraft.report.RaftGroupMembers;
-import io.mpreg.engine.cluster.spi.Lane;
 import io.mpreg.engine.cluster.spi.Member;
 import io.mpreg.engine.consensus.spi.ReplicaId;
 import io.mpreg.engine.consensus.spi.ReplicaIdentity;
@@ -41,15 +40,11 @@ record MemberChanges(
     }
 
     private void invite(Member member, RaftMember learner, long since) {
+        ReplicaIdentity joining =
+                new ReplicaIdentity(identity.group(), learner.id(), since, identity.founders());
         host.cluster()
-                .ask(
-                        member,
-                        Lane.REPLICATION,
-                        host.frames().join(),
-                        new ReplicaIdentity(
-                                        identity.group(), learner.id(), since, identity.founders())
-                                .toBytes(),
-                        ConsensusFrames.TIMEOUT)
+                .questions()
+                .ask(member, host.frames().join(), joining)
                 .thenRun(() -> node.getExecutor().submit(() -> followers.hurry(learner)));
     }
 

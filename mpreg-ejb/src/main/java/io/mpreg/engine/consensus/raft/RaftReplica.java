@@ -1,6 +1,7 @@
 package io.mpreg.engine.consensus.raft;
 
 import io.mpreg.engine.consensus.log.ReplicaLog;
+import io.mpreg.engine.consensus.spi.Attachment;
 import io.mpreg.engine.consensus.spi.Placement;
 import io.mpreg.engine.consensus.spi.ReplicaId;
 import io.mpreg.engine.consensus.spi.ReplicaIdentity;
@@ -9,6 +10,7 @@ import io.mpreg.wire.bin.BinaryReader;
 import java.lang.System.Logger;
 import java.time.Duration;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
@@ -124,8 +126,8 @@ public final class RaftReplica {
     }
 
     /** Answers a request for attachments. */
-    public byte[] fetch(BinaryReader request) {
-        return SnapshotFetch.answer(log, request);
+    public List<Attachment> fetch(List<Long> refs) {
+        return SnapshotFetch.answer(log, refs);
     }
 
     /** Replicates a placement; the result is false unless this replica leads until that is done. */

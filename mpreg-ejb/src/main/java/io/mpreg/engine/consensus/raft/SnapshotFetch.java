@@ -3,14 +3,11 @@ package io.mpreg.engine.consensus.raft;
 import io.microraft.impl.RaftNodeImpl;
 import io.microraft.model.message.InstallSnapshotRequest;
 import io.mpreg.engine.cluster.Cluster;
-import io.mpreg.engine.cluster.spi.FrameType;
-import io.mpreg.engine.cluster.spi.Lane;
 import io.mpreg.engine.cluster.spi.Member;
+import io.mpreg.engine.cluster.spi.MemberQuestion;
 import io.mpreg.engine.consensus.log.ReplicaLog;
 import io.mpreg.engine.consensus.spi.Attachment;
 import io.mpreg.engine.consensus.spi.ReplicaId;
-import io.mpreg.wire.bin.BinaryReader;
-import io.mpreg.wire.bin.BinaryWriter;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -27,7 +24,7 @@ final class SnapshotFetch {
     private static final int REPLY_BYTES = 1 << 20;
 
     private final Cluster cluster;
-    private final FrameType type;
+    private final MemberQuestion<ConsensusFrames.Wanted, List<Attachment>> question;
     private final ReplicaLog log;
     private final RaftNodeImpl node;
     private final RaftLinks links;
@@ -38,7 +35,7 @@ final class SnapshotFetch {
 
     SnapshotFetch(ReplicaHost host, ReplicaLog log, RaftNodeImpl node, RaftLinks links) {
         this.cluster = host.cluster();
-        this.type = host.frames().fetch();
+        this.question = host.frames().fetch();
         this.log = log;
         this.node = node;
         this.links = links;
@@ -78,29 +75,14 @@ final class SnapshotFetch {
         }
         asking = true;
         long[] refs = Arrays.copyOfRange(missing, next, Math.min(missing.length, next + MAX_REFS));
-        byte[] request =
-                BinaryWriter.record(
-                        out -> {
-                            out.number(leader.token()).number(refs.length);
-                            Arrays.stream(refs).forEach(out::number);
-                        });
+        ConsensusFrames.Wanted wanted =
+                new ConsensusFrames.Wanted(leader.token(), Arrays.stream(refs).boxed().toList());
         var unused =
-                cluster.ask(member.get(), Lane.BULK, type, request, ConsensusFrames.TIMEOUT)
-                        .whenComplete(
-                                (reply, failure) ->
-                                        node.getExecutor()
-                                                .submit(
-                                                        () ->
-                                                                received(
-                                                                        refs,
-                                                                        failure == null
-                                                                                ? BinaryReader
-                                                                                        .record(
-                                                                                                reply)
-                                                                                        .list(
-                                                                                                Attachment
-                                                                                                        ::read)
-                                                                                : List.of())));
+                cluster.questions()
+                        .ask(member.get(), question, wanted)
+                        .exceptionally(failure -> List.of())
+                        .thenAccept(
+                                found -> node.getExecutor().submit(() -> received(refs, found)));
     }
 
     private void received(long[] refs, List<Attachment> found) {
@@ -129,10 +111,7 @@ final class SnapshotFetch {
      * Answers a request with its first attachments, up to a size or to one that is gone. Any thread
      * may call it.
      */
-    static byte[] answer(ReplicaLog log, BinaryReader request) {
-        long[] refs =
-                request.list(BinaryReader::number).stream().mapToLong(Long::longValue).toArray();
-        return BinaryWriter.record(
-                out -> out.list(log.readFirst(refs, REPLY_BYTES), Attachment::write));
+    static List<Attachment> answer(ReplicaLog log, List<Long> refs) {
+        return log.readFirst(refs.stream().mapToLong(Long::longValue).toArray(), REPLY_BYTES);
     }
 }

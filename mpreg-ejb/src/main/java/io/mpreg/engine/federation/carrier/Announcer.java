@@ -1,10 +1,11 @@
 package io.mpreg.engine.federation.carrier;
 
+import io.mpreg.engine.cluster.Questions;
+import io.mpreg.engine.cluster.spi.BodyCodec;
 import io.mpreg.engine.cluster.spi.FrameType;
 import io.mpreg.engine.cluster.spi.Lane;
-import io.mpreg.engine.cluster.spi.Member;
+import io.mpreg.engine.cluster.spi.MemberQuestion;
 import io.mpreg.engine.federation.core.FederationHost;
-import io.mpreg.engine.federation.protocol.Records;
 import io.mpreg.engine.federation.protocol.RemoteCluster;
 import io.mpreg.engine.federation.relay.Relay;
 import io.mpreg.engine.federation.rule.ClusterDirectory;
@@ -13,8 +14,7 @@ import io.mpreg.engine.route.Router;
 import io.mpreg.engine.time.Timers;
 import io.mpreg.engine.topic.TopicName;
 import io.mpreg.engine.topic.TopicPattern;
-import io.mpreg.wire.bin.BinaryReader;
-import io.mpreg.wire.bin.BinaryWriter;
+import io.mpreg.wire.form.Nothing;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
@@ -34,13 +34,20 @@ import java.util.function.Consumer;
 public final class Announcer implements Router.OtherClusters {
     static final Duration MAX_WAIT = Duration.ofSeconds(2);
 
+    private static final MemberQuestion<List<TopicPattern>, Nothing> ANNOUNCE =
+            MemberQuestion.of(
+                            FrameType.FEDERATION_ANNOUNCE,
+                            BodyCodec.listOf(TopicPattern.class),
+                            BodyCodec.NOTHING)
+                    .in(Lane.CALLS)
+                    .within(MAX_WAIT);
     private static final long ALLOWANCE_NANOS = Duration.ofSeconds(10).toNanos();
     private static final int REFILL_DIVISOR = 10;
 
     private final FederationHost host;
     private final ClusterDirectory directory;
     private final Relay relay;
-    private final OfferResponder responder;
+    private final Questions questions;
     private final Set<CompletableFuture<Void>> waits = ConcurrentHashMap.newKeySet();
     private final Set<CompletableFuture<Void>> waitsForOffers = ConcurrentHashMap.newKeySet();
     private volatile Consumer<CompletableFuture<?>> blocking = CompletableFuture::join;
@@ -59,16 +66,12 @@ public final class Announcer implements Router.OtherClusters {
         this.host = host;
         this.directory = directory;
         this.relay = relay;
-        this.responder = responder;
+        this.questions = Questions.of(host.node.cluster(), host.node.info().node());
         countedAt = host.clock.nanos();
         directory.onChange(host.linkLoop.coalescing(this::checkOffers));
-        host.node
-                .cluster()
-                .ifPresent(
-                        cluster ->
-                                cluster.onRequest(
-                                        FrameType.FEDERATION_ANNOUNCE,
-                                        (from, body) -> answer(body)));
+        questions.answerLater(
+                ANNOUNCE,
+                (from, names) -> responder.announce(names).thenApply(known -> Nothing.VALUE));
     }
 
     /** Sets the way in which a thread blocks. */
@@ -89,28 +92,14 @@ public final class Announcer implements Router.OtherClusters {
         host.node
                 .router()
                 .announced()
-                .thenCompose(known -> tellGateway(crossing))
+                .thenCompose(
+                        known ->
+                                questions.ask(
+                                        relay.otherGateway().orElse(questions.self()),
+                                        ANNOUNCE,
+                                        crossing))
                 .whenComplete((known, failure) -> wait.complete(null));
         return wait;
-    }
-
-    private CompletableFuture<?> tellGateway(List<TopicPattern> names) {
-        Member gateway = relay.otherGateway().orElse(null);
-        if (gateway == null) {
-            return responder.announce(names);
-        }
-        byte[] request =
-                BinaryWriter.record(out -> out.list(names, (name, to) -> to.text(name.value())));
-        return host.node
-                .cluster()
-                .orElseThrow()
-                .ask(gateway, Lane.CALLS, FrameType.FEDERATION_ANNOUNCE, request, MAX_WAIT);
-    }
-
-    private CompletableFuture<byte[]> answer(byte[] request) {
-        return responder
-                .announce(BinaryReader.record(request).list(in -> TopicPattern.of(in.text())))
-                .thenApply(known -> Records.EMPTY);
     }
 
     /** Waits until the reachable clusters have answered the present rules. */

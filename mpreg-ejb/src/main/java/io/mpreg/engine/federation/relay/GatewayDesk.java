@@ -7,26 +7,21 @@ import io.mpreg.api.federation.FederationPlan;
 import io.mpreg.api.federation.FederationRule;
 import io.mpreg.api.federation.LinkStatus;
 import io.mpreg.engine.cluster.Cluster;
+import io.mpreg.engine.cluster.Questions;
+import io.mpreg.engine.cluster.spi.BodyCodec;
 import io.mpreg.engine.cluster.spi.FrameType;
 import io.mpreg.engine.cluster.spi.Lane;
 import io.mpreg.engine.cluster.spi.Member;
+import io.mpreg.engine.cluster.spi.MemberQuestion;
 import io.mpreg.engine.federation.core.FederationHost;
-import io.mpreg.engine.federation.protocol.Records;
 import io.mpreg.engine.federation.rule.RuleFormat;
 import io.mpreg.engine.metric.Metric;
 import io.mpreg.engine.metric.MetricSink;
-import io.mpreg.wire.Fields;
-import io.mpreg.wire.bin.BinaryReader;
-import io.mpreg.wire.bin.BinaryWriter;
-import io.mpreg.wire.federation.PlanForm;
-import io.mpreg.wire.json.Json;
+import io.mpreg.wire.form.Nothing;
+import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
-import java.util.function.UnaryOperator;
-import java.util.stream.Collectors;
+import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,23 +33,36 @@ public final class GatewayDesk {
 
     private record Report(Member from, List<LinkStatus> links) {}
 
+    private record Breaker(String cluster, boolean open) {}
+
+    private static final BodyCodec<List<LinkStatus>> STATUS = BodyCodec.listOf(LinkStatus.class);
+    private static final MemberQuestion<Nothing, FederationPlan> PLAN =
+            MemberQuestion.of(FrameType.FEDERATION_PLAN, Nothing.class, FederationPlan.class);
+    private static final MemberQuestion<Breaker, Nothing> BREAKER =
+            MemberQuestion.of(FrameType.FEDERATION_BREAKER, Breaker.class, Nothing.class);
+    private static final MemberQuestion<FederationRule, Nothing> CHECK =
+            MemberQuestion.of(
+                    FrameType.FEDERATION_CHECK,
+                    BodyCodec.<FederationRule>binary(
+                            (rule, out) -> RuleFormat.write(out, rule), RuleFormat::read),
+                    BodyCodec.NOTHING);
+
     private final FederationHost host;
     private final Relay relay;
     private final Gateway gateway;
-    private final Map<FrameType, UnaryOperator<byte[]>> requests =
-            Map.of(
-                    FrameType.FEDERATION_PLAN,
-                    request -> planHere(),
-                    FrameType.FEDERATION_CHECK,
-                    this::checkHere,
-                    FrameType.FEDERATION_BREAKER,
-                    this::breakerHere);
+    private final Questions questions;
     private volatile @Nullable Report report;
 
     public GatewayDesk(FederationHost host, Relay relay) {
         this.host = host;
         this.relay = relay;
         this.gateway = relay.gateway;
+        this.questions = Questions.of(host.node.cluster(), host.node.info().node());
+        Executor workers =
+                host.node.cluster().<Executor>map(Cluster::workers).orElse(Runnable::run);
+        questions.answer(PLAN, workers, nothing -> gateway.planner().plan());
+        questions.answer(CHECK, workers, this::checkHere);
+        questions.answer(BREAKER, workers, this::breakerHere);
         host.node.cluster().ifPresent(this::join);
         host.storeLoop.every(
                 host.settings.silence(),
@@ -72,31 +80,21 @@ public final class GatewayDesk {
     }
 
     private void join(Cluster cluster) {
-        requests.forEach(
-                (type, handler) ->
-                        cluster.onRequest(
-                                type,
-                                (from, body) ->
-                                        CompletableFuture.supplyAsync(
-                                                () -> handler.apply(body), cluster.workers())));
+
         cluster.onFrame(
                 FrameType.FEDERATION_STATUS,
                 (from, bytes, offset, length) ->
                         report =
                                 new Report(
                                         from,
-                                        BinaryReader.record(bytes, offset, length)
-                                                .list(GatewayDesk::read)));
+                                        STATUS.read(
+                                                Arrays.copyOfRange(
+                                                        bytes, offset, offset + length))));
         host.linkLoop.every(
                 host.settings.heartbeat(),
                 () -> {
                     if (isActive()) {
-                        byte[] links =
-                                BinaryWriter.record(
-                                        out ->
-                                                out.list(
-                                                        gateway.links.status(),
-                                                        (link, to) -> write(to, link)));
+                        byte[] links = STATUS.write(gateway.links.status());
                         cluster.members().stream()
                                 .filter(member -> !member.equals(cluster.self()))
                                 .forEach(
@@ -144,21 +142,12 @@ public final class GatewayDesk {
     }
 
     public FederationPlan plan() {
-        return PlanForm.read(
-                Fields.of(
-                        Json.parse(
-                                ask(
-                                        relay.election.other(),
-                                        FrameType.FEDERATION_PLAN,
-                                        Records.EMPTY))));
+        return ask(relay.election.other(), PLAN, Nothing.VALUE);
     }
 
     /** Throws if a rule could circle. */
     public void check(FederationRule rule) {
-        ask(
-                relay.election.other(),
-                FrameType.FEDERATION_CHECK,
-                BinaryWriter.record(out -> RuleFormat.write(out, rule)));
+        ask(relay.election.other(), CHECK, rule);
     }
 
     /** Opens or resets a link's breaker on all gateways, so that it holds after a take-over. */
@@ -166,71 +155,21 @@ public final class GatewayDesk {
         if (links().stream().noneMatch(link -> link.cluster().equals(cluster))) {
             throw MpregRequestException.notFound("link", cluster);
         }
-        byte[] request = BinaryWriter.record(out -> out.text(cluster).octet(open ? 1 : 0));
-        relay.gateways().forEach(member -> ask(member, FrameType.FEDERATION_BREAKER, request));
+        relay.gateways().forEach(member -> ask(member, BREAKER, new Breaker(cluster, open)));
     }
 
-    private byte[] ask(@Nullable Member member, FrameType type, byte[] request) {
-        if (member == null || member.node().equals(host.node.info().node())) {
-            return Objects.requireNonNull(requests.get(type)).apply(request);
-        }
-        Cluster cluster = host.node.cluster().orElseThrow();
-        try {
-            return cluster.await(cluster.ask(member, Lane.BULK, type, request, host.timeout()));
-        } catch (CompletionException e) {
-            throw FederationHost.typed(e);
-        }
+    private <Q, A> A ask(@Nullable Member member, MemberQuestion<Q, A> question, Q request) {
+        Member to = Objects.requireNonNullElse(member, questions.self());
+        return questions.await(questions.ask(to, question.within(host.timeout()), request));
     }
 
-    private byte[] planHere() {
-        return Json.write(PlanForm.write(gateway.planner().plan()));
+    private Nothing checkHere(FederationRule rule) {
+        gateway.planner().check(rule);
+        return Nothing.VALUE;
     }
 
-    private byte[] checkHere(byte[] rule) {
-        gateway.planner().check(RuleFormat.read(BinaryReader.record(rule)));
-        return Records.EMPTY;
-    }
-
-    private byte[] breakerHere(byte[] request) {
-        BinaryReader in = BinaryReader.record(request);
-        gateway.links.breaker(in.text(), in.octet() != 0);
-        return Records.EMPTY;
-    }
-
-    private static void write(BinaryWriter out, LinkStatus link) {
-        Records.constant(out.text(link.cluster()), link.state());
-        out.text(link.node())
-                .text(link.breaker())
-                .text(link.lastError())
-                .number(link.connects())
-                .number(link.forwarded())
-                .number(link.received())
-                .number(link.framesSent())
-                .number(link.bytesSent())
-                .number(link.bytesReceived());
-        out.list(
-                link.dropped().entrySet(),
-                (drops, to) -> to.text(drops.getKey()).number(drops.getValue()));
-        out.number(Double.doubleToLongBits(link.p50Ms()))
-                .number(Double.doubleToLongBits(link.p99Ms()));
-    }
-
-    private static LinkStatus read(BinaryReader in) {
-        return new LinkStatus(
-                in.text(),
-                Records.constant(in, LinkStatus.State.values()),
-                in.text(),
-                in.text(),
-                in.text(),
-                in.number(),
-                in.number(),
-                in.number(),
-                in.number(),
-                in.number(),
-                in.number(),
-                in.list(one -> Map.entry(one.text(), one.number())).stream()
-                        .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue)),
-                Double.longBitsToDouble(in.number()),
-                Double.longBitsToDouble(in.number()));
+    private Nothing breakerHere(Breaker order) {
+        gateway.links.breaker(order.cluster, order.open);
+        return Nothing.VALUE;
     }
 }

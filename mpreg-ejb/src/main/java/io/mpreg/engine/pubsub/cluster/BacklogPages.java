@@ -1,13 +1,14 @@
 package io.mpreg.engine.pubsub.cluster;
 
-import io.mpreg.engine.cluster.spi.FrameType;
 import io.mpreg.engine.cluster.spi.Member;
+import io.mpreg.engine.cluster.spi.MemberQuestion;
 import io.mpreg.engine.pubsub.backlog.Backlog;
 import io.mpreg.engine.pubsub.backlog.BacklogEntry;
 import io.mpreg.engine.pubsub.cluster.protocol.Assignment;
 import io.mpreg.engine.pubsub.cluster.protocol.BacklogQuery;
 import io.mpreg.engine.pubsub.cluster.protocol.RunReader;
 import io.mpreg.engine.pubsub.cluster.protocol.RunWriter;
+import io.mpreg.engine.pubsub.cluster.protocol.TopicQuestions;
 import io.mpreg.engine.pubsub.spi.MessageWeight;
 import io.mpreg.engine.route.UnifiedMessage;
 import java.util.ArrayList;
@@ -34,12 +35,10 @@ final class BacklogPages {
     BacklogPages(TopicPeers peers, Backlog backlog) {
         this.peers = peers;
         this.backlog = backlog;
-        peers.cluster.onRequest(
-                FrameType.TOPIC_BACKLOG, (from, body) -> serveBacklog(from, BacklogQuery.of(body)));
-        peers.cluster.onRequest(
-                FrameType.TOPIC_LATEST,
-                (from, body) -> {
-                    BacklogQuery query = BacklogQuery.of(body);
+        peers.questions.answerLater(TopicQuestions.BACKLOG, this::serveBacklog);
+        peers.questions.answerLater(
+                TopicQuestions.LATEST,
+                (from, query) -> {
                     long end = Math.min(query.end(), backlog.end());
                     return CompletableFuture.supplyAsync(
                             () -> page(latest(query, end), end), peers.workers);
@@ -109,10 +108,15 @@ final class BacklogPages {
      * @return a future that never fails
      */
     CompletableFuture<List<RetainedMessage>> fetch(
-            List<Member> members, FrameType type, BacklogQuery query, Consumer<TopicPeer> silent) {
+            List<Member> members,
+            MemberQuestion<BacklogQuery, byte[]> question,
+            BacklogQuery query,
+            Consumer<TopicPeer> silent) {
         AtomicLong bytes = new AtomicLong();
         List<Fetch> all =
-                members.stream().map(member -> new Fetch(peers.of(member), type, bytes)).toList();
+                members.stream()
+                        .map(member -> new Fetch(peers.of(member), question, bytes))
+                        .toList();
         return CompletableFuture.allOf(
                         all.stream()
                                 .map(
@@ -135,21 +139,21 @@ final class BacklogPages {
     private final class Fetch implements RunReader.Visitor {
         final TopicPeer peer;
         final List<RetainedMessage> found = new ArrayList<>();
-        private final FrameType type;
+        private final MemberQuestion<BacklogQuery, byte[]> question;
         private final AtomicLong bytes;
         private long origin;
         private long more;
         private long end;
 
-        Fetch(TopicPeer peer, FrameType type, AtomicLong bytes) {
+        Fetch(TopicPeer peer, MemberQuestion<BacklogQuery, byte[]> question, AtomicLong bytes) {
             this.peer = peer;
-            this.type = type;
+            this.question = question;
             this.bytes = bytes;
         }
 
         CompletableFuture<Void> from(BacklogQuery query) {
             long asked = peers.clock.millis();
-            return peers.ask(peer.member, type, query.toBytes())
+            return peers.ask(peer.member, question, query)
                     .thenCompose(
                             page -> {
                                 read(page, asked);

@@ -2,17 +2,16 @@ package io.mpreg.engine.pubsub.cluster;
 
 import io.mpreg.api.MpregSystem;
 import io.mpreg.api.route.Explanation;
-import io.mpreg.engine.cluster.spi.FrameType;
 import io.mpreg.engine.cluster.spi.Member;
 import io.mpreg.engine.pubsub.cluster.protocol.ExplainQuery;
 import io.mpreg.engine.pubsub.cluster.protocol.ExplainQuery.Line;
+import io.mpreg.engine.pubsub.cluster.protocol.TopicQuestions;
 import io.mpreg.engine.route.UnifiedRouter;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Explains a route through the cluster. This node's router decides which nodes get the message, and
@@ -30,17 +29,10 @@ final class ClusterExplainer {
         this.peers = peers;
         this.router = router;
         this.interests = interests;
-        peers.cluster.onRequest(
-                FrameType.TOPIC_EXPLAIN,
-                (from, body) ->
-                        CompletableFuture.supplyAsync(
-                                () ->
-                                        ExplainQuery.answer(
-                                                withoutQueues(
-                                                        lines(
-                                                                local(ExplainQuery.of(body)),
-                                                                peers.self))),
-                                peers.workers));
+        peers.questions.answer(
+                TopicQuestions.EXPLAIN,
+                peers.workers,
+                query -> withoutQueues(lines(local(query), peers.self)));
     }
 
     private Explanation local(ExplainQuery query) {
@@ -77,43 +69,17 @@ final class ClusterExplainer {
     }
 
     Explanation explain(ExplainQuery query) {
-        Map<Member, CompletableFuture<List<Line>>> answers = new LinkedHashMap<>();
-        peers.others()
-                .forEach(
-                        member ->
-                                answers.put(
-                                        member,
-                                        peers.ask(member, FrameType.TOPIC_EXPLAIN, query.toBytes())
-                                                .thenApply(ExplainQuery::lines)));
-        answers.values().forEach(peers::await);
+        List<Member> others = peers.others();
+        Map<String, List<Line>> answers =
+                peers.questions
+                        .await(peers.questions.askOthers(TopicQuestions.EXPLAIN, query))
+                        .byNode();
         Explanation here = local(query);
         Draft draft = new Draft(query);
         lines(here, peers.self).forEach(line -> draft.add(peers.self, line, "", ""));
-        answers.forEach(
-                (member, answer) -> {
-                    List<Line> known = lines(here, member);
-                    List<Line> entries = withoutQueues(known);
-                    boolean silent = answer.isCompletedExceptionally();
-                    known.stream()
-                            .filter(line -> line.system() == MpregSystem.QUEUE)
-                            .forEach(
-                                    line ->
-                                            draft.add(
-                                                    member,
-                                                    line,
-                                                    "",
-                                                    silent ? "; its node does not answer" : ""));
-                    for (Line line :
-                            silent ? entries.stream().distinct().toList() : answer.join()) {
-                        draft.add(
-                                member,
-                                line,
-                                draft.obstacle(line, entries),
-                                silent
-                                        ? "; from the catalog, because the node does not answer"
-                                        : "");
-                    }
-                });
+        for (Member member : others) {
+            draft.addOther(member, lines(here, member), answers.get(member.node()));
+        }
         for (Explanation.Receiver one : here.receivers()) {
             if (one.system() == MpregSystem.QUEUE && peers.cluster.member(one.node()).isEmpty()) {
                 draft.excluded.add(
@@ -155,6 +121,27 @@ final class ClusterExplainer {
 
         Draft(ExplainQuery query) {
             this.query = query;
+        }
+
+        /**
+         * Adds the lines of another member.
+         *
+         * @param known its lines by this node's catalog and definitions
+         * @param answer null if it is silent
+         */
+        void addOther(Member member, List<Line> known, @Nullable List<Line> answer) {
+            List<Line> entries = withoutQueues(known);
+            peers.unanswered.add(answer == null ? 1 : 0);
+            for (Line line : known) {
+                if (line.system() == MpregSystem.QUEUE) {
+                    add(member, line, "", answer == null ? "; its node does not answer" : "");
+                }
+            }
+            String remark =
+                    answer == null ? "; from the catalog, because the node does not answer" : "";
+            for (Line line : answer == null ? entries.stream().distinct().toList() : answer) {
+                add(member, line, obstacle(line, entries), remark);
+            }
         }
 
         void add(Member node, Line line, String obstacle, String remark) {

@@ -1,10 +1,10 @@
 package io.mpreg.engine.pubsub.cluster;
 
 import io.mpreg.api.topic.SubscriptionSpec;
-import io.mpreg.engine.cluster.spi.FrameType;
 import io.mpreg.engine.cluster.spi.Member;
 import io.mpreg.engine.pubsub.backlog.BacklogReplay;
 import io.mpreg.engine.pubsub.cluster.protocol.BacklogQuery;
+import io.mpreg.engine.pubsub.cluster.protocol.TopicQuestions;
 import io.mpreg.engine.pubsub.deliver.SubscriptionHandle;
 import io.mpreg.engine.pubsub.spi.SubscriptionTerms;
 import io.mpreg.engine.route.UnifiedMessage;
@@ -103,7 +103,7 @@ final class ClusterReplay {
                         done ->
                                 pages.fetch(
                                         members,
-                                        FrameType.TOPIC_BACKLOG,
+                                        TopicQuestions.BACKLOG,
                                         query,
                                         peer -> peer.replaying.remove(id)))
                 .thenAcceptAsync(

@@ -4,12 +4,12 @@ import io.mpreg.api.Guarantee;
 import io.mpreg.api.route.Explanation;
 import io.mpreg.api.topic.SubscriptionSpec;
 import io.mpreg.engine.cluster.Cluster;
-import io.mpreg.engine.cluster.spi.FrameType;
 import io.mpreg.engine.memory.MemoryBudget;
 import io.mpreg.engine.pubsub.backlog.BacklogReplay;
 import io.mpreg.engine.pubsub.cluster.protocol.BacklogQuery;
 import io.mpreg.engine.pubsub.cluster.protocol.ExplainQuery;
 import io.mpreg.engine.pubsub.cluster.protocol.GroupShare;
+import io.mpreg.engine.pubsub.cluster.protocol.TopicQuestions;
 import io.mpreg.engine.pubsub.deliver.OtherNodes;
 import io.mpreg.engine.pubsub.deliver.Subscriber;
 import io.mpreg.engine.pubsub.deliver.SubscriberGroup;
@@ -81,12 +81,12 @@ public final class ClusterTopics implements ClusterRouting, OtherNodes, AutoClos
         pages = new BacklogPages(peers, local.backlog());
         early = new EarlyReplays(peers);
         explainer = new ClusterExplainer(peers, router, interests);
-        cluster.onRequest(
-                FrameType.TOPIC_DRAIN,
-                (from, body) -> {
+        peers.questions.answerLater(
+                TopicQuestions.DRAIN,
+                (from, nothing) -> {
                     // Lets a publication that has begun reach the links of all its nodes.
                     local.shared().sequencer.exclusively(() -> {});
-                    return peers.of(from).link.drain().thenApply(done -> new byte[0]);
+                    return peers.of(from).link.drain().thenApply(done -> nothing);
                 });
         cluster.onLost(waits::forget);
         cluster.onLost(peers::lose);
@@ -126,7 +126,7 @@ public final class ClusterTopics implements ClusterRouting, OtherNodes, AutoClos
         BacklogQuery query =
                 BacklogQuery.first(new PatternSet(List.of(pattern)), Map.of(), limit, 0);
         CompletableFuture<List<RetainedMessage>> fetched =
-                pages.fetch(peers.others(), FrameType.TOPIC_LATEST, query, silent -> {});
+                pages.fetch(peers.others(), TopicQuestions.LATEST, query, silent -> {});
         peers.await(fetched);
         List<RetainedMessage> all = new ArrayList<>(fetched.join());
         pages.latest(query, Long.MAX_VALUE)

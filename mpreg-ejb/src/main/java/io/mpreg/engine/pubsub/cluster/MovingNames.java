@@ -3,18 +3,18 @@ package io.mpreg.engine.pubsub.cluster;
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.concurrent.Futures;
-import io.mpreg.engine.cluster.spi.FrameType;
-import io.mpreg.engine.cluster.spi.Lane;
 import io.mpreg.engine.cluster.spi.Member;
 import io.mpreg.engine.pubsub.cluster.protocol.NameClaim;
 import io.mpreg.engine.pubsub.cluster.protocol.NameDefinition;
 import io.mpreg.engine.pubsub.cluster.protocol.TopicFrames;
+import io.mpreg.engine.pubsub.cluster.protocol.TopicQuestions;
 import io.mpreg.engine.pubsub.deliver.ListenerAdapter;
 import io.mpreg.engine.pubsub.deliver.Subscriber;
 import io.mpreg.engine.pubsub.durable.DurableNames;
 import io.mpreg.engine.pubsub.durable.NameWatcher;
 import io.mpreg.engine.registry.spi.SharedRegistry;
 import io.mpreg.wire.bin.BinaryReader;
+import io.mpreg.wire.form.Nothing;
 import io.mpreg.wire.text.LogText;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -53,7 +53,6 @@ public final class MovingNames implements NameWatcher {
     private static final int ATTEMPTS = 3;
     private static final Duration PAUSE = Duration.ofMillis(100);
     private static final Duration LONG_PAUSE = Duration.ofSeconds(10);
-    private static final Duration HAND_OVER_TIME = Duration.ofSeconds(5);
 
     private final TopicPeers peers;
     private final DurableNames names;
@@ -80,7 +79,8 @@ public final class MovingNames implements NameWatcher {
         this.persistent = new PersistentNames(peers, registry, new CatalogCopies());
         names.watch(this);
         peers.cluster.catalog().watch(NameClaim.KIND, this::claimed);
-        peers.answer(FrameType.NAME_ADOPT, this::adopt);
+        peers.questions.answerLater(
+                TopicQuestions.ADOPT_NAME, peers.workers, (from, terms) -> adopt(terms));
         persistent.start();
     }
 
@@ -270,7 +270,7 @@ public final class MovingNames implements NameWatcher {
         }
         // The heirs must know which names have just lost their listeners.
         peers.await(peers.cluster.catalog().propagated());
-        List<CompletableFuture<byte[]>> adoptions = new ArrayList<>();
+        List<CompletableFuture<Nothing>> adoptions = new ArrayList<>();
         for (String name : claims.keySet()) {
             if (isPerNode(name)) {
                 continue;
@@ -284,12 +284,8 @@ public final class MovingNames implements NameWatcher {
                     .ifPresent(
                             request ->
                                     adoptions.add(
-                                            peers.cluster.ask(
-                                                    heir,
-                                                    Lane.BULK,
-                                                    FrameType.NAME_ADOPT,
-                                                    request,
-                                                    HAND_OVER_TIME)));
+                                            peers.questions.ask(
+                                                    heir, TopicQuestions.ADOPT_NAME, request)));
         }
         peers.await(CompletableFuture.allOf(adoptions.toArray(CompletableFuture<?>[]::new)));
     }
@@ -304,10 +300,11 @@ public final class MovingNames implements NameWatcher {
         return NameDefinition.write(name, subscriber.terms(), subscriber.isPersistent());
     }
 
-    private CompletableFuture<byte[]> adopt(BinaryReader in) {
+    private CompletableFuture<Nothing> adopt(byte[] definition) {
         if (leaving || peers.shared.isClosed()) {
             throw MpregException.of(ErrorCode.UNAVAILABLE, "the node is stopping");
         }
+        BinaryReader in = BinaryReader.record(definition);
         String name = in.text();
         names.adopt(name, NameDefinition.read(DurableNames.plain(name), in));
         // The sender may still be taking this node's copy.
@@ -317,7 +314,7 @@ public final class MovingNames implements NameWatcher {
                 .catalog()
                 .propagated()
                 .thenCompose(known -> gather(name))
-                .thenApply(replayed -> new byte[0]);
+                .thenApply(replayed -> Nothing.VALUE);
     }
 
     private final class CatalogCopies implements PersistentNames.Copies {
@@ -336,7 +333,7 @@ public final class MovingNames implements NameWatcher {
         }
 
         @Override
-        public CompletableFuture<byte[]> adopt(BinaryReader definition) {
+        public CompletableFuture<Nothing> adopt(byte[] definition) {
             return MovingNames.this.adopt(definition);
         }
     }

@@ -1,18 +1,15 @@
 package io.mpreg.engine.pubsub.cluster;
 
-import io.mpreg.engine.cluster.spi.FrameType;
-import io.mpreg.engine.cluster.spi.Lane;
 import io.mpreg.engine.cluster.spi.Member;
+import io.mpreg.engine.cluster.spi.MemberQuestion;
 import io.mpreg.engine.pubsub.buffer.MovedMessages;
 import io.mpreg.engine.pubsub.buffer.PersistentMessages;
 import io.mpreg.engine.pubsub.cluster.protocol.NameClaim;
 import io.mpreg.engine.pubsub.cluster.protocol.RunReader;
-import io.mpreg.engine.pubsub.cluster.protocol.TopicFrames;
+import io.mpreg.engine.pubsub.cluster.protocol.TopicQuestions;
 import io.mpreg.engine.pubsub.deliver.Subscriber;
 import io.mpreg.engine.pubsub.durable.DurableNames;
 import io.mpreg.engine.route.UnifiedMessage;
-import io.mpreg.wire.bin.BinaryReader;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -24,8 +21,6 @@ import org.jspecify.annotations.Nullable;
  * <p><b>Threads.</b> The steps run one after another, on workers.
  */
 final class NameFetch {
-    /** The wait for an offer, which waits for the other nodes in turn. */
-    private static final Duration OFFER_TIME = TopicFrames.ANSWER_TIME.multipliedBy(3);
 
     private final TopicPeers peers;
     private final DurableNames names;
@@ -58,41 +53,35 @@ final class NameFetch {
 
     /** Completes with the number of replayed messages, once the source has given up the name. */
     CompletableFuture<Integer> run(NameClaim claim, PersistentNames registered) {
-        byte[] request = TopicFrames.body(out -> claim.write(out.text(name)));
+        TopicQuestions.Claim request = new TopicQuestions.Claim(name, claim);
         return registered
                 .register(name)
                 .thenCompose(
-                        known ->
-                                peers.cluster.ask(
-                                        source,
-                                        Lane.BULK,
-                                        FrameType.NAME_OFFER,
-                                        request,
-                                        OFFER_TIME))
+                        known -> peers.questions.ask(source, TopicQuestions.CLAIM_NAME, request))
                 .thenCompose(
-                        reply -> {
-                            offer = BinaryReader.record(reply).number();
+                        number -> {
+                            offer = number;
                             return pages(0);
                         })
-                .thenCompose(stored -> peers.arrived(TopicFrames.ANSWER_TIME))
+                .thenCompose(stored -> peers.arrived(TopicQuestions.STEP_TIME))
                 .thenApplyAsync(
                         arrived ->
                                 names.with(name, this::merge)
                                         .orElseThrow(() -> NameOffers.changed(name)),
                         peers.workers)
                 .whenComplete((replayed, failure) -> discard())
-                .thenCompose(replayed -> ask(FrameType.NAME_TAKEN, 0).thenApply(gone -> replayed));
+                .thenCompose(
+                        replayed -> ask(TopicQuestions.NAME_TAKEN, 0).thenApply(gone -> replayed));
     }
 
-    private CompletableFuture<byte[]> ask(FrameType type, long position) {
+    private <A> CompletableFuture<A> ask(
+            MemberQuestion<TopicQuestions.ListPosition, A> step, long position) {
         return peers.ask(
-                source,
-                type,
-                TopicFrames.body(out -> out.text(name).number(offer).number(position)));
+                source, step, new TopicQuestions.ListPosition(name, offer, (int) position));
     }
 
     private CompletableFuture<Void> pages(long first) {
-        return ask(FrameType.NAME_PAGE, first).thenComposeAsync(this::received, peers.workers);
+        return ask(TopicQuestions.NAME_PAGE, first).thenComposeAsync(this::received, peers.workers);
     }
 
     private CompletableFuture<Void> received(byte[] page) {

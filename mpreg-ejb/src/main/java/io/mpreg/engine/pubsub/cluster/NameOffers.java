@@ -2,15 +2,15 @@ package io.mpreg.engine.pubsub.cluster;
 
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
-import io.mpreg.engine.cluster.spi.FrameType;
 import io.mpreg.engine.pubsub.buffer.PersistentMessages;
 import io.mpreg.engine.pubsub.cluster.protocol.Assignment;
 import io.mpreg.engine.pubsub.cluster.protocol.NameClaim;
 import io.mpreg.engine.pubsub.cluster.protocol.RunWriter;
-import io.mpreg.engine.pubsub.cluster.protocol.TopicFrames;
+import io.mpreg.engine.pubsub.cluster.protocol.TopicQuestions;
 import io.mpreg.engine.pubsub.deliver.Subscriber;
 import io.mpreg.engine.pubsub.durable.DurableNames;
 import io.mpreg.engine.route.UnifiedMessage;
+import io.mpreg.wire.form.Nothing;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -18,6 +18,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -51,13 +52,18 @@ final class NameOffers {
         this.names = names;
         this.claims = claims;
         this.announce = announce;
-        peers.answer(FrameType.NAME_OFFER, in -> offer(in.text(), NameClaim.read(in)));
-        peers.answer(
-                FrameType.NAME_PAGE,
-                in ->
-                        CompletableFuture.completedFuture(
-                                page(find(in.text(), in.number()), (int) in.number())));
-        peers.answer(FrameType.NAME_TAKEN, in -> taken(in.text(), in.number()));
+        peers.questions.answerLater(
+                TopicQuestions.CLAIM_NAME,
+                peers.workers,
+                (from, rival) -> offer(rival.name(), rival.claim()));
+        peers.questions.answer(
+                TopicQuestions.NAME_PAGE,
+                peers.workers,
+                at -> page(find(at.name(), at.list()), at.position()));
+        peers.questions.answerLater(
+                TopicQuestions.NAME_TAKEN,
+                peers.workers,
+                (from, at) -> taken(at.name(), at.list()));
     }
 
     /** Withdraws the offer of a name that has a new listener or other messages. */
@@ -65,24 +71,13 @@ final class NameOffers {
         offers.remove(name);
     }
 
-    private CompletableFuture<byte[]> offer(String name, NameClaim rival) {
+    private CompletableFuture<Long> offer(String name, NameClaim rival) {
         names.with(name, subscriber -> giveWay(name, subscriber, rival));
-        return peers.arrived(TopicFrames.ANSWER_TIME)
+        Function<Subscriber, Long> listing =
+                subscriber -> list(name, giveWay(name, subscriber, rival));
+        return peers.arrived(TopicQuestions.STEP_TIME)
                 .thenApplyAsync(
-                        arrived -> {
-                            long number =
-                                    names.with(
-                                                    name,
-                                                    subscriber ->
-                                                            list(
-                                                                    name,
-                                                                    giveWay(
-                                                                            name,
-                                                                            subscriber,
-                                                                            rival)))
-                                            .orElseThrow(() -> changed(name));
-                            return TopicFrames.body(out -> out.number(number));
-                        },
+                        arrived -> names.with(name, listing).orElseThrow(() -> changed(name)),
                         peers.workers);
     }
 
@@ -130,7 +125,7 @@ final class NameOffers {
                 run.finish(), peers.clock.millis(), next < offer.messages.size() ? next : 0);
     }
 
-    private CompletableFuture<byte[]> taken(String name, long number) {
+    private CompletableFuture<Nothing> taken(String name, long number) {
         var unused =
                 names.with(
                                 name,
@@ -140,7 +135,7 @@ final class NameOffers {
                                     return offer;
                                 })
                         .orElseThrow(() -> changed(name));
-        return peers.cluster.catalog().propagated().thenApply(known -> new byte[0]);
+        return peers.cluster.catalog().propagated().thenApply(known -> Nothing.VALUE);
     }
 
     private Offer find(String name, long number) {

@@ -3,16 +3,16 @@ package io.mpreg.engine.pubsub.cluster;
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.concurrent.Futures;
-import io.mpreg.engine.cluster.spi.FrameType;
 import io.mpreg.engine.cluster.spi.Member;
 import io.mpreg.engine.cluster.spi.Standing;
 import io.mpreg.engine.pubsub.cluster.protocol.NameHolder;
+import io.mpreg.engine.pubsub.cluster.protocol.TopicQuestions;
 import io.mpreg.engine.pubsub.durable.DurableNames;
 import io.mpreg.engine.pubsub.spi.PatternSet;
 import io.mpreg.engine.registry.spi.Definition;
 import io.mpreg.engine.registry.spi.SharedRegistry;
 import io.mpreg.engine.topic.TopicName;
-import io.mpreg.wire.bin.BinaryReader;
+import io.mpreg.wire.form.Nothing;
 import io.mpreg.wire.text.LogText;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -62,7 +62,7 @@ final class PersistentNames {
         void advertise(String name);
 
         /** Makes this node collect for the name of a {@link NameDefinition}. */
-        CompletableFuture<byte[]> adopt(BinaryReader definition);
+        CompletableFuture<Nothing> adopt(byte[] definition);
     }
 
     private record Name(String id, NameHolder holder, PatternSet patterns) {}
@@ -393,14 +393,13 @@ final class PersistentNames {
                         });
     }
 
-    private CompletableFuture<byte[]> adopt(Name name, Iterator<Member> heirs) {
+    private CompletableFuture<Nothing> adopt(Name name, Iterator<Member> heirs) {
         Member heir = heirs.next();
-        CompletableFuture<byte[]> adopted =
+        CompletableFuture<Nothing> adopted =
                 heir.equals(peers.self)
-                        ? CompletableFuture.completedFuture(
-                                        BinaryReader.record(name.holder.terms()))
+                        ? CompletableFuture.completedFuture(name.holder.terms())
                                 .thenComposeAsync(copies::adopt, peers.workers)
-                        : peers.ask(heir, FrameType.NAME_ADOPT, name.holder.terms());
+                        : peers.ask(heir, TopicQuestions.ADOPT_NAME, name.holder.terms());
         return heirs.hasNext()
                 ? adopted.exceptionallyCompose(refused -> adopt(name, heirs))
                 : adopted;

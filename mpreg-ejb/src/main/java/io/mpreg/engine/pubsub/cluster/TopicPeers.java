@@ -1,17 +1,17 @@
 package io.mpreg.engine.pubsub.cluster;
 
 import io.mpreg.engine.cluster.Cluster;
-import io.mpreg.engine.cluster.spi.FrameType;
-import io.mpreg.engine.cluster.spi.Lane;
+import io.mpreg.engine.cluster.Questions;
 import io.mpreg.engine.cluster.spi.Member;
+import io.mpreg.engine.cluster.spi.MemberQuestion;
 import io.mpreg.engine.memory.MemoryAccount;
 import io.mpreg.engine.memory.MemoryBudget;
 import io.mpreg.engine.pubsub.cluster.protocol.RunReader;
-import io.mpreg.engine.pubsub.cluster.protocol.TopicFrames;
+import io.mpreg.engine.pubsub.cluster.protocol.TopicQuestions;
 import io.mpreg.engine.pubsub.deliver.ExchangeContext;
 import io.mpreg.engine.time.Clock;
 import io.mpreg.engine.time.Scheduler;
-import io.mpreg.wire.bin.BinaryReader;
+import io.mpreg.wire.form.Nothing;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -19,7 +19,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
-import java.util.function.Function;
 
 /**
  * The state of pub/sub for each other node, with the services and counters that all of them share.
@@ -29,6 +28,7 @@ import java.util.function.Function;
 final class TopicPeers {
 
     final Cluster cluster;
+    final Questions questions;
     final Member self;
     final ExchangeContext shared;
     final Clock clock;
@@ -61,6 +61,7 @@ final class TopicPeers {
 
     TopicPeers(Cluster cluster, ExchangeContext shared, MemoryBudget memory) {
         this.cluster = cluster;
+        this.questions = cluster.questions();
         this.self = cluster.self();
         this.shared = shared;
         this.workers = cluster.workers();
@@ -93,8 +94,9 @@ final class TopicPeers {
     }
 
     /** Asks a member, and counts a failure. */
-    CompletableFuture<byte[]> ask(Member member, FrameType type, byte[] question) {
-        return cluster.ask(member, Lane.BULK, type, question, TopicFrames.ANSWER_TIME)
+    <Q, A> CompletableFuture<A> ask(Member member, MemberQuestion<Q, A> question, Q request) {
+        return questions
+                .ask(member, question, request)
                 .whenComplete((answer, failure) -> unanswered.add(failure == null ? 0 : 1));
     }
 
@@ -103,28 +105,16 @@ final class TopicPeers {
      * are silent.
      */
     CompletableFuture<Void> arrived(Duration patience) {
+        MemberQuestion<Nothing, Nothing> drain = TopicQuestions.DRAIN.within(patience);
         return CompletableFuture.allOf(
                 others().stream()
                         .map(
                                 member ->
-                                        cluster.ask(
-                                                        member,
-                                                        Lane.MESSAGES,
-                                                        FrameType.TOPIC_DRAIN,
-                                                        new byte[0],
-                                                        patience)
+                                        questions
+                                                .ask(member, drain, Nothing.VALUE)
                                                 .thenCompose(drained -> of(member).handled())
                                                 .handle((done, silent) -> true))
                         .toArray(CompletableFuture<?>[]::new));
-    }
-
-    /** Answers a type of request on a worker. */
-    void answer(FrameType type, Function<BinaryReader, CompletableFuture<byte[]>> handler) {
-        cluster.onRequest(
-                type,
-                (from, body) ->
-                        CompletableFuture.completedFuture(BinaryReader.record(body))
-                                .thenComposeAsync(handler, workers));
     }
 
     /** Waits until a future is done, however it ends. */

@@ -1,10 +1,9 @@
 package io.mpreg.engine.pubsub.cluster;
 
 import io.mpreg.api.MpregSystem;
-import io.mpreg.engine.cluster.spi.FrameType;
-import io.mpreg.engine.cluster.spi.Lane;
 import io.mpreg.engine.cluster.spi.Member;
 import io.mpreg.engine.pubsub.cluster.protocol.Demand;
+import io.mpreg.engine.pubsub.cluster.protocol.TopicQuestions;
 import io.mpreg.engine.pubsub.cluster.protocol.WaitList;
 import io.mpreg.engine.route.Interest;
 import io.mpreg.engine.route.InterestKind;
@@ -12,6 +11,7 @@ import io.mpreg.engine.time.Timers;
 import io.mpreg.engine.topic.PatternSummary;
 import io.mpreg.engine.topic.TopicName;
 import io.mpreg.engine.topic.TopicPattern;
+import io.mpreg.wire.form.Nothing;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -47,11 +47,11 @@ final class WaitLeases {
 
     WaitLeases(TopicPeers peers) {
         this.peers = peers;
-        peers.cluster.onRequest(
-                FrameType.TOPIC_WAITS,
-                (from, body) -> {
-                    apply(from, WaitList.of(body));
-                    return CompletableFuture.completedFuture(new byte[0]);
+        peers.questions.answerLater(
+                TopicQuestions.WAITS,
+                (from, change) -> {
+                    apply(from, change);
+                    return CompletableFuture.completedFuture(Nothing.VALUE);
                 });
     }
 
@@ -98,17 +98,13 @@ final class WaitLeases {
     }
 
     private CompletableFuture<Void> tell(WaitList change) {
-        byte[] body = change.toBytes();
+
         return CompletableFuture.allOf(
                         peers.others().stream()
                                 .map(
                                         member ->
-                                                peers.cluster.ask(
-                                                        member,
-                                                        Lane.CONTROL,
-                                                        FrameType.TOPIC_WAITS,
-                                                        body,
-                                                        RENEWAL))
+                                                peers.questions.ask(
+                                                        member, TopicQuestions.WAITS, change))
                                 .toArray(CompletableFuture[]::new))
                 .exceptionally(silent -> null);
     }

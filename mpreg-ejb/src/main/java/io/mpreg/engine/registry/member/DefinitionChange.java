@@ -68,18 +68,15 @@ final class DefinitionChange {
             Optional<Definition> present = context.copy.find(key);
             Optional<Member> leader = member.follower.leader();
             boolean current = member.currency.missesNothing();
-            if (leader.isPresent()
-                    && current
-                    && context.copy.agreed().index() >= awaited
-                    && context.copy.provisional() == 0) {
-                propose(leader.get(), present);
-            } else if (forClient && member.currency.actsAlone()) {
+            boolean ready =
+                    leader.isPresent()
+                            && current
+                            && context.copy.agreed().index() >= awaited
+                            && context.copy.provisional() == 0;
+            if (!ready && forClient && member.currency.actsAlone()) {
                 finish(context.copy.edit(key, id, edit));
-            } else if (current
-                    && uncertain == null
-                    && !member.hasChangedLately()
-                    && isSame(present, edit.apply(present))) {
-                finish(new Registry.Update(present, false));
+            } else if (ready || (current && uncertain == null)) {
+                runEdit(leader.filter(any -> ready), present);
             } else {
                 again();
             }
@@ -92,30 +89,33 @@ final class DefinitionChange {
         return Arrays.equals(present.map(Definition::value).orElse(null), wanted.orElse(null));
     }
 
-    private void propose(Member leader, Optional<Definition> present) {
+    private void runEdit(Optional<Member> leader, Optional<Definition> present) {
         Optional<byte[]> wanted = edit.apply(present);
         Registry.Update update = new Registry.Update(present, !isSame(present, wanted));
-        if (!update.changed() && uncertain == null && !member.hasChangedLately()) {
-            finish(update);
-            return;
+        if (!update.changed() && uncertain == null) {
+            // Another node may have made the same change, which does not bind all nodes yet.
+            member.barrier().thenRun(() -> finish(update));
+        } else if (leader.isEmpty()) {
+            again();
+        } else {
+            // Only the leader can confirm an own write whose answer was lost.
+            propose(
+                    leader.get(),
+                    update.changed() ? write(present, wanted) : Proposal.BARRIER,
+                    update);
         }
-        // Another node may have made the same change, which does not bind all nodes yet.
-        Proposal proposal = Proposal.BARRIER;
-        if (update.changed()) {
-            Definition known = present.orElseGet(() -> Definition.provisional(id, new byte[0]));
-            proposal =
-                    wanted.map(
-                                    value ->
-                                            new Proposal(
-                                                    List.of(),
-                                                    Map.of(
-                                                            key,
-                                                            new Definition(
-                                                                    known.ids(),
-                                                                    known.version(),
-                                                                    value))))
-                            .orElseGet(() -> new Proposal(known.ids(), Map.of()));
-        }
+    }
+
+    private Proposal write(Optional<Definition> present, Optional<byte[]> wanted) {
+        Definition known = present.orElseGet(() -> Definition.provisional(id, new byte[0]));
+        return wanted.isEmpty()
+                ? new Proposal(known.ids(), Map.of())
+                : new Proposal(
+                        List.of(),
+                        Map.of(key, new Definition(known.ids(), known.version(), wanted.get())));
+    }
+
+    private void propose(Member leader, Proposal proposal, Registry.Update update) {
         member.propose(leader, proposal)
                 .whenComplete(
                         (answer, failure) -> {
@@ -132,7 +132,7 @@ final class DefinitionChange {
                                                                                 .missesNothing()),
                                                 context.settings.patience())
                                         .thenRun(() -> finish(update));
-                            } else if (present.isEmpty() && context.copy.isDeleted(id)) {
+                            } else if (update.before().isEmpty() && context.copy.isDeleted(id)) {
                                 // An earlier attempt has created it, and it is deleted already.
                                 finish(update);
                             } else {

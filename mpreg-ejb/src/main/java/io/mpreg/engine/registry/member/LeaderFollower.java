@@ -1,12 +1,12 @@
 package io.mpreg.engine.registry.member;
 
-import io.mpreg.engine.cluster.spi.FrameType;
 import io.mpreg.engine.cluster.spi.Member;
+import io.mpreg.engine.cluster.spi.MemberQuestion;
 import io.mpreg.engine.registry.state.Delta;
 import io.mpreg.engine.registry.state.Lineage;
+import io.mpreg.engine.registry.state.RegistryQuestions;
 import io.mpreg.engine.registry.state.Renewal;
 import io.mpreg.engine.time.Scheduler;
-import io.mpreg.wire.bin.BinaryReader;
 import java.lang.System.Logger;
 import java.time.Duration;
 import java.util.List;
@@ -33,8 +33,9 @@ final class LeaderFollower {
      */
     private static final long ABANDON_MS = 10_000;
 
-    private static final Duration ANSWER = Duration.ofSeconds(3);
-    private static final Duration FIRST_ANSWER = Duration.ofSeconds(20);
+    /** The first renewal may bring the whole content. */
+    private static final MemberQuestion<Renewal, Delta> FIRST_RENEWAL =
+            RegistryQuestions.RENEW.within(Duration.ofSeconds(20));
 
     /** The stages of a node's life, each with the lease that it asks for. */
     enum Stage {
@@ -160,11 +161,7 @@ final class LeaderFollower {
                         synced && leaseEnd > now + stage.leaseMs / 2,
                         stage != Stage.RUNNING);
         asking = renewal;
-        context.ask(
-                        to.member,
-                        FrameType.REGISTRY_RENEW,
-                        renewal.toBytes(),
-                        synced ? ANSWER : FIRST_ANSWER)
+        context.ask(to.member, synced ? RegistryQuestions.RENEW : FIRST_RENEWAL, renewal)
                 .whenComplete(
                         (reply, failure) ->
                                 context.inLoop(
@@ -186,12 +183,12 @@ final class LeaderFollower {
     }
 
     @SuppressWarnings("ReferenceEquality") // An abandoned request may equal the present one.
-    private void answered(Leader from, Renewal renewal, long askedAt, byte @Nullable [] reply) {
+    private void answered(Leader from, Renewal renewal, long askedAt, @Nullable Delta delta) {
         if (asking != renewal || context.isClosed()) {
             return;
         }
         asking = null;
-        Delta delta = reply == null ? null : Delta.read(BinaryReader.record(reply));
+
         Optional<Lineage> mine = context.lineage();
         if (delta == null
                 || !delta.whole().or(() -> mine).equals(Optional.of(from.lineage))

@@ -3,10 +3,8 @@ package io.mpreg.engine.registry.member;
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.engine.cluster.Cluster;
-import io.mpreg.engine.cluster.spi.FrameType;
-import io.mpreg.engine.cluster.spi.Lane;
 import io.mpreg.engine.cluster.spi.Member;
-import io.mpreg.engine.cluster.spi.RequestHandler;
+import io.mpreg.engine.cluster.spi.MemberQuestion;
 import io.mpreg.engine.consensus.VotingGroups;
 import io.mpreg.engine.registry.copy.RegistryCopy;
 import io.mpreg.engine.registry.spi.Definition;
@@ -15,14 +13,9 @@ import io.mpreg.engine.registry.state.Lineage;
 import io.mpreg.engine.time.Platform;
 import io.mpreg.engine.time.Scheduler;
 import io.mpreg.engine.time.SerialLoop;
-import io.mpreg.engine.time.Timers;
 import io.mpreg.engine.time.UlidSource;
-import java.time.Duration;
-import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * The services that the parts of a member's registry share.
@@ -41,7 +34,7 @@ public final class RegistryContext {
     private final Runnable decide;
     private final SerialLoop loop;
     private final SerialLoop.Step step;
-    private final Map<FrameType, RequestHandler> handlers = new ConcurrentHashMap<>();
+
     private volatile boolean closed;
 
     public RegistryContext(
@@ -105,40 +98,11 @@ public final class RegistryContext {
                 });
     }
 
-    /** Registers the handler of a request that this node may also {@link #ask} itself. */
-    public void onRequest(FrameType type, RequestHandler handler) {
-        handlers.put(type, handler);
-        cluster.onRequest(type, handler);
-    }
-
-    /** Sends a request to any member, this one included. The result completes on a worker. */
-    public CompletableFuture<byte[]> ask(
-            Member to, FrameType type, byte[] request, Duration timeout) {
-        CompletableFuture<byte[]> reply;
-        if (to.equals(cluster.self())) {
-            reply =
-                    CompletableFuture.completedFuture(request)
-                            .thenCompose(
-                                    body ->
-                                            Objects.requireNonNull(handlers.get(type))
-                                                    .answer(to, body));
-            CompletableFuture<byte[]> open = reply;
-            Timers.Timer timer =
-                    platform.timers()
-                            .schedule(
-                                    timeout,
-                                    () ->
-                                            open.completeExceptionally(
-                                                    MpregException.of(
-                                                            ErrorCode.TIMED_OUT,
-                                                            "request '"
-                                                                    + type
-                                                                    + "' took too long; try again")));
-            reply.whenComplete((body, failure) -> timer.cancel());
-        } else {
-            reply = cluster.ask(to, Lane.CONTROL, type, request, timeout);
-        }
-        return reply.whenCompleteAsync((body, failure) -> {}, workers);
+    /** Asks any member, this one included. The result completes on a worker. */
+    public <Q, A> CompletableFuture<A> ask(Member to, MemberQuestion<Q, A> question, Q request) {
+        return cluster.questions()
+                .ask(to, question, request)
+                .whenCompleteAsync((answer, failure) -> {}, workers);
     }
 
     public boolean isClosed() {

@@ -4,7 +4,6 @@ import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.concurrent.Futures;
 import io.mpreg.engine.cluster.spi.Discovery;
-import io.mpreg.engine.cluster.spi.FrameType;
 import io.mpreg.engine.cluster.spi.Member;
 import io.mpreg.engine.cluster.spi.Standing;
 import io.mpreg.engine.registry.copy.RegistryCopy;
@@ -12,9 +11,9 @@ import io.mpreg.engine.registry.spi.Registry;
 import io.mpreg.engine.registry.state.DefinitionKey;
 import io.mpreg.engine.registry.state.Lineage;
 import io.mpreg.engine.registry.state.Proposal;
+import io.mpreg.engine.registry.state.RegistryQuestions;
 import io.mpreg.engine.registry.state.Renewal;
 import io.mpreg.engine.time.Timers.Timer;
-import io.mpreg.wire.bin.BinaryWriter;
 import io.mpreg.wire.text.LogText;
 import java.lang.System.Logger;
 import java.time.Duration;
@@ -44,9 +43,6 @@ public final class RegistryMember {
     static final Duration TICK = Duration.ofMillis(200);
 
     private static final Duration IDLE_TICK = Duration.ofSeconds(1);
-
-    /** Longer than a change can wait for a silent node's lease. */
-    private static final Duration ANSWER = Duration.ofMillis(2 * Renewal.LEASE_MS);
 
     private static final int IMPORT_BYTES = 32 << 10;
 
@@ -200,23 +196,9 @@ public final class RegistryMember {
     }
 
     CompletableFuture<Proposal.Outcome> propose(Member leader, Proposal proposal) {
+        long run = context.lineage().map(Lineage::run).orElse(0L);
         return context.ask(
-                        leader,
-                        FrameType.REGISTRY_PROPOSE,
-                        BinaryWriter.record(
-                                out ->
-                                        proposal.write(
-                                                out.number(
-                                                        context.lineage()
-                                                                .map(Lineage::run)
-                                                                .orElse(0L)))),
-                        ANSWER)
-                .thenApply(Proposal.Outcome::of);
-    }
-
-    /** Returns whether the copy has a change that some current node may still lack. */
-    boolean hasChangedLately() {
-        return context.now() - Renewal.LEASE_MS <= follower.changedAt();
+                leader, RegistryQuestions.PROPOSE, new RegistryQuestions.Change(run, proposal));
     }
 
     /**
@@ -224,17 +206,15 @@ public final class RegistryMember {
      * word, or when the leases from before them have run out. It never fails.
      */
     public CompletableFuture<Void> barrier() {
-        if (!hasChangedLately()) {
+        long bindsAt = follower.changedAt() + Renewal.LEASE_MS;
+        long now = context.now();
+        if (bindsAt < now) {
             return CompletableFuture.completedFuture(null);
         }
         CompletableFuture<Void> passed = new CompletableFuture<>();
         Timer leasesEnd =
                 context.workers.after(
-                        Duration.ofMillis(
-                                Math.max(
-                                        0,
-                                        follower.changedAt() + Renewal.LEASE_MS - context.now())),
-                        () -> passed.complete(null));
+                        Duration.ofMillis(bindsAt - now), () -> passed.complete(null));
         follower.leader()
                 .ifPresent(
                         leader ->

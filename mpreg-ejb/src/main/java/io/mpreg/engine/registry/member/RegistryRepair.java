@@ -1,8 +1,8 @@
 package io.mpreg.engine.registry.member;
 
-import io.mpreg.engine.cluster.spi.FrameType;
 import io.mpreg.engine.cluster.spi.Member;
-import java.time.Duration;
+import io.mpreg.engine.registry.state.RegistryQuestions;
+import io.mpreg.wire.form.Nothing;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -13,7 +13,6 @@ import java.util.concurrent.CompletableFuture;
  * <p><b>Threads.</b> Thread-safe.
  */
 public final class RegistryRepair {
-    private static final Duration ANSWER = Duration.ofSeconds(10);
 
     private final RegistryMember member;
     private final RegistryContext context;
@@ -21,21 +20,19 @@ public final class RegistryRepair {
     public RegistryRepair(RegistryMember member) {
         this.member = member;
         this.context = member.context;
-        context.onRequest(
-                FrameType.REGISTRY_RECOVER,
-                (from, request) -> {
-                    CompletableFuture<Boolean> turn = new CompletableFuture<>();
-                    CompletableFuture<byte[]> reply =
-                            turn.thenCompose(
-                                    any ->
-                                            member.follower.chosen().isPresent()
-                                                    ? CompletableFuture.completedFuture(new byte[0])
-                                                    : member.founding
-                                                            .recover()
-                                                            .thenApply(done -> new byte[0]));
-                    context.inLoop(() -> turn.complete(true));
-                    return reply;
-                });
+        context.cluster
+                .questions()
+                .answerLater(
+                        RegistryQuestions.RECOVER,
+                        (from, nothing) ->
+                                CompletableFuture.completedFuture(nothing)
+                                        .thenComposeAsync(turn -> recoverHere(), context::inLoop));
+    }
+
+    private CompletableFuture<Nothing> recoverHere() {
+        return member.follower.chosen().isPresent()
+                ? CompletableFuture.completedFuture(Nothing.VALUE)
+                : member.founding.recover().thenApply(done -> Nothing.VALUE);
     }
 
     /** Returns the member from whose copy a recovery would go on; empty if none is needed. */
@@ -58,9 +55,8 @@ public final class RegistryRepair {
      * current.
      */
     public CompletableFuture<?> recover() {
-        return source().map(
-                        best -> context.ask(best, FrameType.REGISTRY_RECOVER, new byte[0], ANSWER))
-                .orElseGet(() -> CompletableFuture.completedFuture(new byte[0]))
+        return source().map(best -> context.ask(best, RegistryQuestions.RECOVER, Nothing.VALUE))
+                .orElseGet(() -> CompletableFuture.completedFuture(Nothing.VALUE))
                 .thenCompose(
                         begun ->
                                 context.workers.untilAnswered(
@@ -68,7 +64,7 @@ public final class RegistryRepair {
                                                 CompletableFuture.completedFuture(
                                                         member.leader().isPresent()
                                                                 && member.missesNothing()),
-                                        ANSWER))
+                                        RegistryQuestions.RECOVER.timeout()))
                 .thenAccept(
                         current -> {
                             if (!current) {

@@ -1,8 +1,9 @@
 package io.mpreg.engine.registry.member;
 
-import io.mpreg.engine.cluster.spi.FrameType;
 import io.mpreg.engine.cluster.spi.Member;
 import io.mpreg.engine.registry.state.NodeRecord;
+import io.mpreg.engine.registry.state.RegistryQuestions;
+import io.mpreg.wire.form.Nothing;
 import java.lang.System.Logger;
 import java.time.Duration;
 import java.util.Map;
@@ -63,8 +64,7 @@ public final class Retirement {
                 .allMatch(one -> nodes.getOrDefault(one.node(), NodeRecord.NONE).stops(one))) {
             return CompletableFuture.completedFuture(true);
         }
-        return context.ask(leader, FrameType.REGISTRY_RETIRE, new byte[0], ANSWER)
-                .thenApply(reply -> reply[0] != 0);
+        return context.ask(leader, RegistryQuestions.RETIRE, Nothing.VALUE);
     }
 
     /** Takes part again after {@link #begin}. */

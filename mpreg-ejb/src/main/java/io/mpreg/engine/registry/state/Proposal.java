@@ -21,6 +21,11 @@ public record Proposal(List<Long> deleted, Map<DefinitionKey, Definition> writes
         return deleted.isEmpty() && writes.isEmpty();
     }
 
+    /** Returns the bytes that it takes in the log. */
+    public int size() {
+        return BinaryWriter.record(this::write).length;
+    }
+
     public void write(BinaryWriter out) {
         RegistryCodec.putIds(out, deleted);
         RegistryCodec.putMap(out, writes, (one, to) -> RegistryCodec.put(to, one));
@@ -37,15 +42,5 @@ public record Proposal(List<Long> deleted, Map<DefinitionKey, Definition> writes
      * @param index an index that has the proposal's effects, and binds all nodes
      * @param refused the writes that another change has preceded
      */
-    public record Outcome(long index, List<DefinitionKey> refused) {
-        public byte[] toBytes() {
-            return BinaryWriter.record(
-                    out -> out.number(index).list(refused, DefinitionKey::write));
-        }
-
-        public static Outcome of(byte[] bytes) {
-            BinaryReader in = BinaryReader.record(bytes);
-            return new Outcome(in.number(), in.list(DefinitionKey::read));
-        }
-    }
+    public record Outcome(long index, List<DefinitionKey> refused) {}
 }

@@ -1,8 +1,5 @@
 package io.mpreg.engine.registry.state;
 
-import io.mpreg.wire.bin.BinaryReader;
-import io.mpreg.wire.bin.BinaryWriter;
-
 /**
  * A node's request for the leader's changes and a lease. It also confirms the changes that the node
  * has.
@@ -22,26 +19,4 @@ public record Renewal(
      * excluded.
      */
     public static final long LEASE_MS = 4_000;
-
-    public byte[] toBytes() {
-        return BinaryWriter.record(
-                out ->
-                        out.number(run)
-                                .number(index)
-                                .number(stored)
-                                .number(leaseMs)
-                                .octet(patient ? 1 : 0)
-                                .octet(stopping ? 1 : 0));
-    }
-
-    public static Renewal of(byte[] bytes) {
-        BinaryReader in = BinaryReader.record(bytes);
-        return new Renewal(
-                in.number(),
-                in.number(),
-                in.number(),
-                in.number(),
-                in.octet() != 0,
-                in.octet() != 0);
-    }
 }

@@ -72,11 +72,12 @@ public final class RegistryLeader {
     private boolean sealed;
 
     /** A request for a lease, which waits for a change until a time. */
-    private record Asked(Renewal renewal, long until, CompletableFuture<byte[]> reply) {}
+    private record Asked(Renewal renewal, long until, CompletableFuture<Delta> reply) {}
 
-    private record Open(Proposal proposal, int size, CompletableFuture<byte[]> reply) {}
+    private record Open(Proposal proposal, int size, CompletableFuture<Proposal.Outcome> reply) {}
 
-    private record Applied(long at, Proposal.Outcome outcome, CompletableFuture<byte[]> reply) {}
+    private record Applied(
+            long at, Proposal.Outcome outcome, CompletableFuture<Proposal.Outcome> reply) {}
 
     RegistryLeader(
             Cluster cluster,
@@ -99,7 +100,7 @@ public final class RegistryLeader {
     }
 
     /** Answers a request for a lease with the changes that the node lacks. */
-    public synchronized CompletableFuture<byte[]> renew(Member from, Renewal renewal) {
+    public synchronized CompletableFuture<Delta> renew(Member from, Renewal renewal) {
         checkLeading();
         long now = now();
         boolean follows = renewal.run() == run() && renewal.index() <= state.index();
@@ -153,16 +154,17 @@ public final class RegistryLeader {
             Delta delta =
                     recent.between(renewal.run() == run() ? renewal.index() : -1, state.index())
                             .orElseGet(state::whole);
-            request.reply.complete(BinaryWriter.record(delta::write));
+            request.reply.complete(delta);
         }
     }
 
-    /** Logs a proposal for a run of the registry, and answers with its {@link Proposal.Outcome}. */
-    public synchronized CompletableFuture<byte[]> propose(long run, Proposal proposal, int size) {
+    /** Logs a proposal for a run of the registry. */
+    public synchronized CompletableFuture<Proposal.Outcome> propose(long run, Proposal proposal) {
         checkLeading();
         if (run != run()) {
             throw deposed();
         }
+        int size = proposal.size();
         if (size > maxProposalBytes()) {
             throw MpregException.of(
                     ErrorCode.PAYLOAD_TOO_LARGE,
@@ -196,7 +198,7 @@ public final class RegistryLeader {
                                                 + "' if it is gone for good");
                             }
                         });
-        CompletableFuture<byte[]> reply = new CompletableFuture<>();
+        CompletableFuture<Proposal.Outcome> reply = new CompletableFuture<>();
         if (proposal.isEmpty()) {
             unbound.add(new Applied(now(), new Proposal.Outcome(state.index(), List.of()), reply));
             answerBound();
@@ -242,11 +244,7 @@ public final class RegistryLeader {
         if (upkeep.isEmpty() && !sealed) {
             upkeep = keeper.due(now());
             if (!upkeep.isEmpty()) {
-                unlogged.addFirst(
-                        new Open(
-                                upkeep,
-                                BinaryWriter.record(upkeep::write).length,
-                                new CompletableFuture<>()));
+                unlogged.addFirst(new Open(upkeep, upkeep.size(), new CompletableFuture<>()));
                 leadership.wake();
             }
         }
@@ -300,7 +298,7 @@ public final class RegistryLeader {
                         state.nodes(),
                         now())) {
             Applied done = unbound.remove();
-            done.reply.complete(done.outcome.toBytes());
+            done.reply.complete(done.outcome);
         }
         if (!unbound.isEmpty() && !rechecks) {
             rechecks = true;

@@ -3,7 +3,6 @@ package io.mpreg.engine.rpc.cluster;
 import io.mpreg.engine.cluster.Cluster;
 import io.mpreg.engine.cluster.link.MemberOutboxes;
 import io.mpreg.engine.cluster.link.OutboxPolicy;
-import io.mpreg.engine.cluster.spi.FrameType;
 import io.mpreg.engine.cluster.spi.Lane;
 import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.queue.QueueLeaders;
@@ -60,7 +59,8 @@ public final class ClusterRpc {
         requests = new RemoteRequests(host, cluster, durable, replicated);
         triggers.yieldTo(functions::isProvidedElsewhere);
         open.nameNodeInIds();
-        cluster.onRequest(FrameType.CALL_QUERY, new QueryAnswers(open, durable::own, answering));
+        cluster.questions()
+                .answerLater(RequestQuery.OWN, new QueryAnswers(open, durable::own, answering));
     }
 
     public FunctionCatalog functions() {

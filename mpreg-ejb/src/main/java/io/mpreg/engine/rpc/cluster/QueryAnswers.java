@@ -1,23 +1,23 @@
 package io.mpreg.engine.rpc.cluster;
 
+import io.mpreg.engine.cluster.Questions;
 import io.mpreg.engine.cluster.spi.Member;
-import io.mpreg.engine.cluster.spi.RequestHandler;
 import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.gate.Permissions;
 import io.mpreg.engine.rpc.durable.QueuedCalls;
 import io.mpreg.engine.rpc.run.OpenRequests;
+import io.mpreg.wire.Fields;
 import io.mpreg.wire.rpc.ProgressForm;
 import io.mpreg.wire.rpc.ResultForm;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 
 /**
  * The answers to other nodes' questions about this node's requests. They run on workers, because
  * they may read storage.
  */
-final class QueryAnswers implements RequestHandler {
+final class QueryAnswers implements Questions.Handler<RequestQuery, Fields> {
     private static final Map<String, ?> YES = Map.of("found", true);
     private static final Map<String, ?> NO = Map.of();
 
@@ -32,12 +32,12 @@ final class QueryAnswers implements RequestHandler {
     }
 
     @Override
-    public CompletionStage<byte[]> answer(Member from, byte[] frame) {
-        return CompletableFuture.completedFuture(RequestQuery.read(frame))
+    public CompletableFuture<Fields> answer(Member from, RequestQuery query) {
+        return CompletableFuture.completedFuture(query)
                 .thenComposeAsync(this::answer, own.callbacks());
     }
 
-    private CompletionStage<byte[]> answer(RequestQuery query) {
+    private CompletableFuture<Fields> answer(RequestQuery query) {
         ClientContext caller =
                 new ClientContext(query.caller(), own.codec(), own.gate(), own.callbacks());
         Permissions by = caller.permissions();
@@ -65,7 +65,7 @@ final class QueryAnswers implements RequestHandler {
         };
     }
 
-    private static CompletionStage<byte[]> now(Map<String, ?> answer) {
-        return CompletableFuture.completedFuture(RequestQuery.frame(answer));
+    private static CompletableFuture<Fields> now(Map<String, ?> answer) {
+        return CompletableFuture.completedFuture(new Fields(answer));
     }
 }

@@ -6,8 +6,7 @@ import io.mpreg.api.rpc.CommandProgress;
 import io.mpreg.api.rpc.RpcRequest;
 import io.mpreg.api.rpc.RpcResult;
 import io.mpreg.engine.cluster.Cluster;
-import io.mpreg.engine.cluster.spi.FrameType;
-import io.mpreg.engine.cluster.spi.Lane;
+import io.mpreg.engine.cluster.Questions;
 import io.mpreg.engine.cluster.spi.Member;
 import io.mpreg.engine.cluster.spi.Standing;
 import io.mpreg.engine.gate.ClientContext;
@@ -21,14 +20,12 @@ import io.mpreg.wire.Fields;
 import io.mpreg.wire.rpc.ProgressForm;
 import io.mpreg.wire.rpc.ResultForm;
 import io.mpreg.wire.text.LogText;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.function.Consumer;
 
@@ -40,7 +37,7 @@ import java.util.function.Consumer;
  * <p><b>Threads.</b> Thread-safe. Methods without a future block.
  */
 public final class RemoteRequests {
-    private static final Duration PATIENCE = Duration.ofSeconds(3);
+
     private static final long RETRY_AFTER_MS = 1_000;
 
     private static final Set<ErrorCode> SILENCE =
@@ -49,6 +46,7 @@ public final class RemoteRequests {
     private final RpcHost host;
     private final Cluster cluster;
 
+    private final Questions questions;
     private final KeptCalls durable;
     private final ReplicatedCalls replicated;
 
@@ -58,6 +56,7 @@ public final class RemoteRequests {
         this.replicated = replicated;
         this.host = host;
         this.cluster = cluster;
+        this.questions = cluster.questions();
         this.durable = durable;
     }
 
@@ -141,15 +140,9 @@ public final class RemoteRequests {
 
     /** Returns the running commands of the nodes that answer. */
     public List<CommandProgress> active(ClientContext by) {
-        List<CompletableFuture<Fields>> answers =
-                others(cluster.members()).stream()
-                        .map(
-                                member ->
-                                        ask(member, new RequestQuery(Kind.ACTIVE, "", by), PATIENCE)
-                                                .exceptionally(RemoteRequests::emptyIfSilent))
-                        .toList();
-        return answers.stream()
-                .flatMap(answer -> await(answer).objects("commands").stream())
+        return await(questions.askOthers(RequestQuery.OWN, new RequestQuery(Kind.ACTIVE, "", by)))
+                .stream()
+                .flatMap(answer -> answer.objects("commands").stream())
                 .map(ProgressForm::progress)
                 .toList();
     }
@@ -188,7 +181,9 @@ public final class RemoteRequests {
     }
 
     private CompletableFuture<RpcResult> awaitAt(Member holder, CallDraft draft, ClientContext by) {
-        return ask(holder, new RequestQuery(Kind.AWAIT, draft.id(), by), draft.timeout())
+        RequestQuery query = new RequestQuery(Kind.AWAIT, draft.id(), by);
+        return questions
+                .ask(holder, RequestQuery.OWN.within(draft.timeout()), query)
                 .thenApply(new ResultForm(by.codec())::result)
                 .exceptionally(
                         failure -> {
@@ -233,7 +228,8 @@ public final class RemoteRequests {
         List<CompletableFuture<Void>> asked = new ArrayList<>();
         for (Member member : members) {
             asked.add(
-                    ask(member, query, PATIENCE)
+                    questions
+                            .ask(member, RequestQuery.OWN, query)
                             .exceptionally(
                                     failure -> {
                                         silent.accept(member.node());
@@ -270,17 +266,8 @@ public final class RemoteRequests {
         return members.stream().filter(member -> !member.equals(cluster.self())).toList();
     }
 
-    private CompletableFuture<Fields> ask(Member member, RequestQuery query, Duration time) {
-        return cluster.ask(member, Lane.CALLS, FrameType.CALL_QUERY, query.write(), time)
-                .thenApply(RequestQuery::object);
-    }
-
     /** Waits for a future that depends on other nodes. */
     public <T> T await(CompletableFuture<T> future) {
-        try {
-            return cluster.await(future);
-        } catch (CompletionException e) {
-            throw OpenRequest.failure(e);
-        }
+        return questions.await(future);
     }
 }

@@ -4,10 +4,11 @@ import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.rpc.RpcResult;
 import io.mpreg.engine.cluster.Cluster;
+import io.mpreg.engine.cluster.spi.BodyCodec;
 import io.mpreg.engine.cluster.spi.FrameType;
 import io.mpreg.engine.cluster.spi.Lane;
 import io.mpreg.engine.cluster.spi.Member;
-import io.mpreg.engine.cluster.spi.RequestHandler;
+import io.mpreg.engine.cluster.spi.MemberQuestion;
 import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.memory.MemoryAccount;
 import io.mpreg.engine.queue.QueueLeaders;
@@ -20,15 +21,12 @@ import io.mpreg.engine.rpc.run.OpenRequests;
 import io.mpreg.engine.rpc.spi.RpcHost;
 import io.mpreg.engine.time.Timers;
 import io.mpreg.wire.Fields;
-import io.mpreg.wire.bin.BinaryReader;
-import io.mpreg.wire.bin.BinaryWriter;
+import io.mpreg.wire.form.Nothing;
 import io.mpreg.wire.rpc.ResultForm;
 import java.time.Duration;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 
@@ -42,6 +40,20 @@ final class ReplicatedCalls implements CallStore {
     private static final Duration PATIENCE = Duration.ofSeconds(15);
     private static final Duration PAUSE = Duration.ofMillis(100);
 
+    /** A request in its stored format, and the number of replicas for its queues. */
+    @SuppressWarnings("ArrayRecordComponent") // It is neither copied nor compared.
+    private record Submission(int replicas, byte[] call) {}
+
+    private static final MemberQuestion<Submission, Nothing> STORE =
+            MemberQuestion.of(
+                            FrameType.REPLICATED_CALL_STORE,
+                            BodyCodec.<Submission>binary(
+                                    (one, out) -> out.octet(one.replicas).sized(one.call),
+                                    in -> new Submission(in.octet(), in.sized())),
+                            BodyCodec.NOTHING)
+                    .in(Lane.CALLS)
+                    .within(PATIENCE);
+
     private final Cluster cluster;
     private final QueueLeaders leaders;
     private final KeptCalls kept;
@@ -49,8 +61,8 @@ final class ReplicatedCalls implements CallStore {
     private final int replicas;
     private final Executor storing;
     private final CallKeeper keeper;
-    private final Map<FrameType, RequestHandler> handlers;
-    private final Set<Question> open = ConcurrentHashMap.newKeySet();
+
+    private final Set<Asking<?, ?>> open = ConcurrentHashMap.newKeySet();
     private volatile boolean closed;
 
     ReplicatedCalls(Cluster cluster, QueueLeaders leaders, KeptCalls kept, ClientContext own) {
@@ -62,23 +74,21 @@ final class ReplicatedCalls implements CallStore {
         // Serial, to keep the order of submissions; their senders' memory bounds it.
         storing = cluster.workers().loop();
         keeper = new CallKeeper(cluster, leaders, kept.services());
-        handlers =
-                Map.of(
-                        FrameType.REPLICATED_CALL_STORE,
-                        (from, body) -> store(body),
-                        FrameType.REPLICATED_CALL_QUERY,
+        cluster.questions().answerLater(STORE, (from, submission) -> store(submission));
+        cluster.questions()
+                .answerLater(
+                        RequestQuery.REPLICATED,
                         new QueryAnswers(kept.services().requests(), () -> keeper.calls(1), own));
-        handlers.forEach(cluster::onRequest);
         if (replicas > 1) {
             kept.storeIn(this, keeper::millis);
         }
     }
 
-    private CompletableFuture<byte[]> store(byte[] body) {
-        return CompletableFuture.completedFuture(BinaryReader.record(body, 0, body.length))
+    private CompletableFuture<Nothing> store(Submission submission) {
+        return CompletableFuture.completedFuture(submission)
                 .thenComposeAsync(
-                        in -> keeper.calls(in.octet()).submit(kept.draft(in.sized())), storing)
-                .thenApply(id -> RequestQuery.frame(Map.of()));
+                        one -> keeper.calls(one.replicas).submit(kept.draft(one.call)), storing)
+                .thenApply(id -> Nothing.VALUE);
     }
 
     @Override
@@ -89,10 +99,7 @@ final class ReplicatedCalls implements CallStore {
         if (!memory.reserve(call.length)) {
             throw host.memory().refusal("request '" + id + "'");
         }
-        return ask(
-                        FrameType.REPLICATED_CALL_STORE,
-                        new BinaryWriter().begin(0).octet(replicas).sized(call).end().toBytes(),
-                        PATIENCE)
+        return ask(STORE, new Submission(replicas, call))
                 .whenComplete((stored, failure) -> memory.release(call.length))
                 .thenApply(stored -> id);
     }
@@ -105,10 +112,8 @@ final class ReplicatedCalls implements CallStore {
 
     private CompletableFuture<RpcResult> result(
             String id, ClientContext caller, Duration timeout, Duration patience) {
-        return ask(
-                        FrameType.REPLICATED_CALL_QUERY,
-                        new RequestQuery(RequestQuery.Kind.AWAIT, id, caller).write(),
-                        patience)
+        RequestQuery query = new RequestQuery(RequestQuery.Kind.AWAIT, id, caller);
+        return ask(RequestQuery.REPLICATED.within(patience), query)
                 .handle(
                         (answer, failure) -> {
                             if (failure == null) {
@@ -123,22 +128,22 @@ final class ReplicatedCalls implements CallStore {
     /** Yields the keeper's answer; an empty one if the cluster has no replicated requests. */
     CompletableFuture<Fields> query(RequestQuery query) {
         return leaders.isReplicated(CallQueues.REPLICATED)
-                ? ask(FrameType.REPLICATED_CALL_QUERY, query.write(), PATIENCE)
+                ? ask(RequestQuery.REPLICATED.within(PATIENCE), query)
                 : CompletableFuture.completedFuture(new Fields(Map.of()));
     }
 
-    private CompletableFuture<Fields> ask(FrameType type, byte[] body, Duration patience) {
-        Question question = new Question(type, body, patience);
-        open.add(question);
-        Timers.Timer timer = host.platform().timers().schedule(patience, question::giveUp);
+    private <Q, A> CompletableFuture<A> ask(MemberQuestion<Q, A> question, Q request) {
+        Asking<Q, A> asking = new Asking<>(question, request);
+        open.add(asking);
+        Timers.Timer timer = host.platform().timers().schedule(question.timeout(), asking::giveUp);
         var unused =
-                question.answer.whenComplete(
+                asking.answer.whenComplete(
                         (answer, failure) -> {
                             timer.cancel();
-                            open.remove(question);
+                            open.remove(asking);
                         });
-        question.run();
-        return question.answer;
+        asking.run();
+        return asking.answer;
     }
 
     private static boolean isPassing(Throwable failure) {
@@ -147,17 +152,15 @@ final class ReplicatedCalls implements CallStore {
     }
 
     /** A question that is repeated until a keeper answers it. */
-    private final class Question implements Runnable {
-        final CompletableFuture<Fields> answer = new CompletableFuture<>();
-        private final FrameType type;
-        private final byte[] body;
-        private final Duration patience;
+    private final class Asking<Q, A> implements Runnable {
+        final CompletableFuture<A> answer = new CompletableFuture<>();
+        private final MemberQuestion<Q, A> question;
+        private final Q request;
         private volatile String obstacle = "the leader does not answer";
 
-        Question(FrameType type, byte[] body, Duration patience) {
-            this.type = type;
-            this.body = body;
-            this.patience = patience;
+        Asking(MemberQuestion<Q, A> question, Q request) {
+            this.question = question;
+            this.request = request;
         }
 
         @Override
@@ -170,12 +173,9 @@ final class ReplicatedCalls implements CallStore {
             }
             // The first member creates the queues.
             Member to = leaders.leader(CallQueues.REPLICATED).orElse(cluster.members().get(0));
-            CompletionStage<byte[]> reply =
-                    to.equals(cluster.self())
-                            ? Objects.requireNonNull(handlers.get(type)).answer(to, body)
-                            : cluster.ask(to, Lane.CALLS, type, body, patience);
             var unused =
-                    reply.thenApply(RequestQuery::object)
+                    cluster.questions()
+                            .ask(to, question, request)
                             .thenApply(answer::complete)
                             .exceptionally(this::failed);
         }
@@ -204,6 +204,6 @@ final class ReplicatedCalls implements CallStore {
     void close() {
         closed = true;
         keeper.close();
-        open.forEach(question -> question.answer.completeExceptionally(OpenRequests.stopping()));
+        open.forEach(asking -> asking.answer.completeExceptionally(OpenRequests.stopping()));
     }
 }

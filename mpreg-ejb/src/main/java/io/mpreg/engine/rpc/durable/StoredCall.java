@@ -54,7 +54,7 @@ record StoredCall(
                                         .delivery(Guarantee.FIRE_AND_FORGET));
         object.put("digest", digest(Json.write(object.get("commands"))));
         object.put("since", now);
-        object.put("caller", CallerForm.of(by.caller()));
+        object.put("caller", Caller.FORM.json(by.caller()));
         publication.ifPresent(to -> object.put("publish", object(to)));
         return read(Payload.json(Json.write(object)));
     }
@@ -81,7 +81,7 @@ record StoredCall(
         }
         return new StoredCall(
                 RequestForm.request(object),
-                CallerForm.caller(object.object("caller")),
+                Caller.FORM.read(object, "caller"),
                 object.whole("since"),
                 object.text("digest"),
                 object.has("publish")
@@ -118,7 +118,7 @@ record StoredCall(
         object.put("topic", publication.topic());
         object.put("guarantee", publication.guarantee().name());
         object.put("messageId", publication.messageId().toString());
-        object.put("caller", CallerForm.of(publication.by()));
+        object.put("caller", Caller.FORM.json(publication.by()));
         object.put("headers", publication.headers().values());
         return object;
     }
@@ -128,7 +128,7 @@ record StoredCall(
                 object.text("topic"),
                 object.choice("guarantee", Guarantee.class, Guarantee.AT_LEAST_ONCE),
                 object.ulid("messageId"),
-                CallerForm.caller(object.object("caller")),
+                Caller.FORM.read(object, "caller"),
                 object.headers());
     }
 

@@ -1,84 +1,91 @@
 package io.mpreg.engine.session.admin;
 
-import io.mpreg.api.ErrorCode;
-import io.mpreg.api.MpregException;
-import io.mpreg.api.MpregRequestException;
 import io.mpreg.engine.cluster.Cluster;
+import io.mpreg.engine.cluster.Questions;
+import io.mpreg.engine.cluster.spi.BodyCodec;
 import io.mpreg.engine.cluster.spi.FrameType;
-import io.mpreg.engine.cluster.spi.Lane;
-import io.mpreg.engine.cluster.spi.Member;
+import io.mpreg.engine.cluster.spi.MemberAnswers;
+import io.mpreg.engine.cluster.spi.MemberQuestion;
 import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.session.core.PendingReply;
 import io.mpreg.engine.session.core.SessionCore;
 import io.mpreg.engine.session.core.SessionHost;
 import io.mpreg.engine.session.core.WireValues;
 import io.mpreg.wire.Fields;
-import io.mpreg.wire.bin.BinaryReader;
-import io.mpreg.wire.bin.BinaryWriter;
-import io.mpreg.wire.json.Json;
+import io.mpreg.wire.form.FieldTypes;
 import io.mpreg.wire.ws.CloseCode;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
-import java.util.function.Function;
+import java.util.Optional;
+import java.util.concurrent.Executor;
 
 /**
- * Lists and ends the sessions of all nodes. The operator's node authorizes the request. Queries and
- * answers between nodes are JSON objects.
+ * Lists and ends the sessions of all nodes. The operator's node authorizes the request.
  *
  * <p><b>Threads.</b> Stateless. It runs on workers, because closing a channel may block.
  */
 public final class SessionDirectory {
-    private static final Duration TIMEOUT = Duration.ofSeconds(5);
+
     private static final int DEFAULT_LIMIT = 1000;
 
-    /** The answers of nodes, and the ids of those that gave none. */
-    private record Answers(List<Fields> given, List<String> unanswered) {
-        long total() {
-            return given.stream().mapToLong(answer -> answer.whole("total")).sum();
+    /** The sessions with an id, those of a user, or all. */
+    private record Selection(Optional<String> session, Optional<String> user) {
+        /* Registries such as LDAP accept any case of a name, which must not evade a revocation. */
+        boolean matches(SessionCore one) {
+            return session.map(one.id()::equals).orElse(true)
+                    && user.map(
+                                    name ->
+                                            Caller.folded(name)
+                                                    .equals(
+                                                            Caller.folded(
+                                                                    one.caller().principal())))
+                            .orElse(true);
         }
     }
+
+    private record Listing(Selection of, int limit) {}
+
+    private record Listed(int total, List<Map<String, Object>> sessions) {}
+
+    /** The order to end sessions. That of the operator, {@code by}, stays open for the reply. */
+    private record Ending(Selection of, String reason, String by) {}
+
+    private static final MemberQuestion<Listing, Listed> LIST =
+            MemberQuestion.of(FrameType.SESSION_LIST, Listing.class, Listed.class);
+
+    /** It yields the number of sessions, and has time for closing their channels. */
+    private static final MemberQuestion<Ending, Integer> END =
+            MemberQuestion.of(
+                            FrameType.SESSION_END,
+                            BodyCodec.of(Ending.class),
+                            BodyCodec.of(FieldTypes.INTEGER))
+                    .within(Duration.ofSeconds(5));
 
     private SessionDirectory() {}
 
     /** Answers the queries of other nodes from now on. */
     public static void serve(SessionHost host, Cluster cluster) {
-        serve(host, cluster, FrameType.SESSION_LIST, query -> listHere(host, query));
-        serve(host, cluster, FrameType.SESSION_END, query -> endHere(host, query));
-    }
-
-    private static void serve(
-            SessionHost host, Cluster cluster, FrameType type, Function<Fields, Fields> handler) {
-        cluster.onRequest(
-                type,
-                (from, query) ->
-                        CompletableFuture.supplyAsync(
-                                () -> write(handler.apply(read(query))),
-                                host.platform().workers()));
+        Executor workers = host.platform().workers();
+        cluster.questions().answer(LIST, workers, listing -> listHere(host, listing));
+        cluster.questions().answer(END, workers, ending -> endHere(host, ending));
     }
 
     static void list(SessionCore session, Fields fields, PendingReply reply) {
-        long limit = fields.integer("limit", DEFAULT_LIMIT, 1);
-        Fields query =
-                new Fields(
-                        fields.has("user")
-                                ? Map.of("limit", limit, "user", fields.text("user", ""))
-                                : Map.of("limit", limit));
-        Answers answers =
-                withOthers(listHere(session.host(), query), session, FrameType.SESSION_LIST, query);
+        int limit = fields.integer("limit", DEFAULT_LIMIT, 1);
+        Listing listing =
+                new Listing(new Selection(Optional.empty(), fields.optionalText("user")), limit);
+        MemberAnswers<Listed> answers =
+                withOthers(listHere(session.host(), listing), session, LIST, listing);
         List<?> oldest =
-                answers.given().stream()
-                        .flatMap(answer -> answer.objects("sessions").stream())
-                        .sorted(Comparator.comparing(one -> one.text("session")))
+                answers.stream()
+                        .flatMap(answer -> answer.sessions.stream())
+                        .sorted(Comparator.comparing(one -> String.valueOf(one.get("session"))))
                         .limit(limit)
-                        .map(Fields::fields)
                         .toList();
-        reply.ok("sessions", oldest, "total", answers.total(), "unanswered", answers.unanswered());
+        long total = answers.stream().mapToLong(Listed::total).sum();
+        reply.ok("sessions", oldest, "total", total, "unanswered", answers.silent());
     }
 
     static void end(SessionCore session, Fields fields, PendingReply reply) {
@@ -93,78 +100,49 @@ public final class SessionDirectory {
             throw fields.invalid("session", "specify either a session or a user");
         }
         boolean single = user.isEmpty();
-        Fields query =
-                new Fields(
-                        Map.of(
-                                single ? "session" : "user",
-                                single ? id : user,
-                                "reason",
-                                reason,
-                                "by",
-                                session.id()));
-        Fields here = endHere(session.host(), query);
-        Answers answers =
-                single && here.whole("total") > 0
-                        ? new Answers(List.of(here), List.of())
-                        : withOthers(here, session, FrameType.SESSION_END, query);
-        if (single && answers.total() == 0) {
-            throw answers.unanswered().isEmpty()
-                    ? MpregRequestException.notFound("session", id)
-                    : MpregException.of(
-                            ErrorCode.UNAVAILABLE,
-                            "the session may be on one of the nodes "
-                                    + answers.unanswered()
-                                    + ", which did not answer; try again");
+        Selection selection =
+                new Selection(
+                        Optional.of(id).filter(any -> single),
+                        Optional.of(user).filter(any -> !single));
+        Ending ending = new Ending(selection, reason, session.id());
+        int here = endHere(session.host(), ending);
+        MemberAnswers<Integer> answers =
+                single && here > 0
+                        ? new MemberAnswers<>(Map.of(session.host().node().node(), here), List.of())
+                        : withOthers(here, session, END, ending);
+        long ended = answers.stream().mapToLong(Integer::longValue).sum();
+        if (single && ended == 0) {
+            throw answers.notFound("session", id);
         }
-        reply.ok("ended", answers.total(), "unanswered", answers.unanswered());
-        if (matches(query, session)) {
+        reply.ok("ended", ended, "unanswered", answers.silent());
+        if (selection.matches(session)) {
             session.close(CloseCode.POLICY, reason);
         }
     }
 
-    private static Fields listHere(SessionHost host, Fields query) {
-        List<SessionCore> found = select(host, query);
-        return new Fields(
-                Map.of(
-                        "total",
-                        (long) found.size(),
-                        "sessions",
-                        found.stream()
-                                .limit(query.whole("limit"))
-                                .map(SessionDirectory::describe)
-                                .toList()));
+    private static Listed listHere(SessionHost host, Listing listing) {
+        List<SessionCore> found = select(host, listing.of);
+        return new Listed(
+                found.size(),
+                found.stream().limit(listing.limit).map(SessionDirectory::describe).toList());
     }
 
-    /* The operator's own session stays open for the reply. */
-    private static Fields endHere(SessionHost host, Fields query) {
-        query.optionalText("user").ifPresent(host::userEnded);
-        List<SessionCore> found = select(host, query);
+    private static int endHere(SessionHost host, Ending ending) {
+        ending.of.user.ifPresent(host::userEnded);
+        List<SessionCore> found = select(host, ending.of);
         for (SessionCore session : found) {
-            if (!session.id().equals(query.text("by"))) {
-                session.close(CloseCode.POLICY, query.text("reason"));
+            if (!session.id().equals(ending.by)) {
+                session.close(CloseCode.POLICY, ending.reason);
             }
         }
-        return new Fields(Map.of("total", (long) found.size()));
+        return found.size();
     }
 
-    private static List<SessionCore> select(SessionHost host, Fields query) {
+    private static List<SessionCore> select(SessionHost host, Selection selection) {
         return host.sessions().stream()
-                .filter(session -> matches(query, session))
+                .filter(selection::matches)
                 .sorted(Comparator.comparing(SessionCore::id))
                 .toList();
-    }
-
-    /* Registries such as LDAP accept any case of a name, which must not evade a revocation. */
-    private static boolean matches(Fields query, SessionCore session) {
-        return query.optionalText("session").map(session.id()::equals).orElse(true)
-                && query.optionalText("user")
-                        .map(
-                                user ->
-                                        Caller.folded(user)
-                                                .equals(
-                                                        Caller.folded(
-                                                                session.caller().principal())))
-                        .orElse(true);
     }
 
     public static Map<String, Object> describe(SessionCore session) {
@@ -187,39 +165,10 @@ public final class SessionDirectory {
     }
 
     /** Asks the other nodes, and waits for their answers. */
-    private static Answers withOthers(
-            Fields here, SessionCore session, FrameType type, Fields query) {
-        Answers answers = new Answers(new ArrayList<>(List.of(here)), new ArrayList<>());
-        Cluster cluster = session.client().cluster().orElse(null);
-        if (cluster == null) {
-            return answers;
-        }
-        Map<String, CompletableFuture<byte[]>> asked = new TreeMap<>();
-        for (Member member : cluster.members()) {
-            if (!member.equals(cluster.self())) {
-                asked.put(
-                        member.node(), cluster.ask(member, Lane.BULK, type, write(query), TIMEOUT));
-            }
-        }
-        asked.forEach(
-                (node, answer) -> {
-                    try {
-                        answers.given().add(read(cluster.await(answer)));
-                    } catch (CompletionException noAnswer) {
-                        answers.unanswered().add(node);
-                    }
-                });
-        return answers;
-    }
-
-    private static byte[] write(Fields object) {
-        byte[] json = Json.write(object.fields());
-        return new BinaryWriter().begin(0).sized(json).end().toBytes();
-    }
-
-    private static Fields read(byte[] frame) {
-        BinaryReader in = new BinaryReader(frame, 0, frame.length, null);
-        in.next();
-        return Fields.of(Json.parse(in.sized()));
+    private static <Q, A> MemberAnswers<A> withOthers(
+            A own, SessionCore session, MemberQuestion<Q, A> question, Q request) {
+        String self = session.host().node().node();
+        Questions questions = Questions.of(session.client().cluster(), self);
+        return questions.await(questions.askOthers(question, request)).with(self, own);
     }
 }

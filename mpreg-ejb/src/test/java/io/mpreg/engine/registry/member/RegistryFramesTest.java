@@ -2,11 +2,13 @@ package io.mpreg.engine.registry.member;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.mpreg.engine.cluster.spi.BodyCodec;
 import io.mpreg.engine.registry.spi.Definition;
 import io.mpreg.engine.registry.state.DefinitionKey;
 import io.mpreg.engine.registry.state.Delta;
 import io.mpreg.engine.registry.state.Lineage;
 import io.mpreg.engine.registry.state.Proposal;
+import io.mpreg.engine.registry.state.RegistryQuestions;
 import io.mpreg.engine.registry.state.Renewal;
 import io.mpreg.wire.bin.BinaryReader;
 import io.mpreg.wire.bin.BinaryWriter;
@@ -35,13 +37,17 @@ class RegistryFramesTest {
                 .isEqualTo(value);
     }
 
+    private static <T> void assertJson(String json, T value, BodyCodec<T> codec) {
+        byte[] frame = BinaryWriter.record(out -> out.text(json.replace('\'', '"')));
+        assertFrame(HexFormat.of().formatHex(frame), value, codec::write, codec::read);
+    }
+
     @Test
     void aRenewal() {
-        assertFrame(
-                "010087808000" + "010203a01f0100",
+        assertJson(
+                "{'run':1,'index':2,'stored':3,'leaseMs':4000,'patient':true,'stopping':false}",
                 new Renewal(1, 2, 3, 4_000, true, false),
-                Renewal::toBytes,
-                Renewal::of);
+                RegistryQuestions.RENEW.request());
     }
 
     @Test
@@ -73,11 +79,10 @@ class RegistryFramesTest {
 
     @Test
     void theOutcomeOfAProposal() {
-        assertFrame(
-                "01008a808000" + "0b010571756575650171",
+        assertJson(
+                "{'index':11,'refused':[{'kind':'queue','key':'q'}]}",
                 new Proposal.Outcome(11, List.of(KEY)),
-                Proposal.Outcome::toBytes,
-                Proposal.Outcome::of);
+                RegistryQuestions.PROPOSE.answer());
     }
 
     @Test

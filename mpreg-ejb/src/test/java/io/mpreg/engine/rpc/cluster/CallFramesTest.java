@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.mpreg.api.Payload;
 import io.mpreg.api.Priority;
+import io.mpreg.engine.cluster.spi.BodyCodec;
 import io.mpreg.engine.cluster.spi.FrameType;
 import io.mpreg.engine.rpc.provider.AttemptEnd;
 import io.mpreg.engine.rpc.provider.Invocation;
@@ -109,7 +110,8 @@ class CallFramesTest {
                         "{'kind':'STORED','id':'r','caller':{'application':'a','principal':'u',"
                                 + "'roles':['o'],'origin':'REMOTE'},'digest':'d'}");
         byte[] frame = bytes("%02x".formatted(query.length) + HexFormat.of().formatHex(query));
-        assertThat(RequestQuery.read(frame).write()).isEqualTo(frame);
+        BodyCodec<RequestQuery> codec = RequestQuery.OWN.request();
+        assertThat(codec.write(codec.read(frame))).isEqualTo(frame);
     }
 
     private static byte[] json(String text) {

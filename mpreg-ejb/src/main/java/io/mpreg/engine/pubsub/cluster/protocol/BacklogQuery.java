@@ -1,8 +1,6 @@
 package io.mpreg.engine.pubsub.cluster.protocol;
 
-import io.mpreg.api.Headers;
 import io.mpreg.engine.pubsub.spi.PatternSet;
-import io.mpreg.wire.bin.BinaryReader;
 import java.util.Map;
 
 /**
@@ -30,28 +28,5 @@ public record BacklogQuery(
     public static BacklogQuery first(
             PatternSet patterns, Map<String, String> filter, long extent, long replay) {
         return new BacklogQuery(patterns, filter, extent, Long.MAX_VALUE, Long.MAX_VALUE, replay);
-    }
-
-    public byte[] toBytes() {
-        return TopicFrames.body(
-                out -> {
-                    TopicFrames.writePatterns(out, patterns.patterns());
-                    out.headers(new Headers(filter))
-                            .number(extent)
-                            .number(below)
-                            .number(end)
-                            .number(replay);
-                });
-    }
-
-    public static BacklogQuery of(byte[] body) {
-        BinaryReader in = BinaryReader.record(body);
-        return new BacklogQuery(
-                new PatternSet(TopicFrames.readPatterns(in)),
-                in.headers().values(),
-                in.number(),
-                in.number(),
-                in.number(),
-                in.number());
     }
 }

@@ -3,7 +3,6 @@ package io.mpreg.engine.pubsub.cluster.protocol;
 import io.mpreg.engine.topic.TopicPattern;
 import io.mpreg.wire.bin.BinaryReader;
 import io.mpreg.wire.bin.BinaryWriter;
-import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.function.Consumer;
@@ -14,9 +13,6 @@ import java.util.function.Consumer;
  * list of several records has an end mark.
  */
 public final class TopicFrames {
-
-    /** The time that a node has to answer a question. */
-    public static final Duration ANSWER_TIME = Duration.ofSeconds(5);
 
     /** The type of the record that ends a list. */
     static final int END = 0;

@@ -11,6 +11,7 @@ import io.mpreg.api.Payload;
 import io.mpreg.api.Priority;
 import io.mpreg.api.Ulid;
 import io.mpreg.api.topic.GroupChoice;
+import io.mpreg.engine.cluster.spi.BodyCodec;
 import io.mpreg.engine.cluster.spi.FrameType;
 import io.mpreg.engine.pubsub.deliver.StorageReport;
 import io.mpreg.engine.pubsub.spi.PatternSet;
@@ -20,6 +21,7 @@ import io.mpreg.engine.route.UnifiedMessage;
 import io.mpreg.engine.topic.TopicName;
 import io.mpreg.engine.topic.TopicPattern;
 import io.mpreg.wire.bin.BinaryReader;
+import io.mpreg.wire.bin.BinaryWriter;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
@@ -107,11 +109,10 @@ class TopicFramesTest {
 
     @Test
     void requestsAndCatalogValuesHaveFixedBytes() {
-        check(
-                "01018e8080000103712e2301016b017601020304",
+        checkJson(
+                "{'patterns':['q.#'],'filter':{'k':'v'},'extent':1,'below':2,'end':3,'replay':4}",
                 new BacklogQuery(PATTERNS, Map.of("k", "v"), 1, 2, 3, 4),
-                BacklogQuery::toBytes,
-                BacklogQuery::of);
+                TopicQuestions.BACKLOG.request());
         check(
                 "01018780800001010161010162",
                 new WaitList(true, List.of(TopicPattern.of("a")), List.of(TopicPattern.of("b"))),
@@ -124,16 +125,14 @@ class TopicFramesTest {
                         2),
                 GroupShare.Counted::toBytes,
                 GroupShare.Counted::of);
-        check(
-                "01018f80800001710551554555450651554f52554d",
+        checkJson(
+                "{'topic':'q','kind':'QUEUE','guarantee':'QUORUM'}",
                 new ExplainQuery(TopicName.of("q"), MessageKind.QUEUE, Guarantee.QUORUM),
-                ExplainQuery::toBytes,
-                ExplainQuery::of);
-        check(
-                "01028a808000035250430169017001740000",
+                TopicQuestions.EXPLAIN.request());
+        checkJson(
+                "{'body':[{'receives':false,'system':'RPC','id':'i','pattern':'p','text':'t'}]}",
                 List.of(new ExplainQuery.Line(false, MpregSystem.RPC, "i", "p", "t")),
-                ExplainQuery::answer,
-                ExplainQuery::lines);
+                TopicQuestions.EXPLAIN.answer());
     }
 
     @Test
@@ -162,6 +161,14 @@ class TopicFramesTest {
                                 BinaryReader.record(TopicFrames.body(out -> out.text("LATER"))),
                                 Priority.NORMAL))
                 .isEqualTo(Priority.NORMAL);
+    }
+
+    private static <T> void checkJson(String json, T value, BodyCodec<T> codec) {
+        check(
+                HEX.formatHex(BinaryWriter.record(out -> out.text(json.replace('\'', '"')))),
+                value,
+                codec::write,
+                codec::read);
     }
 
     private static <T> void check(
