@@ -7,11 +7,10 @@ import io.mpreg.api.MpregSystem;
 import io.mpreg.api.Payload;
 import io.mpreg.engine.admin.inquiry.AuditLog;
 import io.mpreg.engine.admin.inquiry.EntityTag;
-import io.mpreg.engine.admin.inquiry.Handlers;
 import io.mpreg.engine.admin.inquiry.Inquiry;
 import io.mpreg.engine.admin.inquiry.MetricHistory;
 import io.mpreg.engine.admin.inquiry.Row;
-import io.mpreg.engine.admin.resource.Resources;
+import io.mpreg.engine.admin.resource.Routes;
 import io.mpreg.engine.admin.spi.EffectiveSetting;
 import io.mpreg.engine.admin.spi.RestRequest;
 import io.mpreg.engine.admin.spi.RestResponse;
@@ -22,6 +21,7 @@ import io.mpreg.engine.metric.PrometheusText;
 import io.mpreg.engine.node.LocalNode;
 import io.mpreg.engine.system.NodeSettings;
 import io.mpreg.engine.time.Platform;
+import io.mpreg.wire.Fields;
 import io.mpreg.wire.json.Json;
 import io.mpreg.wire.text.LogText;
 import java.lang.System.Logger;
@@ -58,7 +58,7 @@ public final class Administration implements AutoCloseable {
     private final boolean secured;
     private final OpenApi api = new OpenApi();
     private final RequestReader reader;
-    private final Handlers handlers;
+    private final Routes routes;
     private final MetricHistory history;
     private final Semaphore slots = new Semaphore(MAX_REQUESTS);
     private final LongAdder refused = new LongAdder();
@@ -76,9 +76,14 @@ public final class Administration implements AutoCloseable {
         secured = settings.gate().access().secured();
         reader = new RequestReader(api, settings.session().maxFrame());
         history = new MetricHistory(node.metrics(), platform.clock());
-        handlers = new Handlers(node).add("getOpenApi", in -> api.document());
-        Resources.register(handlers, history, platform, settings.data(), configuration);
-        handlers.serve(platform.workers());
+        routes =
+                new Routes(
+                        node,
+                        history,
+                        platform,
+                        settings.data(),
+                        configuration,
+                        Row.of(api.document().fields()));
         node.monitor().gauge("rest.refused", refused::sum);
         sampleLater();
     }
@@ -114,13 +119,13 @@ public final class Administration implements AutoCloseable {
                 () -> {
                     checkLogin(caller);
                     OpenApi.Match match = api.match(request.method(), request.path());
-                    Inquiry in = handlers.inquiry(caller, reader.read(match, request));
+                    Inquiry in = new Inquiry(node, caller, reader.read(match, request));
                     in.permissions().limits().charge(1);
                     return response(
                             request,
                             request.method().equals("GET")
-                                    ? handlers.run(match.id(), in)
-                                    : audited(match.id(), in));
+                                    ? routes.answer(match.route(), in)
+                                    : audited(match, in));
                 });
     }
 
@@ -131,10 +136,10 @@ public final class Administration implements AutoCloseable {
         }
     }
 
-    private Row audited(String operation, Inquiry in) {
+    private Row audited(OpenApi.Match match, Inquiry in) {
         String outcome = "failed";
         try {
-            Row result = handlers.run(operation, in);
+            Row result = routes.answer(match.route(), in);
             Row effect =
                     new Row()
                             .withFrom(
@@ -154,17 +159,18 @@ public final class Administration implements AutoCloseable {
             outcome = e.code().id() + " " + e.getMessage();
             throw e;
         } finally {
-            AuditLog.write(in.caller(), operation, in.given(), outcome);
+            AuditLog.write(in.caller(), match.id(), in.given().fields(), outcome);
         }
     }
 
-    private static RestResponse response(RestRequest request, Row result) {
-        Payload body = Payload.json(Json.write(result));
-        if (request.method().equals("POST") && result.text("state").equals("RUNNING")) {
+    private static RestResponse response(RestRequest request, Row row) {
+        Payload body = Payload.json(Json.write(row));
+        Fields result = Fields.of(row);
+        if (request.method().equals("POST") && result.text("state", "").equals("RUNNING")) {
             return new RestResponse(202, Map.of("Location", "/tasks/" + result.text("task")), body);
         }
         int status = result.flag("created") ? 201 : 200;
-        if (!result.containsKey("etag")) {
+        if (!result.has("etag")) {
             return new RestResponse(status, Map.of(), body);
         }
         String tag = EntityTag.of(result.text("etag"), body.bytes());

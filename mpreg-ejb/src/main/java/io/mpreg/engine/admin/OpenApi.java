@@ -4,8 +4,8 @@ import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.MpregRequestException;
 import io.mpreg.api.Payload;
-import io.mpreg.engine.admin.inquiry.Row;
 import io.mpreg.engine.admin.spi.RestResponse;
+import io.mpreg.wire.Fields;
 import io.mpreg.wire.json.Json;
 import io.mpreg.wire.text.LogText;
 import java.io.IOException;
@@ -13,6 +13,7 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
+import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -22,35 +23,40 @@ import java.util.Optional;
  * have. Immutable.
  */
 final class OpenApi {
-    /** An operation, and the values of the parameters in its path. */
-    record Match(Row operation, Row names) {
+    /**
+     * An operation, and the values of the parameters in its path.
+     *
+     * @param route its method and the template of its path
+     */
+    record Match(String route, Fields operation, Map<String, String> names) {
         String id() {
             return operation.text("operationId");
         }
     }
 
-    private final Row document = load();
+    private final Fields document = load();
+    private final Map<String, Fields> paths = document.object("paths").each(Fields::of);
 
-    private static Row load() {
+    private static Fields load() {
         try (InputStream text = OpenApi.class.getResourceAsStream("openapi.json")) {
-            return Row.of(Json.parse(text.readAllBytes()));
+            return Fields.of(Json.parse(text.readAllBytes()));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
     }
 
-    Row document() {
+    Fields document() {
         return document;
     }
 
     /** Follows the {@code $ref} of an object, if it has one. */
-    Row resolve(Row object) {
-        if (!object.containsKey("$ref")) {
+    Fields resolve(Fields object) {
+        if (!object.has("$ref")) {
             return object;
         }
-        Row found = document;
+        Fields found = document;
         for (String step : object.text("$ref").substring(2).split("/", -1)) {
-            found = found.row(step);
+            found = found.object(step);
         }
         return found;
     }
@@ -61,16 +67,19 @@ final class OpenApi {
         String[] segments =
                 (plain.isEmpty() || plain.equals("/openapi") ? "/openapi.json" : plain)
                         .split("/", -1);
-        for (Map.Entry<String, Object> entry : document.row("paths").entrySet()) {
-            Optional<Row> names = names(entry.getKey().split("/", -1), segments);
+        for (Map.Entry<String, Fields> entry : paths.entrySet()) {
+            Optional<Map<String, String>> names = names(entry.getKey().split("/", -1), segments);
             if (names.isPresent()) {
-                Row methods = Row.of(entry.getValue());
-                Row operation = methods.row(method.toLowerCase(Locale.ROOT));
-                if (operation.isEmpty()) {
+                Map<String, Fields> methods = entry.getValue().each(Fields::of);
+                Fields operation = methods.get(method.toLowerCase(Locale.ROOT));
+                if (operation == null) {
                     throw RestResponse.wrongMethod(
                             String.join(", ", methods.keySet()).toUpperCase(Locale.ROOT));
                 }
-                return new Match(operation, names.get());
+                return new Match(
+                        method.toUpperCase(Locale.ROOT) + " " + entry.getKey(),
+                        operation,
+                        names.get());
             }
         }
         throw MpregException.of(
@@ -80,14 +89,14 @@ final class OpenApi {
                         + "'; see openapi.json, and percent-encode names");
     }
 
-    private static Optional<Row> names(String[] template, String[] segments) {
+    private static Optional<Map<String, String>> names(String[] template, String[] segments) {
         if (template.length != segments.length) {
             return Optional.empty();
         }
-        Row names = new Row();
+        Map<String, String> names = new LinkedHashMap<>();
         for (int i = 0; i < template.length; i++) {
             if (template[i].startsWith("{") && !segments[i].isEmpty()) {
-                names.with(
+                names.put(
                         template[i].substring(1, template[i].length() - 1),
                         decode("path", segments[i].replace("+", "%2B")));
             } else if (!template[i].equals(segments[i])) {
@@ -114,7 +123,7 @@ final class OpenApi {
     }
 
     /** Returns the schema of a request body or a response; empty if there is none. */
-    Row schema(Row message) {
-        return resolve(message.row("content").row(Payload.JSON).row("schema"));
+    Fields schema(Fields message) {
+        return resolve(message.object("content").object(Payload.JSON).object("schema"));
     }
 }

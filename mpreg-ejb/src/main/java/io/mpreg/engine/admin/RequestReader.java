@@ -5,6 +5,7 @@ import io.mpreg.api.MpregException;
 import io.mpreg.api.MpregRequestException;
 import io.mpreg.engine.admin.inquiry.Row;
 import io.mpreg.engine.admin.spi.RestRequest;
+import io.mpreg.wire.Fields;
 import io.mpreg.wire.json.Json;
 import io.mpreg.wire.json.JsonException;
 import io.mpreg.wire.json.RawPaths;
@@ -46,25 +47,25 @@ final class RequestReader {
     Row read(OpenApi.Match match, RestRequest request) {
         Row fields = new Row();
         fields.putAll(match.names());
-        Map<String, Row> parameters = new TreeMap<>();
-        for (Row listed : match.operation().rows("parameters")) {
-            Row parameter = api.resolve(listed);
+        Map<String, Fields> parameters = new TreeMap<>();
+        for (Fields listed : match.operation().objects("parameters")) {
+            Fields parameter = api.resolve(listed);
             String name = parameter.text("name");
-            if (parameter.text("in").equals("query") || match.names().text(name).equals(IN_QUERY)) {
+            if (parameter.text("in").equals("query") || IN_QUERY.equals(match.names().get(name))) {
                 parameters.put(name, parameter);
             } else {
                 fields.with(name, request.conditions().get(name));
             }
         }
         fields.putAll(query(request.query(), parameters));
-        if (fields.containsKey("sort")) {
-            fields.with("sort", sort(match.operation(), fields.text("sort").strip()));
+        if (fields.get("sort") instanceof String sort) {
+            fields.with("sort", sort(match.operation(), sort.strip()));
         }
-        fields.putAll(body(request.body(), api.schema(match.operation().row("requestBody"))));
+        fields.putAll(body(request.body(), api.schema(match.operation().object("requestBody"))));
         return fields;
     }
 
-    private static Row query(String query, Map<String, Row> parameters) {
+    private static Row query(String query, Map<String, Fields> parameters) {
         Row fields = new Row();
         for (String pair : query.split("&", -1)) {
             if (pair.isEmpty()) {
@@ -72,14 +73,14 @@ final class RequestReader {
             }
             String[] parts = pair.split("=", 2);
             String name = OpenApi.decode("query", parts[0]);
-            Row parameter = parameters.get(name);
+            Fields parameter = parameters.get(name);
             if (parameter == null) {
                 throw unknown(name, parameters.keySet());
             }
             if (fields.containsKey(name)) {
                 throw MpregRequestException.field(name, "it is given twice");
             }
-            String type = parameter.row("schema").text("type");
+            String type = parameter.object("schema").text("type", "");
             if (parts.length == 1 && type.equals("boolean")) {
                 fields.with(name, true);
             } else if (parts.length == 2 && !parts[1].isEmpty()) {
@@ -117,16 +118,18 @@ final class RequestReader {
         return text;
     }
 
-    private String sort(Row operation, String given) {
-        Row page = api.schema(operation.row("responses").row("200"));
-        Row item = api.resolve(page.row("properties").row("items").row("items")).row("properties");
+    private String sort(Fields operation, String given) {
+        Fields page = api.schema(operation.object("responses").object("200"));
+        Map<String, Fields> item =
+                properties(api.resolve(page.object("properties").object("items").object("items")));
         List<String> sortable =
-                item.keySet().stream()
+                item.entrySet().stream()
                         .filter(
                                 field ->
-                                        item.row(field)
-                                                .text("type")
+                                        field.getValue()
+                                                .text("type", "")
                                                 .matches("string|integer|number|boolean"))
+                        .map(Map.Entry::getKey)
                         .toList();
         String sign = given.startsWith("-") ? "-" : "";
         String wanted = given.substring(sign.length());
@@ -149,7 +152,7 @@ final class RequestReader {
     }
 
     /* The media type is ignored, because curl sends that of a form unless it is told otherwise. */
-    private Row body(InputStream stream, Row schema) {
+    private Row body(InputStream stream, Fields schema) {
         try {
             byte[] bytes = stream.readNBytes(maxBody);
             if (stream.read() >= 0) {
@@ -177,45 +180,50 @@ final class RequestReader {
         return plain ? body : SavedText.decode(body).getBytes(StandardCharsets.UTF_8);
     }
 
-    private void checkObject(String place, Row object, Row schema) {
-        Row properties = schema.row("properties");
+    private void checkObject(String place, Row object, Fields schema) {
+        Map<String, Fields> properties = properties(schema);
         object.forEach(
                 (name, value) -> {
-                    Object described =
-                            properties.getOrDefault(name, schema.get("additionalProperties"));
-                    if (described == null) {
+                    if (!properties.containsKey(name) && !schema.has("additionalProperties")) {
                         throw unknown(place + name, properties.keySet());
                     }
-                    check(place + name, value, Row.of(described));
+                    check(
+                            place + name,
+                            value,
+                            properties.getOrDefault(name, schema.object("additionalProperties")));
                 });
-        for (Object name : schema.list("required")) {
-            if (!object.containsKey((String) name)) {
+        for (String name : schema.texts("required")) {
+            if (!object.containsKey(name)) {
                 throw MpregRequestException.field(place + name, "it is missing");
             }
         }
     }
 
-    private void check(String name, @Nullable Object value, Row described) {
-        Row resolved = api.resolve(described);
-        List<Row> choices =
-                resolved.containsKey("oneOf")
-                        ? resolved.rows("oneOf").stream().map(api::resolve).toList()
+    private void check(String name, @Nullable Object value, Fields described) {
+        Fields resolved = api.resolve(described);
+        List<Fields> choices =
+                resolved.has("oneOf")
+                        ? resolved.objects("oneOf").stream().map(api::resolve).toList()
                         : List.of(resolved);
-        Row schema =
+        Fields schema =
                 choices.stream()
-                        .filter(choice -> hasType(value, choice.text("type")))
+                        .filter(choice -> hasType(value, choice.text("type", "")))
                         .findFirst()
                         .orElseThrow(
                                 () ->
                                         MpregRequestException.field(
                                                 name,
                                                 "it must be of the type "
-                                                        + choices.get(0).text("type")));
+                                                        + choices.get(0).text("type", "")));
         if (value instanceof Map<?, ?>) {
             checkObject(name + ".", Row.of(value), schema);
         } else if (value instanceof List<?> items) {
-            items.forEach(item -> check(name + "[]", item, schema.row("items")));
+            items.forEach(item -> check(name + "[]", item, schema.object("items")));
         }
+    }
+
+    private static Map<String, Fields> properties(Fields schema) {
+        return schema.object("properties").each(Fields::of);
     }
 
     private static boolean hasType(@Nullable Object value, String type) {

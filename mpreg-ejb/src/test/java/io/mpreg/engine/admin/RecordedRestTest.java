@@ -2,7 +2,6 @@ package io.mpreg.engine.admin;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.mpreg.engine.admin.inquiry.Row;
 import io.mpreg.engine.node.SimulatedFederation;
 import io.mpreg.engine.system.NodeIdentity;
 import io.mpreg.engine.system.NodeSettings;
@@ -100,8 +99,10 @@ class RecordedRestTest extends RestFixture {
     void everyRouteHasARecordedSuccess() throws IOException {
         start();
         Set<String> missing = new HashSet<>();
-        for (Object path : API.document().row("paths").values()) {
-            Row.of(path).values().forEach(one -> missing.add(Row.of(one).text("operationId")));
+        for (Object path : RestObject.of(API.document()).row("paths").values()) {
+            RestObject.of(path)
+                    .values()
+                    .forEach(one -> missing.add(RestObject.of(one).text("operationId")));
         }
         for (String name : FILES) {
             List<String> lines = lines(name);
@@ -180,8 +181,8 @@ class RecordedRestTest extends RestFixture {
 
     /* Each request takes the same time, so that one more step within it moves no later time. */
     @Override
-    protected Row send(String line) {
-        Row answer = super.send(line);
+    protected RestObject send(String line) {
+        RestObject answer = super.send(line);
         pass(200 - nodes.network().time().millis() % 200);
         return answer;
     }
@@ -201,7 +202,7 @@ class RecordedRestTest extends RestFixture {
         List<String> response = new ArrayList<>();
         response.add(last.status() + " " + last.body().contentType());
         new TreeMap<>(last.headers()).forEach((name, value) -> response.add(name + ": " + value));
-        if (Arrays.equals(last.body().bytes(), Json.write(API.document()))) {
+        if (Arrays.equals(last.body().bytes(), Json.write(API.document().fields()))) {
             response.add("(the document)");
         } else if (!body.isEmpty()) {
             response.add(body);

@@ -2,7 +2,6 @@ package io.mpreg.engine.admin;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.mpreg.engine.admin.inquiry.Row;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -21,11 +20,11 @@ class RestClusterTest extends RestFixture {
                 .row("paths")
                 .forEach(
                         (path, methods) ->
-                                Row.of(methods)
+                                RestObject.of(methods)
                                         .keySet()
                                         .forEach(
                                                 method -> {
-                                                    Row answer =
+                                                    RestObject answer =
                                                             send(
                                                                     method.toUpperCase(Locale.ROOT)
                                                                             + " "
@@ -146,14 +145,14 @@ class RestClusterTest extends RestFixture {
         connect(
                 "b",
                 "'op':'cache.put','region':'r','key':'k','value':7,'tags':['t'],'dependsOn':['x']");
-        Row entry = get("/regions/r/entries/k?payload=true");
+        RestObject entry = get("/regions/r/entries/k?payload=true");
         assertThat(entry).containsEntry("node", "b").containsEntry("dependsOn", List.of("x"));
         assertThat(entry.row("payload")).containsEntry("text", "7");
         assertThat(only("/regions")).containsEntry("entries", 1L);
         at = "b";
         send(200, "POST /regions/r/invalidate {'tag':'t'}");
         at = "c";
-        Row gone = get("/regions/r/entries/k");
+        RestObject gone = get("/regions/r/entries/k");
         assertThat(gone).containsEntry("found", false);
         assertThat(gone.row("lastInvalidation").text("cause")).contains("tag t", "olga");
     }
@@ -184,7 +183,7 @@ class RestClusterTest extends RestFixture {
         caller = VIEWER;
         send(403, "POST /queues/q/dead-letters/discard");
         caller = OPERATOR;
-        Row task = send(200, "POST /queues/q/dead-letters/move {'target':'parked'}");
+        RestObject task = send(200, "POST /queues/q/dead-letters/move {'target':'parked'}");
         assertThat(get("/tasks/" + task.text("task"))).containsEntry("done", 2L);
         assertThat(column("/queues/parked/messages", "messageId")).hasSize(2);
         conditions = Map.of("If-Match", "stale");

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.mpreg.api.queue.ConsumerSpec;
 import io.mpreg.config.NodeConfiguration;
-import io.mpreg.engine.admin.inquiry.Row;
 import io.mpreg.engine.admin.spi.RestRequest;
 import io.mpreg.engine.admin.spi.RestResponse;
 import io.mpreg.engine.cluster.SimulatedGroup;
@@ -13,6 +12,7 @@ import io.mpreg.engine.node.LocalNode;
 import io.mpreg.engine.node.SimulatedNodes;
 import io.mpreg.engine.session.Session;
 import io.mpreg.engine.transport.spi.Channel;
+import io.mpreg.wire.Fields;
 import io.mpreg.wire.json.Json;
 import java.io.ByteArrayInputStream;
 import java.net.URLEncoder;
@@ -89,7 +89,7 @@ public abstract class RestFixture {
     }
 
     /** Sends a line such as {@code PUT /queues/mail {'maxDepth':5}}. */
-    protected Row send(String line) {
+    protected RestObject send(String line) {
         String[] parts = line.split(" ", 3);
         String[] target = parts[1].split("\\?", 2);
         byte[] body = (parts.length > 2 ? parts[2].replace('\'', '"') : "").getBytes(charset);
@@ -105,34 +105,34 @@ public abstract class RestFixture {
                                         new ByteArrayInputStream(body)));
         if (last.status() == 304) {
             assertThat(last.body().bytes()).isEmpty();
-            return new Row();
+            return new RestObject();
         }
         Object answer = Json.message(last.body().bytes());
         check(
                 line,
                 answer,
                 last.status() >= 400
-                        ? new Row().with("$ref", "#/components/schemas/Problem")
+                        ? Fields.of(Map.of("$ref", "#/components/schemas/Problem"))
                         : API.schema(
                                 API.match(parts[0], target[0])
                                         .operation()
-                                        .row("responses")
-                                        .row("" + last.status())));
-        return Row.of(answer);
+                                        .object("responses")
+                                        .object("" + last.status())));
+        return RestObject.of(answer);
     }
 
-    protected Row send(int status, String line) {
-        Row answer = send(line);
+    protected RestObject send(int status, String line) {
+        RestObject answer = send(line);
         assertThat(last.status()).as("%s: %s", line, answer).isEqualTo(status);
         return answer;
     }
 
-    protected Row get(String path) {
+    protected RestObject get(String path) {
         return send(200, "GET " + path);
     }
 
-    protected Row only(String path) {
-        List<Row> items = get(path).rows("items");
+    protected RestObject only(String path) {
+        List<RestObject> items = get(path).rows("items");
         assertThat(items).hasSize(1);
         return items.get(0);
     }
@@ -142,7 +142,7 @@ public abstract class RestFixture {
         List<Object> values = new ArrayList<>();
         String cursor = "";
         do {
-            Row page =
+            RestObject page =
                     get(
                             path
                                     + (path.contains("?") ? "&" : "?")
@@ -210,8 +210,8 @@ public abstract class RestFixture {
         consumer.close();
     }
 
-    private static void check(String place, Object value, Row described) {
-        Row schema = API.resolve(described);
+    private static void check(String place, Object value, Fields described) {
+        RestObject schema = RestObject.of(API.resolve(described));
         Class<?> type =
                 switch (schema.text("type")) {
                     case "object" -> Map.class;
@@ -227,10 +227,11 @@ public abstract class RestFixture {
             assertThat(value).as(place).isIn(schema.list("enum"));
         }
         if (type == List.class) {
-            ((List<?>) value).forEach(item -> check(place + "[]", item, schema.row("items")));
+            ((List<?>) value)
+                    .forEach(item -> check(place + "[]", item, Fields.of(schema.get("items"))));
         }
         if (type == Map.class) {
-            Row object = Row.of(value);
+            RestObject object = RestObject.of(value);
             schema.list("required")
                     .forEach(name -> assertThat(object).as(place).containsKey((String) name));
             object.forEach(
@@ -239,7 +240,7 @@ public abstract class RestFixture {
                                 schema.row("properties")
                                         .getOrDefault(name, schema.get("additionalProperties"));
                         assertThat(property).as("the schema of %s.%s", place, name).isNotNull();
-                        check(place + "." + name, field, Row.of(property));
+                        check(place + "." + name, field, Fields.of(property));
                     });
         }
     }

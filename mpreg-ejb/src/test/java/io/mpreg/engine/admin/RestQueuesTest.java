@@ -2,7 +2,6 @@ package io.mpreg.engine.admin;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.mpreg.engine.admin.inquiry.Row;
 import java.nio.charset.Charset;
 import java.time.Duration;
 import java.util.List;
@@ -22,7 +21,7 @@ class RestQueuesTest extends RestFixture {
     void aChangeWithAStaleETagIsRefused() {
         send(201, "PUT /queues/eu%2Fm+%C3%BC {'maxDepth':5}");
         conditions = Map.of("If-Match", last.headers().get("ETag"));
-        Row changed = send(200, "PATCH /queues/eu%2Fm+%C3%BC {'maxRetries':9}");
+        RestObject changed = send(200, "PATCH /queues/eu%2Fm+%C3%BC {'maxRetries':9}");
         assertThat(changed).containsEntry("queue", "eu/m+ü");
         assertThat(changed.row("settings"))
                 .containsEntry("maxDepth", 5L)
@@ -115,7 +114,7 @@ class RestQueuesTest extends RestFixture {
             assertThat(get(path).text("cursor")).hasSizeBetween(1, 2_000);
             assertThat(column(path, "cause")).containsExactlyInAnyOrder(cause + "1", cause + "2");
         }
-        Row first = get("/queues/q/dead-letters/causes").rows("items").get(0);
+        RestObject first = get("/queues/q/dead-letters/causes").rows("items").get(0);
         assertThat(column("/queues/q/dead-letters?causeId=" + first.text("causeId"), "cause"))
                 .containsExactly(first.text("cause"));
     }
@@ -129,7 +128,7 @@ class RestQueuesTest extends RestFixture {
                 .containsExactly("orders.us", "mail", "orders.eu", "tax");
         assertThat(column("/queues?limit=1&filter=ORD*.u&sort=name", "queue"))
                 .containsExactly("orders.us");
-        Row first = get("/queues?limit=2");
+        RestObject first = get("/queues?limit=2");
         assertThat(first).containsEntry("total", 4L);
         send(200, "DELETE /queues/mail");
         assertThat(get("/queues?cursor=" + first.text("cursor")).rows("items"))
@@ -197,7 +196,7 @@ class RestQueuesTest extends RestFixture {
     void aFullTargetFailsTheMoveAndLosesNothing() {
         kill("q", "x", "x", "x");
         send(201, "PUT /queues/small {'maxDepth':1}");
-        Row task = send(200, "POST /queues/q/dead-letters/move {'target':'small'}");
+        RestObject task = send(200, "POST /queues/q/dead-letters/move {'target':'small'}");
         assertThat(task).containsEntry("state", "FAILED").containsEntry("done", 1L);
         assertThat(task.row("error")).containsEntry("code", "MPREG-1429");
         send(429, "POST /queues/q/dead-letters/move {'target':'small'}");

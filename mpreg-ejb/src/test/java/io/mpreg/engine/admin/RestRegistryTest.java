@@ -2,7 +2,6 @@ package io.mpreg.engine.admin;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.mpreg.engine.admin.inquiry.Row;
 import io.mpreg.engine.node.LocalNode;
 import java.time.Duration;
 import java.util.List;
@@ -11,7 +10,7 @@ import org.junit.jupiter.api.Test;
 /** The registry as an operator sees and repairs it. */
 class RestRegistryTest extends RestFixture {
 
-    private Row change(int status, String line) {
+    private RestObject change(int status, String line) {
         return nodes.blocking(() -> send(status, line));
     }
 
@@ -97,7 +96,7 @@ class RestRegistryTest extends RestFixture {
                         "mpreg_registry_has_leader 0",
                         "mpreg_leaderless_groups 1");
 
-        Row plan = change(200, "POST /cluster/recover {'dryRun':true}");
+        RestObject plan = change(200, "POST /cluster/recover {'dryRun':true}");
         assertThat(plan.row("registry")).containsEntry("absent", List.of("b", "c"));
         assertThat(plan.rows("groups").get(0))
                 .containsEntry("source", "a")

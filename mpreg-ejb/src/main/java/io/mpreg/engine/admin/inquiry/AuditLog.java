@@ -4,6 +4,7 @@ import io.mpreg.engine.gate.Caller;
 import io.mpreg.wire.text.LogText;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -14,7 +15,7 @@ public final class AuditLog {
     private AuditLog() {}
 
     /** Writes one line. The payload and headers of a message are left out. */
-    public static void write(Caller caller, String action, Row fields, String outcome) {
+    public static void write(Caller caller, String action, Map<?, ?> fields, String outcome) {
         String arguments =
                 fields.entrySet().stream()
                         .filter(field -> !Set.of("payload", "headers").contains(field.getKey()))

@@ -1,6 +1,6 @@
 package io.mpreg.engine.admin.inquiry;
 
-import io.mpreg.api.MpregException;
+import io.mpreg.engine.cluster.Questions;
 import io.mpreg.engine.gate.Action;
 import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.gate.ClientContext;
@@ -8,27 +8,29 @@ import io.mpreg.engine.gate.Permissions;
 import io.mpreg.engine.node.LocalNode;
 import io.mpreg.engine.queue.QueueAdministration;
 import io.mpreg.engine.session.PayloadCodec;
-import io.mpreg.engine.session.SingleRequests;
 import io.mpreg.engine.session.spi.SessionClient;
+import io.mpreg.wire.Fields;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** One request of one caller at this node. */
 public final class Inquiry {
     private final LocalNode node;
-    private final SingleRequests protocol;
     private final SessionClient client;
-    private final Row given;
+    private final Fields given;
 
-    Inquiry(LocalNode node, SingleRequests protocol, SessionClient client, Row given) {
+    public Inquiry(LocalNode node, Caller caller, Map<String, ?> given) {
+        this(node, node.sessions().client(caller), given);
+    }
+
+    private Inquiry(LocalNode node, SessionClient client, Map<String, ?> given) {
         this.node = node;
-        this.protocol = protocol;
         this.client = client;
-        this.given = given;
+        this.given = new Fields(given, Fields.Source.CLIENT);
     }
 
     public LocalNode node() {
@@ -52,18 +54,18 @@ public final class Inquiry {
     }
 
     /** Returns the parameters and the fields of the body, whose types have been checked. */
-    public Row given() {
+    public Fields given() {
         return given;
     }
 
     /** Returns a parameter or field; empty if absent. */
     public String text(String name) {
-        return given.text(name);
+        return given.text(name, "");
     }
 
     /** Returns the same caller's inquiry with other fields. */
-    public Inquiry about(Row fields) {
-        return new Inquiry(node, protocol, client, fields);
+    public Inquiry about(Map<String, ?> fields) {
+        return new Inquiry(node, client, fields);
     }
 
     /** Checks the action {@code monitor} on the name of an operation. */
@@ -73,21 +75,17 @@ public final class Inquiry {
 
     /** Runs an operation of the client protocol with this inquiry's fields. */
     public Row run(String op) {
-        return run(op, given);
+        return run(op, Row.of(given.fields()));
     }
 
     /** Runs an operation of the client protocol as the caller, and returns its reply. */
     public Row run(String op, Row fields) {
-        return Row.of(await(protocol.run(client, op, fields)));
+        return Row.of(await(node.sessions().singleRequests().run(client, op, fields)));
     }
 
     /** Waits for a future, and throws its own error. */
     public <T> T await(CompletableFuture<T> future) {
-        try {
-            return node.cluster().isPresent() ? node.cluster().get().await(future) : future.join();
-        } catch (CompletionException e) {
-            throw e.getCause() instanceof MpregException known ? known : e;
-        }
+        return Questions.of(node.cluster(), nodeId()).await(future);
     }
 
     /** Returns the caller's access to the queues of this node. */

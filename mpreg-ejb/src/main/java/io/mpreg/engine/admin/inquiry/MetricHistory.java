@@ -5,8 +5,8 @@ import io.mpreg.engine.metric.MetricSnapshot;
 import io.mpreg.engine.metric.Metrics;
 import io.mpreg.engine.metric.Series;
 import io.mpreg.engine.time.Clock;
+import io.mpreg.wire.Fields;
 import java.time.Duration;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -121,7 +121,8 @@ public final class MetricHistory {
                         .ofNode()
                         .with("ready", latest.values.sum(Metric.QUEUE_MESSAGES, "state", "ready"));
         for (String name : point.keySet()) {
-            ofNode.computeIfAbsent(name, first -> new Curve(POINTS)).add(point.number(name));
+            ofNode.computeIfAbsent(name, first -> new Curve(POINTS))
+                    .add(Fields.of(point).number(name));
         }
         if (steps % STEPS_PER_QUEUE_POINT == 0) {
             appendQueues(new Rates(latestOfQueues, latest));
@@ -152,51 +153,24 @@ public final class MetricHistory {
         return new Rates(previous, new Sample(metrics.read(), clock.nanos()));
     }
 
-    public synchronized Row nodeCurves() {
-        Row series = new Row();
-        ofNode.forEach((name, curve) -> series.with(name, curve.last(steps + 1)));
-        return curves(STEP, latest, series);
+    public synchronized Curves nodeCurves() {
+        return curves(STEP, latest, ofNode, steps + 1);
     }
 
     /** Returns the curves of a queue; they are empty before its first sample. */
-    public synchronized Row queueCurves(String queue) {
+    public synchronized Curves queueCurves(String queue) {
         long count = ofQueues.containsKey(queue) ? steps / STEPS_PER_QUEUE_POINT + 1 : 0;
         QueueCurves curves = Objects.requireNonNullElseGet(ofQueues.get(queue), QueueCurves::new);
-        return curves(
-                STEP.multipliedBy(STEPS_PER_QUEUE_POINT),
-                latestOfQueues,
-                new Row()
-                        .with("ready", curves.ready.last(count))
-                        .with("sent", curves.sent.last(count))
-                        .with("acknowledged", curves.acknowledged.last(count)));
+        Map<String, Curve> named = new LinkedHashMap<>();
+        named.put("ready", curves.ready);
+        named.put("sent", curves.sent);
+        named.put("acknowledged", curves.acknowledged);
+        return curves(STEP.multipliedBy(STEPS_PER_QUEUE_POINT), latestOfQueues, named, count);
     }
 
-    private Row curves(Duration step, Sample last, Row series) {
-        return new Row()
-                .with("stepMs", step.toMillis())
-                .with("endsAt", clock.instant().minusNanos(clock.nanos() - last.nanos))
-                .with("series", series);
-    }
-
-    /**
-     * Adds up the curves of several members. They are aligned at their ends, because clocks may
-     * differ.
-     */
-    public static Row sum(List<Row> members) {
-        Row series = new Row();
-        for (String name : members.get(0).row("series").keySet()) {
-            List<List<?>> curves =
-                    members.stream()
-                            .<List<?>>map(member -> member.row("series").list(name))
-                            .toList();
-            double[] sum = new double[curves.stream().mapToInt(List::size).max().orElse(0)];
-            for (List<?> curve : curves) {
-                for (int i = 0; i < curve.size(); i++) {
-                    sum[sum.length - curve.size() + i] += ((Number) curve.get(i)).doubleValue();
-                }
-            }
-            series.with(name, Arrays.stream(sum).mapToObj(Row::rounded).toList());
-        }
-        return new Row().withFrom(members.get(0), "stepMs", "endsAt").with("series", series);
+    private Curves curves(Duration step, Sample last, Map<String, Curve> named, long points) {
+        Map<String, List<Double>> series = new LinkedHashMap<>();
+        named.forEach((name, curve) -> series.put(name, curve.last(points)));
+        return new Curves(step, clock.instant().minusNanos(clock.nanos() - last.nanos), series);
     }
 }

@@ -1,6 +1,7 @@
 package io.mpreg.engine.admin.inquiry;
 
 import io.mpreg.api.MpregRequestException;
+import io.mpreg.engine.cluster.spi.MemberAnswers;
 import io.mpreg.wire.json.Json;
 import io.mpreg.wire.json.JsonException;
 import java.util.Base64;
@@ -12,6 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
 import java.util.UUID;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -31,6 +33,9 @@ public record Paging(String sort, List<String> identity, List<String> searched, 
 
     /** The usual size of a page. */
     public static final int SIZE = 100;
+
+    /** The rows that one node has for a page, and the number of all its matching rows. */
+    private record Candidates(List<Row> rows, long total) {}
 
     private static final String KEY = "$key";
 
@@ -55,7 +60,7 @@ public record Paging(String sort, List<String> identity, List<String> searched, 
 
     /** Returns the size of the requested page. */
     public static int limit(Inquiry in, int absent) {
-        long limit = in.given().containsKey("limit") ? in.given().whole("limit") : absent;
+        long limit = in.given().has("limit") ? in.given().whole("limit") : absent;
         if (limit < 1) {
             throw MpregRequestException.field("limit", "it must be at least 1, is " + limit);
         }
@@ -84,12 +89,30 @@ public record Paging(String sort, List<String> identity, List<String> searched, 
 
     /** Returns the requested page of rows that are all at hand. */
     public Row page(Inquiry in, Stream<Row> rows, List<?> unanswered) {
-        Row candidates = candidates(in, rows);
-        return cut(in, candidates.rows("items"), candidates.whole("total"), unanswered);
+        Candidates all = candidates(in, rows);
+        return cut(in, all.rows, all.total, unanswered);
+    }
+
+    /**
+     * Declares a list to which each member contributes rows, and returns the function that makes
+     * its pages. A member sends only its candidates for the page.
+     */
+    public Function<Inquiry, Row> across(
+            MemberSteps steps, String name, Function<Inquiry, Stream<Row>> own) {
+        MemberSteps.Step<Candidates> step =
+                steps.add(name, Row.form(Candidates.class), in -> candidates(in, own.apply(in)));
+        return in -> {
+            MemberAnswers<Candidates> all = step.everywhere(in);
+            return cut(
+                    in,
+                    all.stream().flatMap(part -> part.rows.stream()).sorted(order(in)).toList(),
+                    all.stream().mapToLong(Candidates::total).sum(),
+                    all.silent());
+        };
     }
 
     /** Counts the matching rows, and keeps one more than the page can take. */
-    Row candidates(Inquiry in, Stream<Row> rows) {
+    private Candidates candidates(Inquiry in, Stream<Row> rows) {
         Predicate<String> filter = filter(in);
         Comparator<Row> order = order(in);
         Optional<Row> after = position(in);
@@ -108,7 +131,7 @@ public record Paging(String sort, List<String> identity, List<String> searched, 
                         row -> {
                             String key =
                                     identity.stream()
-                                            .map(row::text)
+                                            .map(field -> text(row, field))
                                             .collect(Collectors.joining("\n"));
                             row.put(KEY, bounded(key) + "\n" + repeats.merge(key, 1, Integer::sum));
                             if (after.isEmpty() || order.compare(row, after.get()) > 0) {
@@ -118,17 +141,8 @@ public record Paging(String sort, List<String> identity, List<String> searched, 
                                 first.pollLast();
                             }
                         });
-        return new Row()
-                .with("items", List.copyOf(first))
-                .with("total", repeats.values().stream().mapToLong(Integer::longValue).sum());
-    }
-
-    Row merge(Inquiry in, Handlers.Gathered parts) {
-        return cut(
-                in,
-                parts.items().sorted(order(in)).toList(),
-                Row.sum(parts.byNode().values()).whole("total"),
-                parts.unanswered());
+        return new Candidates(
+                List.copyOf(first), repeats.values().stream().mapToLong(Integer::longValue).sum());
     }
 
     private Row cut(Inquiry in, List<Row> sorted, long total, List<?> unanswered) {
@@ -173,7 +187,7 @@ public record Paging(String sort, List<String> identity, List<String> searched, 
         } catch (IllegalArgumentException | JsonException unreadable) {
             last = new Row();
         }
-        if (!last.text("$sort").equals(sort(in))) {
+        if (!sort(in).equals(last.get("$sort"))) {
             throw MpregRequestException.field(
                     "cursor", "it is not from this list in this order; start without it");
         }
@@ -191,10 +205,18 @@ public record Paging(String sort, List<String> identity, List<String> searched, 
     private Comparator<Row> order(Inquiry in) {
         String field = field(in);
         Comparator<Row> ascending =
-                Comparator.<Row>comparingDouble(row -> row.number(field))
-                        .thenComparing(row -> beginning(row.text(field)))
-                        .thenComparing(row -> row.flag(field));
+                Comparator.<Row>comparingDouble(
+                                row ->
+                                        row.get(field) instanceof Number number
+                                                ? number.doubleValue()
+                                                : 0)
+                        .thenComparing(row -> beginning(text(row, field)))
+                        .thenComparing(row -> Boolean.TRUE.equals(row.get(field)));
         return (sort(in).startsWith("-") ? ascending.reversed() : ascending)
-                .thenComparing(row -> row.text(KEY));
+                .thenComparing(row -> text(row, KEY));
+    }
+
+    private static String text(Row row, String field) {
+        return row.get(field) instanceof String text ? text : "";
     }
 }

@@ -1,26 +1,36 @@
 package io.mpreg.engine.admin.inquiry;
 
 import io.mpreg.wire.Fields;
+import io.mpreg.wire.form.FieldType;
+import io.mpreg.wire.form.FieldTypes;
+import io.mpreg.wire.form.Form;
 import java.time.Instant;
-import java.time.format.DateTimeFormatter;
-import java.time.format.DateTimeFormatterBuilder;
 import java.util.Collection;
 import java.util.LinkedHashMap;
-import java.util.List;
-import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A JSON object in an answer. It reads the same whether it was built here or came from another
- * member.
+ * A JSON object of a response, built field by field. Paging sorts and searches rows by the names of
+ * their fields. {@link Fields} reads one.
  */
 public final class Row extends LinkedHashMap<String, Object> {
     private static final long serialVersionUID = 1L;
 
-    /* With a fixed number of digits, so that times sort as text. */
-    private static final DateTimeFormatter TIME =
-            new DateTimeFormatterBuilder().appendInstant(3).toFormatter(Locale.ROOT);
+    /** A row between members. */
+    public static final FieldType<Row> TYPE =
+            FieldType.of((in, name) -> of(in.object(name).fields()), row -> row);
+
+    /**
+     * Returns the form of a record that may hold rows, and whose numbers are rounded like theirs.
+     */
+    public static <T extends Record> Form<T> form(Class<T> type) {
+        return Form.builder(type)
+                .with(Row.class, TYPE)
+                .with(Double.class, FieldTypes.NUMBER.convert(read -> read, Row::rounded))
+                .build();
+    }
 
     /** Returns an object as a row; anything else gives an empty one. */
     public static Row of(@Nullable Object object) {
@@ -38,7 +48,7 @@ public final class Row extends LinkedHashMap<String, Object> {
             return with(name, optional.orElse(null));
         }
         if (value instanceof Instant time) {
-            put(name, TIME.format(time));
+            put(name, FieldTypes.TIME.json(time));
         } else if (value instanceof Enum<?> constant) {
             put(name, constant.name());
         } else if (value instanceof Double number) {
@@ -49,8 +59,8 @@ public final class Row extends LinkedHashMap<String, Object> {
         return this;
     }
 
-    /** Copies fields of another row. */
-    public Row withFrom(Row other, String... names) {
+    /** Copies fields of another object. */
+    public Row withFrom(Map<?, ?> other, String... names) {
         for (String name : names) {
             with(name, other.get(name));
         }
@@ -59,36 +69,6 @@ public final class Row extends LinkedHashMap<String, Object> {
 
     static double rounded(double number) {
         return Math.round(number * 1e4) / 1e4;
-    }
-
-    /** Returns a text; empty if absent. */
-    public String text(String name) {
-        return get(name) instanceof String text ? text : "";
-    }
-
-    /** Returns a number; 0 if absent. */
-    public double number(String name) {
-        return get(name) instanceof Number number ? number.doubleValue() : 0;
-    }
-
-    public long whole(String name) {
-        return get(name) instanceof Number number ? number.longValue() : 0;
-    }
-
-    public boolean flag(String name) {
-        return get(name) instanceof Boolean flag && flag;
-    }
-
-    public Row row(String name) {
-        return of(get(name));
-    }
-
-    public List<?> list(String name) {
-        return get(name) instanceof List<?> list ? list : List.of();
-    }
-
-    public List<Row> rows(String name) {
-        return list(name).stream().map(Row::of).toList();
     }
 
     /**
@@ -101,10 +81,11 @@ public final class Row extends LinkedHashMap<String, Object> {
             part.forEach(
                     (name, value) -> {
                         if (value instanceof Number number) {
+                            double before = Fields.of(sum).number(name);
                             double both =
                                     name.endsWith("Ms")
-                                            ? Math.max(sum.number(name), number.doubleValue())
-                                            : sum.number(name) + number.doubleValue();
+                                            ? Math.max(before, number.doubleValue())
+                                            : before + number.doubleValue();
                             sum.with(
                                     name,
                                     both == Math.rint(both) ? (Object) (long) both : (Object) both);

@@ -5,17 +5,25 @@ import io.mpreg.api.rpc.CommandProgress;
 import io.mpreg.api.rpc.CommandStatus;
 import io.mpreg.api.rpc.FunctionInfo;
 import io.mpreg.api.rpc.FunctionReport;
-import io.mpreg.engine.admin.inquiry.Handlers;
 import io.mpreg.engine.admin.inquiry.Inquiry;
+import io.mpreg.engine.admin.inquiry.MemberSteps;
+import io.mpreg.engine.admin.inquiry.MemberSteps.Step;
 import io.mpreg.engine.admin.inquiry.MetricHistory;
 import io.mpreg.engine.admin.inquiry.Paging;
 import io.mpreg.engine.admin.inquiry.Row;
+import io.mpreg.engine.cluster.spi.MemberAnswers;
 import io.mpreg.engine.gate.Action;
 import io.mpreg.engine.metric.Metric;
 import io.mpreg.engine.rpc.spi.CallView;
+import io.mpreg.wire.Fields;
+import io.mpreg.wire.form.FieldTypes;
+import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -25,72 +33,54 @@ final class CallResource {
     private static final int MAX_FUNCTIONS = 5;
     private static final String RUNNING = "RUNNING";
 
-    private final Handlers handlers;
+    static final Paging CALLS =
+            Paging.by("-startedAt", "id", "node")
+                    .searching("functions", "state", "application", "user", "correlationId");
+
+    private final Step<Map<String, Row>> figures;
+    private final Step<Optional<Row>> graphs;
     private final MetricHistory history;
 
-    CallResource(Handlers handlers, MetricHistory history) {
-        this.handlers = handlers;
+    CallResource(MemberSteps steps, MetricHistory history) {
+        this.figures = steps.add("functions", Row.TYPE.byKey(FieldTypes.TEXT), this::ownFigures);
+        this.graphs = steps.add("call", Row.TYPE.optional(), CallResource::ownGraph);
         this.history = history;
     }
 
-    void register() {
-        handlers.add("listFunctions", this::functions)
-                .add("functions.part", this::ownFunctions)
-                .addList(
-                        "listCalls",
-                        Paging.by("-startedAt", "id", "node")
-                                .searching(
-                                        "functions",
-                                        "state",
-                                        "application",
-                                        "user",
-                                        "correlationId"),
-                        CallResource::ownCalls)
-                .add("call.part", CallResource::ownGraph)
-                .add("getCall", this::graph)
-                .add("cancelCall", this::cancel);
-    }
-
-    private Row functions(Inquiry in) {
+    Row functions(Inquiry in) {
         in.authorizeMonitor("rpc.list");
-        Map<String, List<FunctionInfo>> offers =
+        Map<String, List<FunctionInfo>> providers =
                 in.client().rpc().functions("#").stream()
                         .collect(Collectors.groupingBy(FunctionInfo::name));
-        Handlers.Gathered all = handlers.gather("functions.part", in);
-        Map<String, List<Row>> figures =
-                all.items().collect(Collectors.groupingBy(row -> row.text("function")));
-        return Paging.by("function", "function")
-                .page(
-                        in,
-                        Stream.concat(offers.keySet().stream(), figures.keySet().stream())
-                                .distinct()
-                                .map(
-                                        name ->
-                                                function(
-                                                        in,
-                                                        name,
-                                                        offers.getOrDefault(name, List.of()),
-                                                        Row.sum(
-                                                                figures.getOrDefault(
-                                                                        name, List.of())))),
-                        all.unanswered());
+        MemberAnswers<Map<String, Row>> all = figures.everywhere(in);
+        Set<String> names = new HashSet<>(providers.keySet());
+        all.stream().forEach(part -> names.addAll(part.keySet()));
+        List<Row> rows = new ArrayList<>();
+        for (String name : names) {
+            Row sum = Row.sum(all.stream().map(part -> Row.of(part.get(name))).toList());
+            rows.add(function(in, name, providers.getOrDefault(name, List.of()), sum));
+        }
+        return Paging.by("function", "function").page(in, rows.stream(), all.silent());
     }
 
-    private static Row function(Inquiry in, String name, List<FunctionInfo> offers, Row figures) {
+    private static Row function(
+            Inquiry in, String name, List<FunctionInfo> providers, Row figures) {
         Row row =
                 new Row()
                         .with("function", name)
                         .with(
                                 "versions",
-                                offers.stream().map(FunctionInfo::version).distinct().toList())
+                                providers.stream().map(FunctionInfo::version).distinct().toList())
                         .with(
                                 "nodes",
-                                offers.stream()
-                                        .flatMap(offer -> offer.nodes().stream())
+                                providers.stream()
+                                        .flatMap(provider -> provider.nodes().stream())
                                         .distinct()
                                         .sorted()
                                         .toList())
-                        .with("description", offers.isEmpty() ? "" : offers.get(0).description());
+                        .with(
+                                "description",
+                                providers.isEmpty() ? "" : providers.get(0).description());
         for (String field :
                 List.of("calls", "errors", "running", "callsPerSecond", "p50Ms", "p99Ms")) {
             row.with(field, figures.getOrDefault(field, 0));
@@ -98,21 +88,18 @@ final class CallResource {
         return row.with("may", in.may(name, Action.CALL));
     }
 
-    private Row ownFunctions(Inquiry in) {
+    private Map<String, Row> ownFigures(Inquiry in) {
         in.authorizeMonitor("rpc.analytics");
         Map<String, Double> rates = history.rates().by(Metric.RPC_CALLS, "function");
-        return new Row()
-                .with(
-                        "items",
-                        in.node().rpc().functionReports().stream()
-                                .filter(report -> in.permissions().seesFunction(report.function()))
-                                .map(report -> figures(report, rates))
-                                .toList());
+        return in.node().rpc().functionReports().stream()
+                .filter(report -> in.permissions().seesFunction(report.function()))
+                .collect(
+                        Collectors.toMap(
+                                FunctionReport::function, report -> figures(report, rates)));
     }
 
     private static Row figures(FunctionReport report, Map<String, Double> rates) {
         return new Row()
-                .with("function", report.function())
                 .with("calls", report.calls())
                 .with("errors", report.errors())
                 .with("running", report.inFlight())
@@ -143,7 +130,7 @@ final class CallResource {
         return call.commands().stream().map(step -> step.progress().function()).distinct();
     }
 
-    private static Stream<Row> ownCalls(Inquiry in) {
+    static Stream<Row> ownCalls(Inquiry in) {
         return visible(in, any -> true)
                 .filter(call -> in.given().flag("finished") || call.state().equals(RUNNING))
                 .map(call -> row(in, call));
@@ -180,20 +167,13 @@ final class CallResource {
                 .with("may", cancellable ? List.of(Action.CANCEL.word()) : List.of());
     }
 
-    private static Row ownGraph(Inquiry in) {
-        List<Row> found =
-                visible(in, in.text("id")::equals)
-                        .limit(1)
-                        .map(
-                                call ->
-                                        row(in, call)
-                                                .with(
-                                                        "commands",
-                                                        call.commands().stream()
-                                                                .map(CallResource::command)
-                                                                .toList()))
-                        .toList();
-        return new Row().with("items", found);
+    private static Optional<Row> ownGraph(Inquiry in) {
+        return visible(in, in.text("id")::equals).findFirst().map(call -> graph(in, call));
+    }
+
+    private static Row graph(Inquiry in, CallView call) {
+        return row(in, call)
+                .with("commands", call.commands().stream().map(CallResource::command).toList());
     }
 
     private static Row command(CallView.Step step) {
@@ -219,16 +199,17 @@ final class CallResource {
     }
 
     /* A caller may use an id again, so a running call goes before a finished one. */
-    private Row graph(Inquiry in) {
-        Handlers.Gathered all = handlers.gather("call.part", in);
-        return all.items()
-                .max(Comparator.comparing(call -> call.text("state").equals(RUNNING)))
-                .orElseThrow(() -> all.missing("call", in.text("id")));
+    Row graph(Inquiry in) {
+        MemberAnswers<Optional<Row>> all = graphs.everywhere(in);
+        return all.stream()
+                .flatMap(Optional::stream)
+                .max(Comparator.comparing(call -> RUNNING.equals(call.get("state"))))
+                .orElseThrow(() -> all.notFound("call", in.text("id")));
     }
 
-    private Row cancel(Inquiry in) {
+    static Row cancel(Inquiry in) {
         Row reply = in.run("rpc.cancel", new Row().with("requestId", in.text("id")));
-        if (!reply.flag("cancelled")) {
+        if (!Fields.of(reply).flag("cancelled")) {
             throw MpregRequestException.notFound("running call", in.text("id"));
         }
         return reply;

@@ -2,25 +2,52 @@ package io.mpreg.engine.admin.resource;
 
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
-import io.mpreg.engine.admin.inquiry.Handlers;
 import io.mpreg.engine.admin.inquiry.Inquiry;
+import io.mpreg.engine.admin.inquiry.Paging;
 import io.mpreg.engine.admin.inquiry.Row;
+import io.mpreg.wire.Fields;
 import java.util.List;
 import java.util.Map;
 
-/** The registry of the cluster, its repairs, and the question whether a node may stop. */
+/** The registry of the cluster, the placement of replicas, repairs, and whether a node may stop. */
 final class ClusterResource {
+    private static final Paging GROUPS = Paging.by("group", "group").searching("nodes", "queues");
+
     private ClusterResource() {}
 
-    static void register(Handlers handlers) {
-        handlers.add("getRegistry", in -> in.run("cluster.registry"))
-                .add("forgetNode", in -> in.run("cluster.forget"))
-                .add("recoverCluster", in -> in.run("cluster.recover"))
-                .add("getSafeToStop", ClusterResource::safeToStop);
+    static Row registry(Inquiry in) {
+        return in.run("cluster.registry");
+    }
+
+    static Row forget(Inquiry in) {
+        return in.run("cluster.forget");
+    }
+
+    static Row recover(Inquiry in) {
+        return in.run("cluster.recover");
+    }
+
+    static Row replicas(Inquiry in) {
+        return GROUPS.page(
+                in,
+                Fields.of(in.run("cluster.replicas")).items("groups").stream().map(Row::of),
+                List.of());
+    }
+
+    static Row place(Inquiry in) {
+        return in.run("cluster.replicas.place");
+    }
+
+    static Row replace(Inquiry in) {
+        return in.run("cluster.replicas.replace");
+    }
+
+    static Row rebalance(Inquiry in) {
+        return in.run("cluster.replicas.rebalance");
     }
 
     /* The answer "no" is an error, because a probe looks at nothing but the status. */
-    private static Row safeToStop(Inquiry in) {
+    static Row safeToStop(Inquiry in) {
         in.authorizeMonitor("cluster.replicas");
         String node = in.text("node").isEmpty() ? in.nodeId() : in.text("node");
         List<String> reasons = in.client().clusterAdministration().reasonsToStay(node);

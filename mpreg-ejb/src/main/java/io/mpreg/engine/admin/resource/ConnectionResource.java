@@ -1,87 +1,89 @@
 package io.mpreg.engine.admin.resource;
 
 import io.mpreg.api.MpregException;
-import io.mpreg.engine.admin.inquiry.Handlers;
 import io.mpreg.engine.admin.inquiry.Inquiry;
+import io.mpreg.engine.admin.inquiry.MemberSteps;
+import io.mpreg.engine.admin.inquiry.MemberSteps.Step;
 import io.mpreg.engine.admin.inquiry.Paging;
 import io.mpreg.engine.admin.inquiry.Row;
+import io.mpreg.engine.cluster.spi.MemberAnswers;
 import io.mpreg.engine.federation.spi.FederationPort;
 import io.mpreg.engine.gate.Action;
+import io.mpreg.wire.Fields;
+import io.mpreg.wire.form.FieldTypes;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 
 /** Sessions of clients, links to other clusters, and the circuit breakers of both. */
 final class ConnectionResource {
     private static final String LINK = "link:";
 
-    private final Handlers handlers;
+    static final Paging SESSIONS =
+            Paging.by("session", "session").searching("node", "user", "client", "name");
+    static final Paging BREAKERS =
+            Paging.by("breaker", "breaker").searching("kind", "state", "client", "user");
 
-    ConnectionResource(Handlers handlers) {
-        this.handlers = handlers;
+    private final Step<Boolean> holds;
+
+    ConnectionResource(MemberSteps steps) {
+        holds = steps.add("holds session", FieldTypes.FLAG, ConnectionResource::holds);
     }
 
-    void register() {
-        handlers.addList(
-                        "listSessions",
-                        Paging.by("session", "session").searching("node", "user", "client", "name"),
-                        ConnectionResource::sessions)
-                .add("endSession", in -> in.run("session.end"))
-                .add("endSessions", in -> in.run("session.end"))
-                .add("listLinks", ConnectionResource::links)
-                .add("getFederationPlan", in -> in.run("federation.plan"))
-                .addList(
-                        "listBreakers",
-                        Paging.by("breaker", "breaker")
-                                .searching("kind", "state", "client", "user"),
-                        ConnectionResource::breakers)
-                .add("session.part", ConnectionResource::hasSession)
-                .addAt("openBreaker", this::holder, in -> change(in, "OPEN"))
-                .addAt("resetBreaker", this::holder, in -> change(in, "RESET"));
+    static Row end(Inquiry in) {
+        return in.run("session.end");
     }
 
-    private static Stream<Row> sessions(Inquiry in) {
+    static Row plan(Inquiry in) {
+        return in.run("federation.plan");
+    }
+
+    static Stream<Row> sessions(Inquiry in) {
         in.authorizeMonitor("session.list");
         return in.node().sessions().descriptions().map(Row::of);
     }
 
-    private static Row links(Inquiry in) {
-        Row status = in.run("federation.status", new Row());
-        List<Row> edges = List.of();
+    static Row links(Inquiry in) {
+        Fields status = Fields.of(in.run("federation.status", new Row()));
+        List<?> edges = List.of();
         List<String> unanswered = List.of();
         if (!status.text("gateway").isEmpty()
                 && status.flag("enabled")
                 && in.permissions().allows(Action.MONITOR, "federation.plan")) {
             try {
-                edges = in.run("federation.plan", new Row()).rows("edges");
+                edges = Fields.of(in.run("federation.plan", new Row())).items("edges");
             } catch (MpregException silent) {
                 // Only the gateway has the graph; its last report of the links is still of use.
                 unanswered = List.of(status.text("gateway"));
             }
         }
         return Paging.by("cluster", "cluster")
-                .page(in, status.rows("links").stream().map(link -> link(status, link)), unanswered)
-                .withFrom(status, "cluster", "enabled")
+                .page(
+                        in,
+                        status.objects("links").stream().map(link -> link(status, link)),
+                        unanswered)
+                .withFrom(status.fields(), "cluster", "enabled")
                 .with("edges", edges);
     }
 
-    private static Row link(Row status, Row link) {
+    private static Row link(Fields status, Fields link) {
         return new Row()
-                .withFrom(link, "cluster", "breaker", "received")
+                .withFrom(link.fields(), "cluster", "breaker", "received")
                 .with("node", status.text("gateway"))
                 .with("up", !link.text("state").equals("DOWN"))
                 .with("latencyMs", link.number("p50Ms"))
                 .with("sent", link.whole("forwarded"))
-                .with("queued", status.row("queued").whole(link.text("cluster")))
-                .with("details", link);
+                .with("queued", status.object("queued").whole(link.text("cluster")))
+                .with("details", link.fields());
     }
 
-    private static Stream<Row> breakers(Inquiry in) {
+    static Stream<Row> breakers(Inquiry in) {
         in.authorizeMonitor("transport.breakers");
         Stream<Row> ofSessions =
                 in.node()
                         .sessions()
                         .breakers()
-                        .map(Row::of)
+                        .map(Fields::of)
                         .map(
                                 session ->
                                         breaker(
@@ -90,7 +92,7 @@ final class ConnectionResource {
                                                         "session",
                                                         session.text("breaker"))
                                                 .withFrom(
-                                                        session,
+                                                        session.fields(),
                                                         "forced",
                                                         "client",
                                                         "user",
@@ -112,29 +114,33 @@ final class ConnectionResource {
                 .with("state", state);
     }
 
-    private static Row hasSession(Inquiry in) {
+    private static boolean holds(Inquiry in) {
         in.permissions().authorize(Action.TRANSPORT, "transport.breaker");
-        return new Row()
-                .with(
-                        "found",
-                        in.node()
-                                .sessions()
-                                .descriptions()
-                                .anyMatch(
-                                        session ->
-                                                in.text("breaker").equals(session.get("session"))));
+        return in.node()
+                .sessions()
+                .descriptions()
+                .anyMatch(session -> in.text("breaker").equals(session.get("session")));
     }
 
-    private String holder(Inquiry in) {
+    /** Returns the member that can change the request's breaker. */
+    String holder(Inquiry in) {
         if (in.text("breaker").startsWith(LINK)) {
             return in.nodeId();
         }
-        Handlers.Gathered all = handlers.gather("session.part", in);
+        MemberAnswers<Boolean> all = holds.everywhere(in);
         return all.byNode().entrySet().stream()
-                .filter(part -> part.getValue().flag("found"))
+                .filter(Map.Entry::getValue)
                 .findFirst()
-                .orElseThrow(() -> all.missing("breaker", in.text("breaker")))
+                .orElseThrow(() -> all.notFound("breaker", in.text("breaker")))
                 .getKey();
+    }
+
+    static Row open(Inquiry in) {
+        return change(in, "OPEN");
+    }
+
+    static Row reset(Inquiry in) {
+        return change(in, "RESET");
     }
 
     private static Row change(Inquiry in, String action) {

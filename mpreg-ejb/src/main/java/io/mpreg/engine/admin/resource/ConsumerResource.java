@@ -1,15 +1,21 @@
 package io.mpreg.engine.admin.resource;
 
-import io.mpreg.engine.admin.inquiry.Handlers;
 import io.mpreg.engine.admin.inquiry.Inquiry;
+import io.mpreg.engine.admin.inquiry.MemberSteps;
+import io.mpreg.engine.admin.inquiry.MemberSteps.Step;
 import io.mpreg.engine.admin.inquiry.Paging;
 import io.mpreg.engine.admin.inquiry.Row;
 import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.queue.QueueAdministration;
 import io.mpreg.engine.queue.spi.ConsumerGauges;
+import io.mpreg.wire.Fields;
+import io.mpreg.wire.form.FieldTypes;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /** The consumers of a queue. Addresses and users of others need {@code monitor.others}. */
@@ -18,75 +24,50 @@ final class ConsumerResource {
     private static final Paging CONSUMERS =
             Paging.by("consumer", "consumer").searching("group", "application", "address", "user");
 
-    private final Handlers handlers;
+    private final Step<List<Row>> consumers;
+    private final Step<Map<String, String>> names;
 
-    ConsumerResource(Handlers handlers) {
-        this.handlers = handlers;
+    ConsumerResource(MemberSteps steps) {
+        consumers = steps.add("consumers", Row.TYPE.list(), ConsumerResource::own);
+        names =
+                steps.add(
+                        "client names",
+                        FieldTypes.TEXT.byKey(FieldTypes.TEXT),
+                        ConsumerResource::ownNames);
     }
 
-    void register() {
-        handlers.add("clients.part", ConsumerResource::ownConnections)
-                .addAt("consumers", QueueResource::holder, ConsumerResource::own)
-                .add("listConsumers", this::list)
-                .addAt("disconnectConsumer", QueueResource::holder, ConsumerResource::disconnect);
-    }
-
-    /** Finds the {@code name} of those clients that are connections. */
-    static Map<String, Row> connections(Handlers handlers, Inquiry in, Stream<String> clients) {
+    /**
+     * Returns the function that names these clients. An application is its own name. The owner of a
+     * queue knows a connection only by its address; the name that it gave itself is at its node.
+     */
+    UnaryOperator<String> namesOf(Inquiry in, Stream<String> clients) {
         List<String> remote =
                 clients.filter(client -> Caller.addressIn(client).isPresent()).distinct().toList();
-        Inquiry question = in.about(new Row().with("clients", remote));
-        List<Row> found = remote.isEmpty() ? List.of() : ownConnections(question).rows("items");
+        Inquiry question = in.about(Map.of("clients", remote));
+        Map<String, String> found = remote.isEmpty() ? Map.of() : ownNames(question);
         if (found.size() < remote.size()) {
-            found = handlers.gather("clients.part", question).items().toList();
+            names.everywhere(question).stream().forEach(more -> more.forEach(found::putIfAbsent));
         }
-        return found.stream()
-                .collect(
-                        Collectors.toMap(
-                                row -> row.text("client"), row -> row, (first, second) -> first));
+        return client ->
+                Caller.addressIn(client).isPresent() ? found.getOrDefault(client, "") : client;
     }
 
-    /** Returns the name of an application, or the name that a connection has given itself. */
-    static String application(String client, Map<String, Row> connections) {
-        return Caller.addressIn(client).isPresent()
-                ? Row.of(connections.get(client)).text("name")
-                : client;
+    private static Map<String, String> ownNames(Inquiry in) {
+        Map<String, String> names = new HashMap<>(in.node().sessions().clientNames());
+        names.keySet().retainAll(Set.copyOf(in.given().texts("clients")));
+        return names;
     }
 
-    private static Row ownConnections(Inquiry in) {
-        Map<String, String> names = in.node().sessions().clientNames();
-        return new Row()
-                .with(
-                        "items",
-                        in.given().list("clients").stream()
-                                .map(String::valueOf)
-                                .filter(names::containsKey)
-                                .map(
-                                        client ->
-                                                new Row()
-                                                        .with("client", client)
-                                                        .with("name", names.get(client)))
-                                .toList());
+    Row list(Inquiry in) {
+        List<Row> rows = consumers.at(QueueResource.holder(in), in);
+        Function<Row, String> client = row -> Fields.of(row).text("application");
+        Function<Row, String> name = client.andThen(namesOf(in, rows.stream().map(client)));
+        return CONSUMERS.page(
+                in, rows.stream().map(row -> row.with("application", name.apply(row))), List.of());
     }
 
-    private Row list(Inquiry in) {
-        List<Row> rows = handlers.run("consumers", in).rows("items");
-        Map<String, Row> connections =
-                connections(handlers, in, rows.stream().map(row -> row.text("application")));
-        for (Row row : rows) {
-            String client = row.text("application");
-            row.with("application", application(client, connections));
-        }
-        return CONSUMERS.page(in, rows.stream(), List.of());
-    }
-
-    private static Row own(Inquiry in) {
-        return new Row()
-                .with(
-                        "items",
-                        in.queues().consumers(in.text("queue")).stream()
-                                .map(consumer -> row(in, consumer))
-                                .toList());
+    private static List<Row> own(Inquiry in) {
+        return in.queues().consumers(in.text("queue")).stream().map(one -> row(in, one)).toList();
     }
 
     private static Row row(Inquiry in, QueueAdministration.Attached consumer) {
@@ -107,7 +88,7 @@ final class ConsumerResource {
                 .with("acknowledgedPerSecond", gauges.acknowledgedPerSecond());
     }
 
-    private static Row disconnect(Inquiry in) {
+    static Row disconnect(Inquiry in) {
         in.queues().disconnect(in.text("queue"), in.text("consumer"));
         return new Row().with("disconnected", true);
     }

@@ -33,6 +33,9 @@ final class DeadLetterTask {
     private static final Logger LOG = System.getLogger(DeadLetterTask.class.getName());
 
     private final Caller caller;
+    private final String id;
+    private final String action;
+    private final String queue;
     private final Row subject;
     private final DeadLetterJob job;
     private final CompletableFuture<Boolean> ended = new CompletableFuture<>();
@@ -42,22 +45,23 @@ final class DeadLetterTask {
     /** Selects the dead letters, which checks the caller's permissions. */
     DeadLetterTask(Inquiry in, String action, String id, Instant now) {
         caller = in.caller();
+        this.id = id;
+        this.action = action;
+        queue = in.text("queue");
         subject =
                 new Row()
                         .with("task", id)
                         .with("node", in.nodeId())
                         .with("action", action)
-                        .withFrom(in.given(), "queue", "target")
+                        .withFrom(in.given().fields(), "queue", "target")
                         .with("user", caller.principal())
                         .with("startedAt", now);
-        Row filter =
-                in.given().get("filter") instanceof String part
-                        ? new Row().with("reason", part)
-                        : in.given().row("filter");
+        Object given = in.given().fields().get("filter");
+        Row filter = given instanceof String part ? new Row().with("reason", part) : Row.of(given);
         RedriveSpec spec = spec(in.given(), Fields.of(filter));
         // Null members are left out of the row, and no headers are no condition.
         boolean narrowsNothing =
-                in.given().get("filter") instanceof Map<?, ?> sent
+                given instanceof Map<?, ?> sent
                         && !sent.isEmpty()
                         && filter.values().stream().allMatch(Map.of()::equals);
         if (action.equals("discard")
@@ -67,32 +71,32 @@ final class DeadLetterTask {
         }
         // An empty list of ids selects nothing, while an absent one selects all.
         boolean none = filter.containsKey("messageIds") && spec.messageIds().isEmpty();
+        Optional<String> cause = Fields.of(filter).optionalText("cause");
         Predicate<DeadLetterCause> causes =
                 one ->
                         !none
-                                && (!filter.containsKey("cause")
-                                        || filter.text("cause")
-                                                .equals(
-                                                        MessageResource.cause(
-                                                                one.reason(), one.lastError())));
+                                && cause.map(
+                                                MessageResource.cause(one.reason(), one.lastError())
+                                                        ::equals)
+                                        .orElse(true);
         job =
                 action.equals("discard")
-                        ? in.queues().discard(in.text("queue"), spec, causes)
-                        : in.queues().redrive(in.text("queue"), spec, causes);
+                        ? in.queues().discard(queue, spec, causes)
+                        : in.queues().redrive(queue, spec, causes);
     }
 
-    private static RedriveSpec spec(Row given, Fields filter) {
+    private static RedriveSpec spec(Fields given, Fields filter) {
         if (!filter.texts("messageIds").stream().allMatch(Ulid::isValid)) {
             throw MpregRequestException.field("filter.messageIds", "each must be a ULID");
         }
-        boolean paced = given.containsKey("perSecond");
+        boolean paced = given.has("perSecond");
         if (paced && given.number("perSecond") <= 0) {
             throw MpregRequestException.field(
                     "perSecond", "it must be more than 0; leave it out for no limit");
         }
         return new RedriveSpec(
                 filter.texts("messageIds").stream().map(Ulid::parse).toList(),
-                Fields.of(given).optionalText("target"),
+                given.optionalText("target"),
                 filter.optionalText("reason"),
                 filter.optionalText("topic"),
                 filter.object("headers").texts(),
@@ -113,15 +117,12 @@ final class DeadLetterTask {
         if (failure != null && Futures.unwrap(failure) instanceof MpregException known) {
             crash = known;
         } else if (failure != null) {
-            LOG.log(
-                    Level.ERROR,
-                    "MPREG-1500: task " + subject.text("task") + " failed",
-                    LogText.of(failure));
+            LOG.log(Level.ERROR, "MPREG-1500: task " + id + " failed", LogText.of(failure));
             crash = MpregException.of(ErrorCode.INTERNAL, "the task failed; see the node's log");
         }
         AuditLog.write(
                 caller,
-                subject.text("action"),
+                action,
                 new Row().withFrom(subject, "task", "queue", "target"),
                 "ended after " + job.done() + " of " + job.total() + " dead letters");
         ended.complete(true);
@@ -131,17 +132,19 @@ final class DeadLetterTask {
         return Optional.ofNullable(crash).or(job::failure);
     }
 
+    int done() {
+        return job.done();
+    }
+
     boolean isRunning() {
         return !cancelled && !ended.isDone();
     }
 
     boolean isVisibleTo(Permissions reader) {
-        return reader.seesQueue(subject.text("queue"))
-                && (reader.oversees() || reader.owns(caller.owner()));
+        return reader.seesQueue(queue) && (reader.oversees() || reader.owns(caller.owner()));
     }
 
     void cancel(Permissions by) {
-        String queue = subject.text("queue");
         by.authorizeOwned(Action.ADMINISTER, queue, caller.owner(), by.usesQueue(queue));
         if (isRunning()) {
             cancelled = true;

@@ -8,7 +8,6 @@ import io.mpreg.api.monitor.EventQuery;
 import io.mpreg.api.monitor.MonitorEvent;
 import io.mpreg.api.monitor.SystemPair;
 import io.mpreg.api.monitor.TimelineKey;
-import io.mpreg.engine.admin.inquiry.Handlers;
 import io.mpreg.engine.admin.inquiry.Inquiry;
 import io.mpreg.engine.admin.inquiry.Paging;
 import io.mpreg.engine.admin.inquiry.Row;
@@ -27,22 +26,13 @@ import java.util.stream.IntStream;
  * members itself.
  */
 final class EventResource {
-    private final Handlers handlers;
     private final Clock clock;
 
-    EventResource(Handlers handlers, Clock clock) {
-        this.handlers = handlers;
+    EventResource(Clock clock) {
         this.clock = clock;
     }
 
-    void register() {
-        handlers.add("listAlerts", EventResource::alerts)
-                .add("getTimeline", EventResource::timeline)
-                .add("searchEvents", this::search)
-                .add("listPairs", EventResource::pairs);
-    }
-
-    private static Row alerts(Inquiry in) {
+    static Row alerts(Inquiry in) {
         ClusterAnswer<Alert> all = in.client().monitor().alerts();
         return Paging.by("severity", "subject", "id", "node")
                 .searching("alert", "severity", "message")
@@ -54,7 +44,7 @@ final class EventResource {
                 .with("alert", alert.type())
                 .with("severity", alert.severity())
                 .withFrom(
-                        Row.of(MonitorForms.of(alert)),
+                        MonitorForms.of(alert),
                         "id",
                         "subjectKind",
                         "subject",
@@ -65,7 +55,7 @@ final class EventResource {
                         "threshold");
     }
 
-    private static Row timeline(Inquiry in) {
+    static Row timeline(Inquiry in) {
         ClusterAnswer<MonitorEvent> all =
                 in.client().monitor().timeline(TimelineKey.MESSAGE, in.text("id").strip());
         return Paging.by("position", "type")
@@ -81,8 +71,8 @@ final class EventResource {
                         all.unanswered());
     }
 
-    private Row search(Inquiry in) {
-        Fields given = new Fields(in.given(), Fields.Source.CLIENT);
+    Row search(Inquiry in) {
+        Fields given = in.given();
         var page =
                 in.client()
                         .monitor()
@@ -124,7 +114,7 @@ final class EventResource {
         }
     }
 
-    private static Row pairs(Inquiry in) {
+    static Row pairs(Inquiry in) {
         ClusterAnswer<SystemPair> all = in.client().monitor().pairs();
         return Paging.by("source", "source", "target")
                 .searching("target")
@@ -136,7 +126,7 @@ final class EventResource {
                 .with("source", pair.from())
                 .with("target", pair.to())
                 .withFrom(
-                        Row.of(MonitorForms.of(pair)),
+                        MonitorForms.of(pair),
                         "count",
                         "perSecond",
                         "errorRate",

@@ -3,13 +3,17 @@ package io.mpreg.engine.admin.resource;
 import io.mpreg.api.monitor.Alert;
 import io.mpreg.api.monitor.HealthReport;
 import io.mpreg.api.monitor.HealthStatus;
-import io.mpreg.engine.admin.inquiry.Handlers;
 import io.mpreg.engine.admin.inquiry.Inquiry;
+import io.mpreg.engine.admin.inquiry.MemberSteps;
+import io.mpreg.engine.admin.inquiry.MemberSteps.Step;
 import io.mpreg.engine.admin.inquiry.Row;
+import io.mpreg.engine.cluster.spi.MemberAnswers;
 import io.mpreg.engine.gate.Action;
+import io.mpreg.wire.Fields;
+import io.mpreg.wire.form.Form;
 import io.mpreg.wire.monitor.MonitorForms;
 import java.util.ArrayList;
-import java.util.HashSet;
+import java.util.EnumSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -22,46 +26,52 @@ import java.util.stream.Stream;
 final class HealthResource {
     private static final int MAX_NAMED_ALERTS = 10;
 
-    private HealthResource() {}
-
-    static void register(Handlers handlers) {
-        handlers.add("getHealth", in -> ofCluster(in, handlers.gather("health.part", in)))
-                .add("health.part", HealthResource::ofNode);
+    /** The health of one node. */
+    record NodeHealth(
+            String node, HealthStatus status, List<String> reasons, double score, Object systems) {
+        static final Form<NodeHealth> FORM = Row.form(NodeHealth.class);
     }
 
-    private static Row ofCluster(Inquiry in, Handlers.Gathered all) {
+    private final Step<NodeHealth> nodes;
+
+    HealthResource(MemberSteps steps) {
+        nodes = steps.add("health", NodeHealth.FORM, HealthResource::ofNode);
+    }
+
+    Row ofCluster(Inquiry in) {
+        MemberAnswers<NodeHealth> all = nodes.everywhere(in);
         List<String> reasons = new ArrayList<>();
-        Set<String> states = new HashSet<>();
-        for (Row node : all.byNode().values()) {
-            states.add(node.text("status"));
-            node.list("reasons").forEach(reason -> reasons.add(node.text("node") + ": " + reason));
+        Set<HealthStatus> states = EnumSet.noneOf(HealthStatus.class);
+        for (NodeHealth node : all.byNode().values()) {
+            states.add(node.status);
+            node.reasons.forEach(reason -> reasons.add(node.node + ": " + reason));
         }
-        for (String node : all.unanswered()) {
-            states.add("DEGRADED");
+        for (String node : all.silent()) {
+            states.add(HealthStatus.DEGRADED);
             reasons.add(node + ": it does not answer");
         }
         int leaderless = in.queues().leaderless().size();
         if (leaderless > 0) {
-            states.add("DEGRADED");
+            states.add(HealthStatus.DEGRADED);
             reasons.add("Queues that no node serves now: " + leaderless);
         }
         return new Row()
                 .with(
                         "status",
-                        Stream.of("CRITICAL", "DEGRADED")
+                        Stream.of(HealthStatus.CRITICAL, HealthStatus.DEGRADED)
                                 .filter(states::contains)
                                 .findFirst()
-                                .orElse("HEALTHY"))
+                                .orElse(HealthStatus.HEALTHY))
                 .with("reasons", reasons)
-                .with("nodes", List.copyOf(all.byNode().values()))
-                .with("unanswered", all.unanswered());
+                .with("nodes", all.stream().map(NodeHealth.FORM::json).toList())
+                .with("unanswered", all.silent());
     }
 
     /**
      * Returns this node's health. All callers get the same status; alerts that they may not see are
      * only counted.
      */
-    static Row ofNode(Inquiry in) {
+    static NodeHealth ofNode(Inquiry in) {
         HealthReport report = in.client().monitor().health();
         List<Alert> critical =
                 in.node().monitor().alerts().active().stream()
@@ -79,11 +89,12 @@ final class HealthResource {
         if (named.size() < critical.size()) {
             reasons.add("Critical alerts that are not shown: " + (critical.size() - named.size()));
         }
-        return new Row()
-                .with("node", in.nodeId())
-                .with("status", critical.isEmpty() ? report.status() : HealthStatus.CRITICAL)
-                .with("reasons", List.copyOf(reasons))
-                .withFrom(Row.of(MonitorForms.of(report)), "score", "systems");
+        return new NodeHealth(
+                in.nodeId(),
+                critical.isEmpty() ? report.status() : HealthStatus.CRITICAL,
+                List.copyOf(reasons),
+                report.score(),
+                Fields.of(MonitorForms.of(report)).object("systems").fields());
     }
 
     private static boolean sees(Inquiry in, Alert alert) {

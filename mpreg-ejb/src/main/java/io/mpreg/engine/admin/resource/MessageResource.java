@@ -3,7 +3,6 @@ package io.mpreg.engine.admin.resource;
 import io.mpreg.api.Ulid;
 import io.mpreg.api.queue.DeadLetter;
 import io.mpreg.api.queue.WaitingMessage;
-import io.mpreg.engine.admin.inquiry.Handlers;
 import io.mpreg.engine.admin.inquiry.Inquiry;
 import io.mpreg.engine.admin.inquiry.Paging;
 import io.mpreg.engine.admin.inquiry.Row;
@@ -11,7 +10,6 @@ import io.mpreg.engine.queue.QueueAdministration;
 import io.mpreg.engine.queue.spi.DeadLetterCause;
 import io.mpreg.engine.queue.spi.client.QueuePage;
 import io.mpreg.engine.transport.SizeEstimate;
-import io.mpreg.wire.Fields;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -31,12 +29,12 @@ final class MessageResource {
 
     private MessageResource() {}
 
-    static void register(Handlers handlers) {
-        handlers.add("sendMessage", in -> in.run("queue.send"))
-                .add("purgeQueue", in -> in.run("queue.purge"))
-                .addAt("listMessages", QueueResource::holder, MessageResource::waiting)
-                .addAt("listDeadLetters", QueueResource::holder, MessageResource::dead)
-                .addAt("listCauses", QueueResource::holder, MessageResource::causes);
+    static Row send(Inquiry in) {
+        return in.run("queue.send");
+    }
+
+    static Row purge(Inquiry in) {
+        return in.run("queue.purge");
     }
 
     /** A page with limits in items and bytes. The first item always fits. */
@@ -63,8 +61,7 @@ final class MessageResource {
     }
 
     private static QueuePage range(Inquiry in) {
-        return new QueuePage(
-                in.text("queue"), MAX_SEARCHED, Fields.of(in.given()).optionalText("cursor"));
+        return new QueuePage(in.text("queue"), MAX_SEARCHED, in.given().optionalText("cursor"));
     }
 
     private static boolean hasId(Inquiry in, Ulid id) {
@@ -78,7 +75,7 @@ final class MessageResource {
                         || in.text("causeId").equals(Paging.digest(cause)));
     }
 
-    private static Row waiting(Inquiry in) {
+    static Row waiting(Inquiry in) {
         Items items = new Items(in);
         Predicate<String> filter = Paging.filter(in);
         Predicate<WaitingMessage> wanted =
@@ -112,7 +109,7 @@ final class MessageResource {
                 message.payload());
     }
 
-    private static Row dead(Inquiry in) {
+    static Row dead(Inquiry in) {
         Items items = new Items(in);
         Predicate<String> filter = Paging.filter(in);
         BiPredicate<String, String> wanted =
@@ -164,7 +161,7 @@ final class MessageResource {
         return lastError.isEmpty() ? reason : lastError;
     }
 
-    private static Row causes(Inquiry in) {
+    static Row causes(Inquiry in) {
         Map<String, List<DeadLetterCause>> groups =
                 in.queues().deadLetters(in.text("queue")).stream()
                         .map(QueueAdministration.Letter::cause)

@@ -1,11 +1,14 @@
 package io.mpreg.engine.admin.resource;
 
-import io.mpreg.engine.admin.inquiry.Handlers;
+import io.mpreg.engine.admin.inquiry.Curves;
 import io.mpreg.engine.admin.inquiry.Inquiry;
+import io.mpreg.engine.admin.inquiry.MemberSteps;
+import io.mpreg.engine.admin.inquiry.MemberSteps.Step;
 import io.mpreg.engine.admin.inquiry.MetricHistory;
 import io.mpreg.engine.admin.inquiry.Paging;
 import io.mpreg.engine.admin.inquiry.Row;
 import io.mpreg.engine.admin.spi.EffectiveSetting;
+import io.mpreg.engine.cluster.spi.MemberAnswers;
 import io.mpreg.engine.gate.Action;
 import io.mpreg.engine.gate.Permissions;
 import io.mpreg.engine.metric.Metric;
@@ -13,6 +16,7 @@ import io.mpreg.engine.metric.MetricSnapshot;
 import io.mpreg.engine.queue.spi.QueueGauges;
 import io.mpreg.engine.session.OperationTable;
 import io.mpreg.engine.time.Clock;
+import io.mpreg.wire.Fields;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -22,7 +26,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** The cluster as a whole: overview, members, configuration, and the caller's rights. */
@@ -31,7 +34,11 @@ final class NodeResource {
     private static final Paging SETTINGS =
             Paging.by("key", "key").searching("value", "source").large();
 
-    private final Handlers handlers;
+    /** One member's part of the overview. */
+    private record OverviewPart(Row totals, Set<String> regions, Row rates, Curves curves) {}
+
+    private final Step<OverviewPart> overviews;
+    private final Step<Row> figures;
     private final MetricHistory history;
     private final Clock clock;
     private final Path data;
@@ -39,12 +46,13 @@ final class NodeResource {
     private final long started;
 
     NodeResource(
-            Handlers handlers,
+            MemberSteps steps,
             MetricHistory history,
             Clock clock,
             Path data,
             List<EffectiveSetting> configuration) {
-        this.handlers = handlers;
+        this.overviews = steps.add("overview", Row.form(OverviewPart.class), this::ownOverview);
+        this.figures = steps.add("node", Row.TYPE, this::ownFigures);
         this.history = history;
         this.clock = clock;
         this.data = data;
@@ -52,16 +60,7 @@ final class NodeResource {
         this.started = clock.nanos();
     }
 
-    void register() {
-        handlers.add("getMe", this::me)
-                .add("getOverview", this::overview)
-                .add("overview.part", this::ownOverview)
-                .add("listNodes", this::nodes)
-                .add("nodes.part", this::ownFigures)
-                .addAt("listSettings", in -> in.text("node"), this::settings);
-    }
-
-    private Row me(Inquiry in) {
+    Row me(Inquiry in) {
         Set<String> may = new TreeSet<>();
         Permissions rights = in.permissions();
         Map<String, Action> operations = new HashMap<>(OperationTable.ALL.actions());
@@ -89,24 +88,20 @@ final class NodeResource {
                 .with("may", List.copyOf(may));
     }
 
-    private Row overview(Inquiry in) {
-        Handlers.Gathered all = handlers.gather("overview.part", in);
-        Function<String, List<Row>> parts =
-                name -> all.byNode().values().stream().map(part -> part.row(name)).toList();
-        long regions =
-                all.byNode().values().stream()
-                        .flatMap(part -> part.list("regions").stream())
-                        .distinct()
-                        .count();
+    Row overview(Inquiry in) {
+        MemberAnswers<OverviewPart> all = overviews.everywhere(in);
+        long regions = all.stream().flatMap(part -> part.regions.stream()).distinct().count();
+        Row totals = Row.sum(all.stream().map(OverviewPart::totals).toList());
+        Curves curves = Curves.sum(all.stream().map(OverviewPart::curves).toList());
         return new Row()
                 .with("cluster", in.node().info().cluster())
-                .with("totals", Row.sum(parts.apply("totals")).with("regions", regions))
-                .with("rates", Row.sum(parts.apply("rates")))
-                .with("curves", MetricHistory.sum(parts.apply("curves")))
-                .with("unanswered", all.unanswered());
+                .with("totals", totals.with("regions", regions))
+                .with("rates", Row.sum(all.stream().map(OverviewPart::rates).toList()))
+                .with("curves", Curves.FORM.json(curves))
+                .with("unanswered", all.silent());
     }
 
-    private Row ownOverview(Inquiry in) {
+    private OverviewPart ownOverview(Inquiry in) {
         in.authorizeMonitor("monitor.metrics");
         MetricHistory.Rates rates = history.rates();
         MetricSnapshot now = rates.values();
@@ -132,11 +127,11 @@ final class NodeResource {
         for (String state : List.of("ready", "unacknowledged", "delayed", "dead")) {
             totals.with(state, now.sum(Metric.QUEUE_MESSAGES, "state", state));
         }
-        return new Row()
-                .with("totals", totals)
-                .with("regions", List.copyOf(in.node().cache().regions()))
-                .with("rates", rates.ofNode())
-                .with("curves", history.nodeCurves());
+        return new OverviewPart(
+                totals,
+                Set.copyOf(in.node().cache().regions()),
+                rates.ofNode(),
+                history.nodeCurves());
     }
 
     private static Row usage(MetricSnapshot now) {
@@ -146,10 +141,23 @@ final class NodeResource {
                 .with("memoryLimitBytes", (long) now.sum(Metric.MEMORY_LIMIT_BYTES));
     }
 
-    private Row nodes(Inquiry in) {
-        List<Row> members = new ArrayList<>(in.run("cluster.members", new Row()).rows("members"));
+    Row list(Inquiry in) {
+        List<Row> members = new ArrayList<>();
+        for (Fields member : Fields.of(in.run("cluster.members", new Row())).objects("members")) {
+            members.add(
+                    new Row()
+                            .withFrom(
+                                    member.fields(),
+                                    "node",
+                                    "cluster",
+                                    "self",
+                                    "state",
+                                    "version",
+                                    "url")
+                            .with("clockOffsetMs", member.fields().get("clockOffset")));
+        }
         for (String node : in.node().missingMembers()) {
-            if (members.stream().noneMatch(member -> member.text("node").equals(node))) {
+            if (members.stream().noneMatch(member -> node.equals(member.get("node")))) {
                 members.add(
                         new Row()
                                 .with("node", node)
@@ -158,40 +166,22 @@ final class NodeResource {
                                 .with("version", ""));
             }
         }
-        Handlers.Gathered all = handlers.gather("nodes.part", in);
+        MemberAnswers<Row> all = figures.everywhere(in);
         Map<String, String> standings = standings(in);
-        return NODES.page(
-                in,
-                members.stream()
-                        .map(
-                                member -> {
-                                    Row row =
-                                            new Row()
-                                                    .withFrom(
-                                                            member, "node", "cluster", "self",
-                                                            "state", "version", "url")
-                                                    .with(
-                                                            "clockOffsetMs",
-                                                            member.get("clockOffset"))
-                                                    .with(
-                                                            "standing",
-                                                            standings.get(member.text("node")));
-                                    row.putAll(
-                                            all.byNode()
-                                                    .getOrDefault(
-                                                            member.text("node"),
-                                                            new Row().with("state", "SILENT")));
-                                    return row;
-                                }),
-                all.unanswered());
+        for (Row member : members) {
+            String node = Fields.of(member).text("node");
+            member.with("standing", standings.get(node))
+                    .putAll(all.byNode().getOrDefault(node, new Row().with("state", "SILENT")));
+        }
+        return NODES.page(in, members.stream(), all.silent());
     }
 
     /** Returns each node's state in the registry, if the caller may see it. */
     private static Map<String, String> standings(Inquiry in) {
         Map<String, String> states = new HashMap<>();
         if (in.permissions().allows(Action.MONITOR, "cluster.registry")) {
-            in.run("cluster.registry", new Row())
-                    .rows("nodes")
+            Fields.of(in.run("cluster.registry", new Row()))
+                    .objects("nodes")
                     .forEach(node -> states.put(node.text("node"), node.text("state")));
         }
         return states;
@@ -200,7 +190,8 @@ final class NodeResource {
     private Row ownFigures(Inquiry in) {
         Row row = new Row();
         if (in.permissions().allows(Action.MONITOR, "monitor.health")) {
-            row.withFrom(HealthResource.ofNode(in), "status", "reasons");
+            HealthResource.NodeHealth health = HealthResource.ofNode(in);
+            row.with("status", health.status()).with("reasons", health.reasons());
         }
         if (in.permissions().allows(Action.MONITOR, "monitor.metrics")) {
             MetricHistory.Rates rates = history.rates();
@@ -210,14 +201,14 @@ final class NodeResource {
                     .with(
                             "messagesPerSecond",
                             Stream.of("published", "sent", "calls")
-                                    .mapToDouble(rates.ofNode()::number)
+                                    .mapToDouble(Fields.of(rates.ofNode())::number)
                                     .sum());
         }
         return row;
     }
 
     /* The configuration includes the rules, so it needs the same permission. */
-    private Row settings(Inquiry in) {
+    Row settings(Inquiry in) {
         in.authorizeMonitor("security.rules");
         return SETTINGS.page(
                 in,

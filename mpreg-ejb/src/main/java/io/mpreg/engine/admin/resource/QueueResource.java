@@ -3,9 +3,11 @@ package io.mpreg.engine.admin.resource;
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.MpregRequestException;
+import io.mpreg.engine.admin.inquiry.Curves;
 import io.mpreg.engine.admin.inquiry.EntityTag;
-import io.mpreg.engine.admin.inquiry.Handlers;
 import io.mpreg.engine.admin.inquiry.Inquiry;
+import io.mpreg.engine.admin.inquiry.MemberSteps;
+import io.mpreg.engine.admin.inquiry.MemberSteps.Step;
 import io.mpreg.engine.admin.inquiry.MetricHistory;
 import io.mpreg.engine.admin.inquiry.Paging;
 import io.mpreg.engine.admin.inquiry.Row;
@@ -15,39 +17,35 @@ import io.mpreg.engine.queue.QueueAdministration;
 import io.mpreg.engine.queue.QueueExport;
 import io.mpreg.engine.queue.spi.QueueGauges;
 import io.mpreg.engine.topic.TopicName;
+import io.mpreg.wire.Fields;
 import io.mpreg.wire.json.Json;
 import io.mpreg.wire.name.NameGrammar;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /** Queues and their settings. A request about one queue runs at its owner or leader. */
 final class QueueResource {
     private static final int MAX_APPLICATIONS = 5;
 
-    private final Handlers handlers;
+    private final Function<Inquiry, Row> pages;
+    private final Step<Row> reading;
+    private final Step<Row> configuring;
+    private final ConsumerResource consumers;
     private final MetricHistory history;
 
     /** Makes the comparison of an ETag and the change one step. */
     private final Object changing = new Object();
 
-    QueueResource(Handlers handlers, MetricHistory history) {
-        this.handlers = handlers;
+    QueueResource(MemberSteps steps, MetricHistory history, ConsumerResource consumers) {
+        this.pages = Paging.by("queue", "queue", "node").across(steps, "queues", this::own);
+        this.reading = steps.add("queue", Row.TYPE, this::detail);
+        this.configuring = steps.add("configure queue", Row.TYPE, this::configure);
+        this.consumers = consumers;
         this.history = history;
-    }
-
-    void register() {
-        handlers.addList("queues", Paging.by("queue", "queue", "node"), this::own)
-                .add("listQueues", this::list)
-                .addAt("queue", QueueResource::holder, this::detail)
-                .add("getQueue", in -> named(in, handlers.run("queue", in)))
-                .add("putQueue", this::put)
-                .addAt("queue.change", QueueResource::holder, this::configure)
-                .add("configureQueue", in -> named(in, handlers.run("queue.change", in)))
-                .addAt("deleteQueue", QueueResource::holder, this::delete)
-                .add("pauseQueue", in -> in.run("queue.pause").with("paused", true))
-                .add("resumeQueue", in -> in.run("queue.resume").with("paused", false));
     }
 
     /** Returns the member that has the inquiry's queue, which the caller must be allowed to see. */
@@ -62,9 +60,9 @@ final class QueueResource {
                 .orElse(in.nodeId());
     }
 
-    private Row list(Inquiry in) {
-        Row page = handlers.run("queues", in);
-        nameApplications(in, page.rows("items"));
+    Row list(Inquiry in) {
+        Row page = pages.apply(in);
+        nameApplications(in, Fields.of(page).items("items").stream().map(Row::of).toList());
         return page.with(
                 "leaderless",
                 in.queues().leaderless().stream().filter(in.permissions()::seesQueue).toList());
@@ -75,22 +73,15 @@ final class QueueResource {
         return queue;
     }
 
-    /* An owner knows a remote consumer by its address; the name is at the node of its connection. */
     private void nameApplications(Inquiry in, List<Row> queues) {
-        Map<String, Row> clients =
-                ConsumerResource.connections(
-                        handlers,
-                        in,
-                        queues.stream()
-                                .flatMap(
-                                        queue ->
-                                                queue.list("applications").stream()
-                                                        .map(String::valueOf)));
+        Function<Row, Stream<String>> clients =
+                row -> Fields.of(row).texts("applications").stream();
+        UnaryOperator<String> names = consumers.namesOf(in, queues.stream().flatMap(clients));
         for (Row queue : queues) {
             queue.with(
                     "applications",
-                    queue.list("applications").stream()
-                            .map(client -> ConsumerResource.application((String) client, clients))
+                    clients.apply(queue)
+                            .map(names)
                             .filter(name -> !name.isEmpty())
                             .distinct()
                             .toList());
@@ -131,7 +122,7 @@ final class QueueResource {
                         .with("acknowledgedPerSecond", gauges.counts().acknowledgedPerSecond())
                         .with("may", may(in, name, queues.maker(name)));
         return in.given().flag("curves")
-                ? row.with("curve", history.queueCurves(name).row("series").list("ready"))
+                ? row.with("curve", history.queueCurves(name).points("ready"))
                 : row;
     }
 
@@ -153,34 +144,42 @@ final class QueueResource {
 
     private Row detail(Inquiry in) {
         String name = in.text("queue");
-        Row info = in.run("queue.info");
+        Fields info = Fields.of(in.run("queue.info"));
         QueueAdministration queues = in.queues();
         return row(in, queues, name, queues.gauges(name))
-                .with("settings", info.row("config"))
+                .with("settings", info.object("config").fields())
                 .with("etag", etag(info))
                 .with("bindings", queues.patterns(name))
                 .with(
                         "replicas",
-                        info.list("replicas").isEmpty()
+                        info.items("replicas").isEmpty()
                                 ? List.of(in.nodeId())
-                                : info.list("replicas"))
-                .with("workP99Ms", info.row("stats").row("processing").number("p99"))
-                .with("curves", history.queueCurves(name));
+                                : info.items("replicas"))
+                .with("workP99Ms", info.object("stats").object("processing").number("p99"))
+                .with("curves", Curves.FORM.json(history.queueCurves(name)));
     }
 
-    private static String etag(Row info) {
-        return EntityTag.of(Json.write(info.row("config")));
+    private static String etag(Fields info) {
+        return EntityTag.of(Json.write(info.object("config").fields()));
     }
 
-    private Row put(Inquiry in) {
+    Row get(Inquiry in) {
+        return named(in, reading.at(holder(in), in));
+    }
+
+    Row put(Inquiry in) {
         if (in.text("If-Match").isEmpty()) {
-            if (in.run("queue.create").flag("created")) {
-                return handlers.run("getQueue", in).with("created", true);
+            if (Fields.of(in.run("queue.create")).flag("created")) {
+                return get(in).with("created", true);
             }
         } else if (in.client().queues().info(in.text("queue")).isEmpty()) {
             throw unmet(in, "does not exist");
         }
-        return handlers.run("configureQueue", in);
+        return patch(in);
+    }
+
+    Row patch(Inquiry in) {
+        return named(in, configuring.at(holder(in), in));
     }
 
     private Row configure(Inquiry in) {
@@ -191,15 +190,23 @@ final class QueueResource {
         }
     }
 
-    private Row delete(Inquiry in) {
+    Row delete(Inquiry in) {
         synchronized (changing) {
             checkConditions(in);
             return in.run("queue.delete");
         }
     }
 
+    static Row pause(Inquiry in) {
+        return in.run("queue.pause").with("paused", true);
+    }
+
+    static Row resume(Inquiry in) {
+        return in.run("queue.resume").with("paused", false);
+    }
+
     private static void checkConditions(Inquiry in) {
-        String etag = etag(in.run("queue.info"));
+        String etag = etag(Fields.of(in.run("queue.info")));
         if (!in.text("If-Match").isEmpty() && !EntityTag.isListed(etag, in.text("If-Match"))) {
             throw unmet(in, "has other settings than those of If-Match; read it again");
         }

@@ -3,17 +3,20 @@ package io.mpreg.engine.admin.resource;
 import io.mpreg.api.cache.CacheEntry;
 import io.mpreg.api.cache.CacheStats;
 import io.mpreg.api.cache.EntryMetadata;
-import io.mpreg.engine.admin.inquiry.Handlers;
 import io.mpreg.engine.admin.inquiry.Inquiry;
+import io.mpreg.engine.admin.inquiry.MemberSteps;
+import io.mpreg.engine.admin.inquiry.MemberSteps.Step;
 import io.mpreg.engine.admin.inquiry.MetricHistory;
 import io.mpreg.engine.admin.inquiry.Paging;
 import io.mpreg.engine.admin.inquiry.Row;
 import io.mpreg.engine.cache.spi.LastInvalidation;
+import io.mpreg.engine.cluster.spi.MemberAnswers;
 import io.mpreg.engine.gate.Action;
 import io.mpreg.engine.metric.Metric;
+import io.mpreg.wire.Fields;
+import io.mpreg.wire.form.Form;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.Collection;
+import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -25,71 +28,65 @@ import java.util.stream.Collectors;
  * alive.
  */
 final class RegionResource {
-    private final Handlers handlers;
+    /** One member's share of a region. */
+    private record RegionPart(String region, String node, List<String> may, Row figures) {}
+
+    /** The last invalidation of an entry, as one member knows it. */
+    record InvalidationView(
+            String cause,
+            String source,
+            String actor,
+            Instant at,
+            String node,
+            Optional<String> correlationId) {
+        static final Form<InvalidationView> FORM = Form.of(InvalidationView.class);
+    }
+
+    /** What one member knows of an entry. */
+    private record EntryPart(boolean found, Row entry, Optional<InvalidationView> invalidation) {}
+
+    private final Step<List<RegionPart>> regions;
+    private final Step<EntryPart> entries;
     private final MetricHistory history;
 
-    RegionResource(Handlers handlers, MetricHistory history) {
-        this.handlers = handlers;
+    RegionResource(MemberSteps steps, MetricHistory history) {
+        this.regions = steps.add("regions", Row.form(RegionPart.class).list(), this::ownRegions);
+        this.entries = steps.add("entry", Row.form(EntryPart.class), RegionResource::ownEntry);
         this.history = history;
     }
 
-    void register() {
-        handlers.add("listRegions", this::regions)
-                .add("regions.part", this::ownRegions)
-                .add("listKeys", RegionResource::keys)
-                .add("getEntry", this::entry)
-                .add("entry.part", RegionResource::ownEntry)
-                .add("invalidateEntries", in -> in.run("cache.invalidate"));
-    }
-
-    private Row regions(Inquiry in) {
-        Handlers.Gathered all = handlers.gather("regions.part", in);
+    Row list(Inquiry in) {
+        MemberAnswers<List<RegionPart>> all = regions.everywhere(in);
+        Map<String, List<RegionPart>> byName =
+                all.stream()
+                        .flatMap(List::stream)
+                        .collect(Collectors.groupingBy(RegionPart::region));
         return Paging.by("region", "region")
-                .page(
-                        in,
-                        all
-                                .items()
-                                .collect(Collectors.groupingBy(row -> row.text("region")))
-                                .values()
-                                .stream()
-                                .map(RegionResource::combined),
-                        all.unanswered());
+                .page(in, byName.values().stream().map(RegionResource::combined), all.silent());
     }
 
-    private static Row combined(List<Row> parts) {
+    private static Row combined(List<RegionPart> parts) {
         Row row =
                 new Row()
-                        .withFrom(parts.get(0), "region", "may")
-                        .with(
-                                "nodes",
-                                parts.stream().map(part -> part.text("node")).sorted().toList());
-        row.putAll(Row.sum(parts));
-        return row.with(
-                "hitRate",
-                row.number("hits") / Math.max(1, row.number("hits") + row.number("misses")));
+                        .with("region", parts.get(0).region)
+                        .with("may", parts.get(0).may)
+                        .with("nodes", parts.stream().map(RegionPart::node).sorted().toList());
+        row.putAll(Row.sum(parts.stream().map(RegionPart::figures).toList()));
+        double hits = Fields.of(row).number("hits");
+        return row.with("hitRate", hits / Math.max(1, hits + Fields.of(row).number("misses")));
     }
 
-    private Row ownRegions(Inquiry in) {
+    private List<RegionPart> ownRegions(Inquiry in) {
         in.authorizeMonitor("cluster.catalog");
         Map<String, Double> rates = history.rates().by(Metric.CACHE_REQUESTS, "region");
-        List<Row> rows = new ArrayList<>();
-        in.node()
-                .cache()
-                .regionStats()
-                .forEach(
-                        (name, stats) -> {
-                            if (in.permissions().seesRegion(name)) {
-                                rows.add(
-                                        row(in, name, stats)
-                                                .with(
-                                                        "requestsPerSecond",
-                                                        rates.getOrDefault(name, 0.0)));
-                            }
-                        });
-        return new Row().with("items", rows);
+        return in.node().cache().regionStats().entrySet().stream()
+                .filter(region -> in.permissions().seesRegion(region.getKey()))
+                .map(region -> part(in, region.getKey(), region.getValue(), rates))
+                .toList();
     }
 
-    private static Row row(Inquiry in, String name, CacheStats stats) {
+    private static RegionPart part(
+            Inquiry in, String name, CacheStats stats, Map<String, Double> rates) {
         List<String> may = in.may(name, Action.CACHE_READ, Action.CACHE_WRITE);
         if (in.mayAsOwner(
                 Action.ADMINISTER,
@@ -98,55 +95,56 @@ final class RegionResource {
                 in.permissions().allows(Action.CACHE_WRITE, name))) {
             may.add(Action.ADMINISTER.word());
         }
-        return new Row()
-                .with("region", name)
-                .with("node", in.nodeId())
-                .with("entries", stats.size())
-                .with("bytes", stats.bytes())
-                .with("hits", stats.hits())
-                .with("misses", stats.misses())
-                .with("evictions", stats.evictions())
-                .with("invalidations", stats.invalidations())
-                .with("may", may);
+        Row figures =
+                new Row()
+                        .with("entries", stats.size())
+                        .with("bytes", stats.bytes())
+                        .with("hits", stats.hits())
+                        .with("misses", stats.misses())
+                        .with("evictions", stats.evictions())
+                        .with("invalidations", stats.invalidations())
+                        .with("requestsPerSecond", rates.getOrDefault(name, 0.0));
+        return new RegionPart(name, in.nodeId(), may, figures);
     }
 
-    private static Row keys(Inquiry in) {
+    static Row keys(Inquiry in) {
         Row page =
                 in.run(
                         "cache.scan",
                         new Row()
-                                .withFrom(in.given(), "region", "cursor")
-                                .with("pattern", in.given().get("filter"))
+                                .withFrom(in.given().fields(), "region", "cursor")
+                                .with("pattern", in.given().optionalText("filter"))
                                 .with("limit", (long) Paging.limit(in, Paging.SIZE)));
-        return new Row().with("items", page.list("keys")).withFrom(page, "cursor");
+        return new Row().with("items", page.get("keys")).withFrom(page, "cursor");
     }
 
-    private Row entry(Inquiry in) {
-        Handlers.Gathered all = handlers.gather("entry.part", in);
-        Collection<Row> parts = all.byNode().values();
-        // The node that took the request knows more of the cause than those that it told.
-        Optional<Row> invalidation =
-                parts.stream()
-                        .map(part -> part.row("lastInvalidation"))
-                        .filter(last -> !last.isEmpty())
+    static Row invalidate(Inquiry in) {
+        return in.run("cache.invalidate");
+    }
+
+    Row entry(Inquiry in) {
+        MemberAnswers<EntryPart> all = entries.everywhere(in);
+        Optional<InvalidationView> invalidation =
+                all.stream()
+                        .flatMap(part -> part.invalidation.stream())
                         .findFirst()
-                        .map(
-                                last ->
-                                        last.text("source").equals("NODE")
-                                                ? Row.of(
-                                                        Row.of(all.byNode().get(last.text("actor")))
-                                                                .getOrDefault(
-                                                                        "lastInvalidation", last))
-                                                : last);
-        return parts.stream()
-                .filter(part -> part.flag("found"))
+                        .map(last -> atSource(last, all));
+        return all.stream()
+                .filter(EntryPart::found)
                 .findFirst()
-                .or(() -> invalidation.map(known -> parts.iterator().next()))
-                .orElseThrow(() -> all.missing("entry", in.text("region") + ":" + in.text("key")))
-                .with("lastInvalidation", invalidation);
+                .or(() -> invalidation.flatMap(known -> all.stream().findFirst()))
+                .orElseThrow(() -> all.notFound("entry", in.text("region") + ":" + in.text("key")))
+                .entry
+                .with("lastInvalidation", invalidation.map(InvalidationView.FORM::json));
     }
 
-    private static Row ownEntry(Inquiry in) {
+    /* The node that took the request knows more of the cause than those that it told. */
+    private static InvalidationView atSource(InvalidationView last, MemberAnswers<EntryPart> all) {
+        EntryPart source = last.source.equals("NODE") ? all.byNode().get(last.actor) : null;
+        return source == null ? last : source.invalidation.orElse(last);
+    }
+
+    private static EntryPart ownEntry(Inquiry in) {
         String region = in.text("region");
         String key = in.text("key");
         Optional<CacheEntry> entry = in.client().cache(region).entry(key);
@@ -171,26 +169,22 @@ final class RegionResource {
                                     .filter(input -> reads(in, input))
                                     .toList());
         }
-        return row.with(
-                "lastInvalidation",
+        return new EntryPart(
+                entry.isPresent(),
+                row,
                 in.node()
                         .cache()
                         .lastInvalidation(region, key)
                         .map(last -> invalidation(in, last)));
     }
 
-    private static Row invalidation(Inquiry in, LastInvalidation last) {
+    private static InvalidationView invalidation(Inquiry in, LastInvalidation last) {
         String actor = in.permissions().oversees() ? last.actor() : "";
-        return new Row()
-                .with(
-                        "cause",
-                        (last.by().toLowerCase(Locale.ROOT) + " " + last.selector()).strip()
-                                + (actor.isEmpty() ? "" : ", by " + actor))
-                .with("source", last.source())
-                .with("actor", actor)
-                .with("at", last.at())
-                .with("node", in.nodeId())
-                .with("correlationId", last.correlationId());
+        String cause =
+                (last.by().toLowerCase(Locale.ROOT) + " " + last.selector()).strip()
+                        + (actor.isEmpty() ? "" : ", by " + actor);
+        return new InvalidationView(
+                cause, last.source(), actor, last.at(), in.nodeId(), last.correlationId());
     }
 
     /* An input may name a key of another region. */

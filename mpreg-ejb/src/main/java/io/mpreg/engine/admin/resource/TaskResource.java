@@ -3,7 +3,6 @@ package io.mpreg.engine.admin.resource;
 import io.mpreg.api.MpregLimitException;
 import io.mpreg.api.MpregRequestException;
 import io.mpreg.api.MpregSystem;
-import io.mpreg.engine.admin.inquiry.Handlers;
 import io.mpreg.engine.admin.inquiry.Inquiry;
 import io.mpreg.engine.admin.inquiry.Paging;
 import io.mpreg.engine.admin.inquiry.Row;
@@ -21,39 +20,28 @@ import java.util.stream.Stream;
  * The actions on dead letters. A task lives in the memory of the queue's node, which its id names.
  */
 final class TaskResource {
+    static final Paging TASKS =
+            Paging.by("-startedAt", "task").searching("queue", "action", "state");
+
     private static final int MAX_RUNNING = 20;
     private static final int MAX_KEPT = 50;
     private static final Duration PATIENCE = Duration.ofSeconds(1);
 
-    private final Handlers handlers;
     private final Platform platform;
 
     /* Oldest first. Guarded by this. */
     private final Map<String, DeadLetterTask> tasks = new LinkedHashMap<>();
 
-    TaskResource(Handlers handlers, Platform platform) {
-        this.handlers = handlers;
+    TaskResource(Platform platform) {
         this.platform = platform;
     }
 
-    void register() {
-        for (String action : List.of("redrive", "move", "discard")) {
-            handlers.addAt(action + "DeadLetters", QueueResource::holder, in -> start(in, action));
-        }
-        handlers.addList(
-                        "listTasks",
-                        Paging.by("-startedAt", "task").searching("queue", "action", "state"),
-                        this::own)
-                .addAt("getTask", TaskResource::holder, in -> find(in).row())
-                .addAt("cancelTask", TaskResource::holder, this::cancel);
-    }
-
-    private static String holder(Inquiry in) {
+    static String holder(Inquiry in) {
         String[] parts = in.text("task").split("@", 2);
         return parts.length == 2 ? parts[1] : in.nodeId();
     }
 
-    private Row start(Inquiry in, String action) {
+    Row start(Inquiry in, String action) {
         String id = in.node().monitor().trackingId(MpregSystem.QUEUE) + "@" + in.nodeId();
         DeadLetterTask task = new DeadLetterTask(in, action, id, platform.clock().instant());
         if (in.given().flag("dryRun")) {
@@ -62,7 +50,7 @@ final class TaskResource {
         admit(id, task);
         CompletableFuture<Boolean> ended = task.start(platform.workers());
         platform.timers().schedule(PATIENCE, () -> ended.complete(false));
-        if (in.await(ended) && task.failure().isPresent() && task.row().whole("done") == 0) {
+        if (in.await(ended) && task.failure().isPresent() && task.done() == 0) {
             throw task.failure().get();
         }
         return task.row();
@@ -83,7 +71,7 @@ final class TaskResource {
         }
     }
 
-    private synchronized Stream<Row> own(Inquiry in) {
+    synchronized Stream<Row> own(Inquiry in) {
         return List.copyOf(tasks.values()).stream()
                 .filter(task -> task.isVisibleTo(in.permissions()))
                 .map(DeadLetterTask::row);
@@ -95,7 +83,11 @@ final class TaskResource {
                 .orElseThrow(() -> MpregRequestException.notFound("task", in.text("task")));
     }
 
-    private Row cancel(Inquiry in) {
+    Row get(Inquiry in) {
+        return find(in).row();
+    }
+
+    Row cancel(Inquiry in) {
         DeadLetterTask task = find(in);
         task.cancel(in.permissions());
         return task.row();

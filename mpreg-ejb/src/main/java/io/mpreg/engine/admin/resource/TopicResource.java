@@ -1,6 +1,5 @@
 package io.mpreg.engine.admin.resource;
 
-import io.mpreg.engine.admin.inquiry.Handlers;
 import io.mpreg.engine.admin.inquiry.Inquiry;
 import io.mpreg.engine.admin.inquiry.Paging;
 import io.mpreg.engine.admin.inquiry.Row;
@@ -15,24 +14,24 @@ import java.util.stream.Stream;
 
 /** Topics, subscriptions and dropped messages. */
 final class TopicResource {
+    static final Paging SUBSCRIPTIONS =
+            Paging.by("subscription", "subscription", "node", "application", "address")
+                    .searching("patterns", "group", "application", "address", "user");
+    static final Paging DROPS =
+            Paging.by("-droppedAt", "messageId", "subscription", "node")
+                    .searching("topic", "subscription", "reason");
+
     private TopicResource() {}
 
-    static void register(Handlers handlers) {
-        handlers.add("explainTopic", in -> in.run("route.explain"))
-                .add("publishMessage", in -> in.run("publish"))
-                .addList(
-                        "listSubscriptions",
-                        Paging.by("subscription", "subscription", "node", "application", "address")
-                                .searching("patterns", "group", "application", "address", "user"),
-                        TopicResource::subscriptions)
-                .addList(
-                        "listDrops",
-                        Paging.by("-droppedAt", "messageId", "subscription", "node")
-                                .searching("topic", "subscription", "reason"),
-                        TopicResource::drops);
+    static Row explain(Inquiry in) {
+        return in.run("route.explain");
     }
 
-    private static Stream<Row> subscriptions(Inquiry in) {
+    static Row publish(Inquiry in) {
+        return in.run("publish");
+    }
+
+    static Stream<Row> subscriptions(Inquiry in) {
         in.authorizeMonitor(Permissions.OTHERS);
         return in.node()
                 .exchange()
@@ -67,7 +66,7 @@ final class TopicResource {
                 .with("pendingBytes", view.pendingBytes());
     }
 
-    private static Stream<Row> drops(Inquiry in) {
+    static Stream<Row> drops(Inquiry in) {
         in.authorizeMonitor(Permissions.OTHERS);
         return in.node().exchange().drops().stream()
                 .filter(drop -> in.permissions().allows(Action.SUBSCRIBE, drop.topic()))

@@ -1,53 +1,50 @@
 package io.mpreg.engine.admin.resource;
 
 import io.mpreg.api.transaction.UndecidedTransaction;
-import io.mpreg.engine.admin.inquiry.Handlers;
 import io.mpreg.engine.admin.inquiry.Inquiry;
+import io.mpreg.engine.admin.inquiry.MemberSteps;
+import io.mpreg.engine.admin.inquiry.MemberSteps.Step;
 import io.mpreg.engine.admin.inquiry.Paging;
 import io.mpreg.engine.admin.inquiry.Row;
+import io.mpreg.engine.cluster.spi.MemberAnswers;
 import io.mpreg.engine.gate.Action;
 import io.mpreg.engine.session.OperationTable;
-import java.util.List;
-import java.util.Optional;
+import io.mpreg.wire.form.FieldTypes;
+import java.util.Map;
 import java.util.stream.Stream;
 
 /** The prepared transactions that wait for an operator's decision. */
 final class TransactionResource {
-    private final Handlers handlers;
+    static final Paging UNDECIDED =
+            Paging.by("preparedAt", "transaction", "node")
+                    .searching("application", "principal", "targets");
 
-    TransactionResource(Handlers handlers) {
-        this.handlers = handlers;
+    private final Step<Boolean> holds;
+
+    TransactionResource(MemberSteps steps) {
+        holds = steps.add("holds transaction", FieldTypes.FLAG, TransactionResource::holds);
     }
 
-    void register() {
-        handlers.addList(
-                        "listTransactions",
-                        Paging.by("preparedAt", "transaction", "node")
-                                .searching("application", "principal", "targets"),
-                        TransactionResource::own)
-                .add(
-                        "transaction.part",
-                        in ->
-                                new Row()
-                                        .with(
-                                                "items",
-                                                own(in).filter(
-                                                                row ->
-                                                                        row.text("transaction")
-                                                                                .equalsIgnoreCase(
-                                                                                        in.text(
-                                                                                                "transaction")))
-                                                        .toList()));
-        for (String decision : List.of("commit", "rollback")) {
-            String op = "transaction." + decision;
-            handlers.addAt(decision + "Transaction", in -> holder(in, op), in -> in.run(op));
-        }
+    static Row commit(Inquiry in) {
+        return in.run("transaction.commit");
     }
 
-    private static Stream<Row> own(Inquiry in) {
+    static Row rollback(Inquiry in) {
+        return in.run("transaction.rollback");
+    }
+
+    static Stream<Row> own(Inquiry in) {
+        return undecided(in).map(one -> row(one).with("node", in.nodeId()));
+    }
+
+    private static boolean holds(Inquiry in) {
+        return undecided(in)
+                .anyMatch(one -> one.id().toString().equalsIgnoreCase(in.text("transaction")));
+    }
+
+    private static Stream<UndecidedTransaction> undecided(Inquiry in) {
         OperationTable.ALL.authorize(in.permissions(), "transaction.list");
-        return in.client().transactions().undecided(Integer.MAX_VALUE).stream()
-                .map(one -> row(one).with("node", in.nodeId()));
+        return in.client().transactions().undecided(Integer.MAX_VALUE).stream();
     }
 
     private static Row row(UndecidedTransaction one) {
@@ -61,14 +58,16 @@ final class TransactionResource {
                 .with("targets", one.targets());
     }
 
-    private String holder(Inquiry in, String op) {
-        Handlers.Gathered all = handlers.gather("transaction.part", in);
-        Optional<Row> found = all.items().findFirst();
-        if (found.isEmpty()) {
-            // The transaction may exist, hidden from this caller.
-            in.permissions().authorize(Action.TRANSPORT, op);
-            throw all.missing("undecided transaction", in.text("transaction"));
+    /** Returns the member that has the request's transaction. */
+    String holder(Inquiry in, String op) {
+        MemberAnswers<Boolean> all = holds.everywhere(in);
+        for (Map.Entry<String, Boolean> answer : all.byNode().entrySet()) {
+            if (answer.getValue()) {
+                return answer.getKey();
+            }
         }
-        return found.get().text("node");
+        // The transaction may exist, hidden from this caller.
+        in.permissions().authorize(Action.TRANSPORT, op);
+        throw all.notFound("undecided transaction", in.text("transaction"));
     }
 }

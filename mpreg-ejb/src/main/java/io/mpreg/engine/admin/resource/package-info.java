@@ -1,7 +1,6 @@
 /**
- * The facts and actions of the REST API, one class for each subject. Each registers handlers under
- * the operation ids of the OpenAPI document. Start at {@link
- * io.mpreg.engine.admin.resource.Resources}.
+ * The facts and actions of the REST API, one class for each subject. The administration calls them
+ * through one table. Start at {@link io.mpreg.engine.admin.resource.Routes}.
  */
 @NullMarked
 package io.mpreg.engine.admin.resource;

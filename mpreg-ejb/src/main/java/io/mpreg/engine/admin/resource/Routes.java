@@ -1,0 +1,164 @@
+package io.mpreg.engine.admin.resource;
+
+import io.mpreg.engine.admin.inquiry.Inquiry;
+import io.mpreg.engine.admin.inquiry.MemberSteps;
+import io.mpreg.engine.admin.inquiry.MemberSteps.Step;
+import io.mpreg.engine.admin.inquiry.MetricHistory;
+import io.mpreg.engine.admin.inquiry.Paging;
+import io.mpreg.engine.admin.inquiry.Row;
+import io.mpreg.engine.admin.spi.EffectiveSetting;
+import io.mpreg.engine.node.LocalNode;
+import io.mpreg.engine.time.Platform;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/**
+ * The handler of each route of the OpenAPI document, and the member on which it runs. Immutable.
+ */
+public final class Routes {
+    private final Map<String, Function<Inquiry, Row>> handlers = new HashMap<>();
+    private final MemberSteps steps;
+
+    /** Builds the table, and answers other members from now on. */
+    public Routes(
+            LocalNode node,
+            MetricHistory history,
+            Platform platform,
+            Path data,
+            List<EffectiveSetting> configuration,
+            Row document) {
+        steps = new MemberSteps(node);
+        add("GET /openapi.json", in -> document);
+        cluster(new NodeResource(steps, history, platform.clock(), data, configuration));
+        monitor(new HealthResource(steps), new EventResource(platform.clock()));
+        ConsumerResource consumers = new ConsumerResource(steps);
+        queues(new QueueResource(steps, history, consumers), consumers);
+        messages(new TaskResource(platform), new TransactionResource(steps));
+        topics();
+        calls(new CallResource(steps, history));
+        cache(new RegionResource(steps, history));
+        connections(new ConnectionResource(steps));
+        steps.serve(platform.workers());
+    }
+
+    private void cluster(NodeResource nodes) {
+        add("GET /me", nodes::me);
+        add("GET /overview", nodes::overview);
+        add("GET /nodes", nodes::list);
+        addAt("GET /nodes/{node}/configuration", in -> in.text("node"), nodes::settings);
+        add("DELETE /nodes/{node}", ClusterResource::forget);
+        add("GET /cluster/registry", ClusterResource::registry);
+        add("POST /cluster/recover", ClusterResource::recover);
+        add("GET /safe-to-stop", ClusterResource::safeToStop);
+        add("GET /replicas", ClusterResource::replicas);
+        add("POST /replicas/place", ClusterResource::place);
+        add("POST /replicas/replace", ClusterResource::replace);
+        add("POST /replicas/rebalance", ClusterResource::rebalance);
+    }
+
+    private void monitor(HealthResource health, EventResource events) {
+        add("GET /health", health::ofCluster);
+        add("GET /alerts", EventResource::alerts);
+        add("GET /timeline", EventResource::timeline);
+        add("GET /events", events::search);
+        add("GET /pairs", EventResource::pairs);
+    }
+
+    private void queues(QueueResource queues, ConsumerResource consumers) {
+        add("GET /queues", queues::list);
+        add("GET /queues/{queue}", queues::get);
+        add("PUT /queues/{queue}", queues::put);
+        add("PATCH /queues/{queue}", queues::patch);
+        addAtQueue("DELETE /queues/{queue}", queues::delete);
+        add("POST /queues/{queue}/pause", QueueResource::pause);
+        add("POST /queues/{queue}/resume", QueueResource::resume);
+        add("GET /queues/{queue}/consumers", consumers::list);
+        addAtQueue("DELETE /queues/{queue}/consumers/{consumer}", ConsumerResource::disconnect);
+    }
+
+    private void messages(TaskResource tasks, TransactionResource transactions) {
+        add("POST /queues/{queue}/messages", MessageResource::send);
+        add("DELETE /queues/{queue}/messages", MessageResource::purge);
+        addAtQueue("GET /queues/{queue}/messages", MessageResource::waiting);
+        addAtQueue("GET /queues/{queue}/dead-letters", MessageResource::dead);
+        addAtQueue("GET /queues/{queue}/dead-letters/causes", MessageResource::causes);
+        addAtQueue("POST /queues/{queue}/dead-letters/redrive", in -> tasks.start(in, "redrive"));
+        addAtQueue("POST /queues/{queue}/dead-letters/move", in -> tasks.start(in, "move"));
+        addAtQueue("POST /queues/{queue}/dead-letters/discard", in -> tasks.start(in, "discard"));
+        addList("GET /tasks", TaskResource.TASKS, tasks::own);
+        addAt("GET /tasks/{task}", TaskResource::holder, tasks::get);
+        addAt("DELETE /tasks/{task}", TaskResource::holder, tasks::cancel);
+        addList("GET /transactions", TransactionResource.UNDECIDED, TransactionResource::own);
+        addAt(
+                "POST /transactions/{transaction}/commit",
+                in -> transactions.holder(in, "transaction.commit"),
+                TransactionResource::commit);
+        addAt(
+                "POST /transactions/{transaction}/rollback",
+                in -> transactions.holder(in, "transaction.rollback"),
+                TransactionResource::rollback);
+    }
+
+    private void topics() {
+        add("GET /topics/{topic}/receivers", TopicResource::explain);
+        add("POST /topics/{topic}/messages", TopicResource::publish);
+        addList("GET /subscriptions", TopicResource.SUBSCRIPTIONS, TopicResource::subscriptions);
+        addList("GET /drops", TopicResource.DROPS, TopicResource::drops);
+    }
+
+    private void calls(CallResource calls) {
+        add("GET /functions", calls::functions);
+        addList("GET /calls", CallResource.CALLS, CallResource::ownCalls);
+        add("GET /calls/{id}", calls::graph);
+        add("DELETE /calls/{id}", CallResource::cancel);
+    }
+
+    private void cache(RegionResource regions) {
+        add("GET /regions", regions::list);
+        add("GET /regions/{region}/entries", RegionResource::keys);
+        add("GET /regions/{region}/entries/{key}", regions::entry);
+        add("POST /regions/{region}/invalidate", RegionResource::invalidate);
+    }
+
+    private void connections(ConnectionResource connections) {
+        addList("GET /sessions", ConnectionResource.SESSIONS, ConnectionResource::sessions);
+        add("DELETE /sessions", ConnectionResource::end);
+        add("DELETE /sessions/{session}", ConnectionResource::end);
+        add("GET /links", ConnectionResource::links);
+        add("GET /federation/plan", ConnectionResource::plan);
+        addList("GET /breakers", ConnectionResource.BREAKERS, ConnectionResource::breakers);
+        addAt("POST /breakers/{breaker}/open", connections::holder, ConnectionResource::open);
+        addAt("POST /breakers/{breaker}/reset", connections::holder, ConnectionResource::reset);
+    }
+
+    /** Answers a request for a route, such as {@code PUT /queues/{queue}}. */
+    public Row answer(String route, Inquiry in) {
+        return Objects.requireNonNull(handlers.get(route), route).apply(in);
+    }
+
+    /** Adds a route that runs on the node that took the request. */
+    private void add(String route, Function<Inquiry, Row> handler) {
+        handlers.put(route, handler);
+    }
+
+    /** Adds a route that runs on the member that a function names. */
+    private void addAt(
+            String route, Function<Inquiry, String> place, Function<Inquiry, Row> handler) {
+        Step<Row> step = steps.add(route, Row.TYPE, handler);
+        add(route, in -> step.at(place.apply(in), in));
+    }
+
+    private void addAtQueue(String route, Function<Inquiry, Row> handler) {
+        addAt(route, QueueResource::holder, handler);
+    }
+
+    /** Adds a list to which each member contributes its own rows. */
+    private void addList(String route, Paging paging, Function<Inquiry, Stream<Row>> own) {
+        add(route, paging.across(steps, route, own));
+    }
+}
