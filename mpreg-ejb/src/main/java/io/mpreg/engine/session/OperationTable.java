@@ -67,7 +67,7 @@ public final class OperationTable {
         FederationOperations.operations(client.on(SessionClient::federation));
         FederationOperations.ruleChanges(client);
         BreakerOperations.operations(session);
-        SecurityOperations.operations(session);
+        SecurityOperations.operations(all);
 
         actions = Collections.unmodifiableMap(all.actions());
     }

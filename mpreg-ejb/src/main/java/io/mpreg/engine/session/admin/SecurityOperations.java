@@ -9,11 +9,12 @@ import io.mpreg.engine.gate.AccessSettings;
 import io.mpreg.engine.gate.Action;
 import io.mpreg.engine.gate.PermissionRule;
 import io.mpreg.engine.gate.PublicPage;
+import io.mpreg.engine.session.core.OperationContext;
 import io.mpreg.engine.session.core.OperationRows;
 import io.mpreg.engine.session.core.PendingReply;
-import io.mpreg.engine.session.core.SessionCore;
 import io.mpreg.engine.session.core.WireValues;
 import io.mpreg.engine.session.spi.RuleReview;
+import io.mpreg.engine.session.spi.SessionClient;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -23,20 +24,20 @@ public final class SecurityOperations {
 
     private SecurityOperations() {}
 
-    public static void operations(OperationRows<SessionCore> rows) {
+    public static void operations(OperationRows<OperationContext> rows) {
+        rows.breaker(UNLESS_FORCED).add(SessionForms.LIST, MONITOR, WORKER, SessionDirectory::list);
         rows.breaker(UNLESS_FORCED)
-                .addByHand("session.list", MONITOR, WORKER, SessionDirectory::list);
-        rows.breaker(UNLESS_FORCED)
-                .addByHand("session.end", TRANSPORT, WORKER, SessionDirectory::end);
+                .addByHand(
+                        SessionForms.END.name(), TRANSPORT, WORKER, SessionDirectory::endAndReply);
         rows.addByHand(
                 "security.rules",
                 MONITOR,
                 WORKER,
-                (session, fields, answer) -> rules(session, rows.actions(), answer));
+                (context, fields, answer) -> rules(context.client(), rows.actions(), answer));
     }
 
-    private static void rules(SessionCore session, Map<String, Action> all, PendingReply answer) {
-        AccessSettings settings = session.permissions().settings();
+    private static void rules(SessionClient client, Map<String, Action> all, PendingReply answer) {
+        AccessSettings settings = client.permissions().settings();
         PublicPage page = settings.page();
         Map<String, String> actions = new TreeMap<>();
         all.forEach((op, action) -> actions.put(op, action.word()));

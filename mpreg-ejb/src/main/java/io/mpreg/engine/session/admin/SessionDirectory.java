@@ -1,5 +1,6 @@
 package io.mpreg.engine.session.admin;
 
+import io.mpreg.api.MpregRequestException;
 import io.mpreg.engine.cluster.Cluster;
 import io.mpreg.engine.cluster.Questions;
 import io.mpreg.engine.cluster.spi.BodyCodec;
@@ -7,6 +8,11 @@ import io.mpreg.engine.cluster.spi.FrameType;
 import io.mpreg.engine.cluster.spi.MemberAnswers;
 import io.mpreg.engine.cluster.spi.MemberQuestion;
 import io.mpreg.engine.gate.Caller;
+import io.mpreg.engine.session.admin.SessionForms.Ended;
+import io.mpreg.engine.session.admin.SessionForms.Ending;
+import io.mpreg.engine.session.admin.SessionForms.Listed;
+import io.mpreg.engine.session.admin.SessionForms.Listing;
+import io.mpreg.engine.session.core.OperationContext;
 import io.mpreg.engine.session.core.PendingReply;
 import io.mpreg.engine.session.core.SessionCore;
 import io.mpreg.engine.session.core.SessionHost;
@@ -18,8 +24,8 @@ import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.Executor;
+import java.util.function.Predicate;
 
 /**
  * Lists and ends the sessions of all nodes. The operator's node authorizes the request.
@@ -28,121 +34,111 @@ import java.util.concurrent.Executor;
  */
 public final class SessionDirectory {
 
-    private static final int DEFAULT_LIMIT = 1000;
-
-    /** The sessions with an id, those of a user, or all. */
-    private record Selection(Optional<String> session, Optional<String> user) {
-        /* Registries such as LDAP accept any case of a name, which must not evade a revocation. */
-        boolean matches(SessionCore one) {
-            return session.map(one.id()::equals).orElse(true)
-                    && user.map(
-                                    name ->
-                                            Caller.folded(name)
-                                                    .equals(
-                                                            Caller.folded(
-                                                                    one.caller().principal())))
-                            .orElse(true);
-        }
-    }
-
-    private record Listing(Selection of, int limit) {}
-
-    private record Listed(int total, List<Map<String, Object>> sessions) {}
-
     /** The order to end sessions. That of the operator, {@code by}, stays open for the reply. */
-    private record Ending(Selection of, String reason, String by) {}
+    private record Order(Ending ending, String by) {}
 
     private static final MemberQuestion<Listing, Listed> LIST =
             MemberQuestion.of(FrameType.SESSION_LIST, Listing.class, Listed.class);
 
     /** It yields the number of sessions, and has time for closing their channels. */
-    private static final MemberQuestion<Ending, Integer> END =
+    private static final MemberQuestion<Order, Long> END =
             MemberQuestion.of(
                             FrameType.SESSION_END,
-                            BodyCodec.of(Ending.class),
-                            BodyCodec.of(FieldTypes.INTEGER))
+                            BodyCodec.of(Order.class),
+                            BodyCodec.of(FieldTypes.WHOLE))
                     .within(Duration.ofSeconds(5));
 
     private SessionDirectory() {}
 
-    /** Answers the queries of other nodes from now on. */
+    /** Answers the other nodes from now on. */
     public static void serve(SessionHost host, Cluster cluster) {
         Executor workers = host.platform().workers();
         cluster.questions().answer(LIST, workers, listing -> listHere(host, listing));
-        cluster.questions().answer(END, workers, ending -> endHere(host, ending));
+        cluster.questions().answer(END, workers, order -> endHere(host, order));
     }
 
-    static void list(SessionCore session, Fields fields, PendingReply reply) {
-        int limit = fields.integer("limit", DEFAULT_LIMIT, 1);
-        Listing listing =
-                new Listing(new Selection(Optional.empty(), fields.optionalText("user")), limit);
+    static Listed list(OperationContext context, Listing listing) {
         MemberAnswers<Listed> answers =
-                withOthers(listHere(session.host(), listing), session, LIST, listing);
-        List<?> oldest =
+                withOthers(listHere(context.host(), listing), context, LIST, listing);
+        return new Listed(
                 answers.stream()
-                        .flatMap(answer -> answer.sessions.stream())
+                        .flatMap(answer -> answer.sessions().stream())
                         .sorted(Comparator.comparing(one -> String.valueOf(one.get("session"))))
-                        .limit(limit)
-                        .toList();
-        long total = answers.stream().mapToLong(Listed::total).sum();
-        reply.ok("sessions", oldest, "total", total, "unanswered", answers.silent());
+                        .limit(listing.limit())
+                        .toList(),
+                answers.stream().mapToLong(Listed::total).sum(),
+                answers.silent());
     }
 
-    static void end(SessionCore session, Fields fields, PendingReply reply) {
-        String id = fields.text("session", "");
-        String user = fields.text("user", "");
-        String reason =
-                "an operator has ended this session"
-                        + fields.optionalText("reason")
-                                .map(text -> ": " + Fields.shortened(text))
-                                .orElse("");
-        if (id.isEmpty() == user.isEmpty()) {
-            throw fields.invalid("session", "specify either a session or a user");
+    /** Ends sessions for a caller who is authorized, except that of the request itself. */
+    public static Ended end(OperationContext context, Ending ending) {
+        boolean single = ending.user().isEmpty();
+        if (ending.session().isEmpty() == single) {
+            throw MpregRequestException.field("session", "specify either a session or a user");
         }
-        boolean single = user.isEmpty();
-        Selection selection =
-                new Selection(
-                        Optional.of(id).filter(any -> single),
-                        Optional.of(user).filter(any -> !single));
-        Ending ending = new Ending(selection, reason, session.id());
-        int here = endHere(session.host(), ending);
-        MemberAnswers<Integer> answers =
-                single && here > 0
-                        ? new MemberAnswers<>(Map.of(session.host().node().node(), here), List.of())
-                        : withOthers(here, session, END, ending);
-        long ended = answers.stream().mapToLong(Integer::longValue).sum();
+        Order order = new Order(ending, context.origin().map(SessionCore::id).orElse(""));
+        long here = endHere(context.host(), order);
+        if (single && here > 0) {
+            return new Ended(here, List.of());
+        }
+        MemberAnswers<Long> answers = withOthers(here, context, END, order);
+        long ended = answers.stream().mapToLong(Long::longValue).sum();
         if (single && ended == 0) {
-            throw answers.notFound("session", id);
+            throw answers.notFound("session", ending.session());
         }
-        reply.ok("ended", ended, "unanswered", answers.silent());
-        if (selection.matches(session)) {
-            session.close(CloseCode.POLICY, reason);
-        }
+        return new Ended(ended, answers.silent());
+    }
+
+    /* The operator's own session may be among them, and ends after the reply. */
+    static void endAndReply(OperationContext context, Fields fields, PendingReply reply) {
+        Ending ending = SessionForms.END.request().read(fields);
+        reply.ok(WireValues.fields(SessionForms.END.reply().json(end(context, ending))));
+        context.origin().filter(own -> ends(ending, own)).ifPresent(own -> close(own, ending));
     }
 
     private static Listed listHere(SessionHost host, Listing listing) {
-        List<SessionCore> found = select(host, listing.of);
+        List<SessionCore> found =
+                select(host, one -> listing.user().map(user -> isOf(user, one)).orElse(true));
         return new Listed(
+                found.stream().limit(listing.limit()).map(SessionDirectory::describe).toList(),
                 found.size(),
-                found.stream().limit(listing.limit).map(SessionDirectory::describe).toList());
+                List.of());
     }
 
-    private static int endHere(SessionHost host, Ending ending) {
-        ending.of.user.ifPresent(host::userEnded);
-        List<SessionCore> found = select(host, ending.of);
-        for (SessionCore session : found) {
-            if (!session.id().equals(ending.by)) {
-                session.close(CloseCode.POLICY, ending.reason);
-            }
+    private static long endHere(SessionHost host, Order order) {
+        if (!order.ending.user().isEmpty()) {
+            host.userEnded(order.ending.user());
         }
+        List<SessionCore> found = select(host, one -> ends(order.ending, one));
+        found.stream()
+                .filter(one -> !one.id().equals(order.by))
+                .forEach(one -> close(one, order.ending));
         return found.size();
     }
 
-    private static List<SessionCore> select(SessionHost host, Selection selection) {
+    private static List<SessionCore> select(SessionHost host, Predicate<SessionCore> wanted) {
         return host.sessions().stream()
-                .filter(selection::matches)
+                .filter(wanted)
                 .sorted(Comparator.comparing(SessionCore::id))
                 .toList();
+    }
+
+    private static boolean ends(Ending ending, SessionCore session) {
+        return ending.user().isEmpty()
+                ? session.id().equals(ending.session())
+                : isOf(ending.user(), session);
+    }
+
+    /* Registries such as LDAP accept any case of a name, which must not evade a revocation. */
+    private static boolean isOf(String user, SessionCore session) {
+        return Caller.folded(user).equals(Caller.folded(session.caller().principal()));
+    }
+
+    private static void close(SessionCore session, Ending ending) {
+        session.close(
+                CloseCode.POLICY,
+                "an operator has ended this session"
+                        + ending.reason().map(text -> ": " + Fields.shortened(text)).orElse(""));
     }
 
     public static Map<String, Object> describe(SessionCore session) {
@@ -166,9 +162,9 @@ public final class SessionDirectory {
 
     /** Asks the other nodes, and waits for their answers. */
     private static <Q, A> MemberAnswers<A> withOthers(
-            A own, SessionCore session, MemberQuestion<Q, A> question, Q request) {
-        String self = session.host().node().node();
-        Questions questions = Questions.of(session.client().cluster(), self);
+            A own, OperationContext context, MemberQuestion<Q, A> question, Q request) {
+        String self = context.host().node().node();
+        Questions questions = Questions.of(context.client().cluster(), self);
         return questions.await(questions.askOthers(question, request)).with(self, own);
     }
 }
