@@ -21,6 +21,8 @@ import com.tngtech.archunit.lang.ArchRule;
 import io.mpreg.engine.cluster.link.OutboxFrame;
 import io.mpreg.engine.cluster.spi.CheckReturnValue;
 import io.mpreg.engine.cluster.spi.SendResult;
+import io.mpreg.engine.queue.QueueEngine;
+import io.mpreg.engine.queue.cluster.ClusterQueues;
 import jakarta.ejb.Singleton;
 import jakarta.ejb.Stateless;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -134,6 +136,29 @@ class ArchitectureTest {
                     .should()
                     .dependOnClassesThat()
                     .resideInAPackage("io.mpreg.engine.journal..");
+
+    @ArchTest
+    static final ArchRule noPartOfTheQueuesPointsBackAtTheirFacade =
+            noClasses()
+                    .that()
+                    .resideInAPackage("io.mpreg.engine.queue..")
+                    .and(
+                            DescribedPredicate.not(
+                                    JavaClass.Predicates.belongToAnyOf(QueueEngine.class)))
+                    .should()
+                    .dependOnClassesThat()
+                    .belongToAnyOf(QueueEngine.class);
+
+    @ArchTest
+    static final ArchRule onlyItsPlacementKnowsTheClusterOfTheQueues =
+            noClasses()
+                    .that()
+                    .resideInAPackage("io.mpreg.engine.queue")
+                    .and()
+                    .doNotHaveSimpleName("ClusterPlacement")
+                    .should()
+                    .dependOnClassesThat()
+                    .belongToAnyOf(ClusterQueues.class);
 
     @ArchTest
     static final ArchRule nothingBelowKnowsConnections =

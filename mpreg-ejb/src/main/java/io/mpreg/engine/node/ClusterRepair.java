@@ -67,12 +67,12 @@ public final class ClusterRepair {
         }
         List<String> groups = replicas.groupsOn(node);
         if (!cluster.standing().nodes().contains(node)
-                && queues.ownedBy(node).isEmpty()
+                && queues.ownership().ownedBy(node).isEmpty()
                 && groups.isEmpty()) {
             throw MpregRequestException.notFound("node", node);
         }
         registry.forget(node);
-        List<String> emptied = queues.replaceOwner(node);
+        List<String> emptied = queues.ownership().replaceOwner(node);
         Map<Boolean, List<String>> moved =
                 groups.stream()
                         .collect(Collectors.partitioningBy(group -> replicas.replace(group, node)));

@@ -68,7 +68,10 @@ final class ClusterWatch {
         alerts.watchDuration(AlertType.MEMBER_MISSING, this::away, memberAlertLimit);
         alerts.watchDuration(
                 AlertType.OWNER_MISSING,
-                () -> systems.queues().ownerless().stream().limit(MAX_QUEUE_ALERTS).toList());
+                () ->
+                        systems.queues().ownership().ownerless().stream()
+                                .limit(MAX_QUEUE_ALERTS)
+                                .toList());
         watch(
                 alerts,
                 AlertType.REGISTRY_LEADER_MISSING,
@@ -125,7 +128,7 @@ final class ClusterWatch {
         out.value(Metric.NODES_AWAY, away().size());
         out.value(Metric.REGISTRY_HAS_LEADER, status.leader().isPresent() ? 1 : 0);
         out.value(Metric.PROVISIONAL_DEFINITIONS, status.provisional());
-        out.value(Metric.OWNERLESS_QUEUES, systems.queues().ownerless().size());
+        out.value(Metric.OWNERLESS_QUEUES, systems.queues().ownership().ownerless().size());
         out.value(Metric.LEADERLESS_GROUPS, systems.replicas().leaderless().size());
         out.value(Metric.INCOMPLETE_GROUPS, systems.replicas().incomplete().size());
     }

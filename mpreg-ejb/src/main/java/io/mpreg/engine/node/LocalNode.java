@@ -269,7 +269,7 @@ public final class LocalNode implements MpregNode, AutoCloseable {
                 .filter(cluster -> cluster.members().size() > 1)
                 .ifPresent(
                         cluster -> {
-                            systems.queues().announceLeaving();
+                            systems.queues().ownership().announceLeaving();
                             cluster.await(sessions.drain());
                             handOver();
                         });
@@ -280,17 +280,17 @@ public final class LocalNode implements MpregNode, AutoCloseable {
         systems.federation().ifPresent(links -> links.leaving(false));
         systems.sharedRegistry().ifPresent(ClusterRegistry::stay);
         systems.replicas().stay();
-        systems.queues().stay();
+        systems.queues().ownership().stay();
         systems.exchange().stay();
         systems.cache().stay();
         sessions.resume();
     }
 
     private void handOver() {
-        systems.queues().announceLeaving();
+        systems.queues().ownership().announceLeaving();
         systems.cache().leave();
         systems.replicas().leave();
-        systems.queues().handOver();
+        systems.queues().ownership().handOver();
         systems.exchange().leave();
         systems.sharedRegistry().ifPresent(ClusterRegistry::leave);
     }

@@ -116,7 +116,7 @@ final class NodeClient implements SessionClient {
 
     @Override
     public boolean isProvisionalQueue(String queue) {
-        return systems.queues().isProvisional(queue);
+        return systems.queues().ownership().isProvisional(queue);
     }
 
     @Override

@@ -217,7 +217,7 @@ final class Systems implements AutoCloseable {
     }
 
     QueueReplicas replicas() {
-        return queues.replicas();
+        return queues.engine().replicas();
     }
 
     QueueEngine queues() {

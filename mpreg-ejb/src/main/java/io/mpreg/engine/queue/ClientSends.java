@@ -39,42 +39,42 @@ import org.jspecify.annotations.Nullable;
  * <p><b>Threads.</b> Thread-safe.
  */
 final class ClientSends {
-    private final QueueEngine engine;
+    private final QueuePlacement placement;
+    private final ServedQueues served;
     private final QueueContext shared;
     private final TopicSender topicSending;
     private final ClientContext context;
     private final Permissions permissions;
     private final SendOptions options;
-    private final @Nullable ExportedSends exported;
-    private final Completions completions;
+    private final ExportedSends exported;
+    final Completions completions;
 
+    /**
+     * Creates the sends of a client. They may create a missing queue only if {@code autoCreate} is
+     * set.
+     */
     ClientSends(
-            QueueEngine engine,
-            QueueContext shared,
+            QueuePlacement placement,
             TopicSender topicSending,
+            ExportedSends exported,
             ClientContext context,
-            Completions completions,
             boolean autoCreate) {
-        this.engine = engine;
-        this.shared = shared;
+        this.placement = placement;
+        this.served = placement.served();
+        this.shared = served.shared();
         this.topicSending = topicSending;
         this.context = context;
         this.permissions = context.permissions();
-        this.completions = completions;
-        this.exported = engine.exported();
+        this.completions = new Completions(context.callbacks(), shared.batches);
+        this.exported = exported;
         this.options =
                 new SendOptions(
                         autoCreate && shared.settings.autoCreate(), context.permissions(), false);
     }
 
-    /** Returns whether a send creates a missing queue. */
-    boolean creates() {
-        return options.creates();
-    }
-
     SendReceipt send(String queue, QueueMessage given) {
         QueueMessage message = withDefaults(given);
-        authorizeSend(queue);
+        authorize(context, queue);
         RefusedStage<SendReceipt> refused = refusal(queue, message);
         if (refused != null) {
             throw StoreWait.withCallerTrace(refused.refusal());
@@ -85,13 +85,13 @@ final class ClientSends {
         } catch (MpregLimitException e) {
             throw StoreWait.withCallerTrace(e);
         }
-        return engine.await(outcome);
+        return placement.awaitSend(outcome);
     }
 
     CompletionStage<SendReceipt> sendAsync(String queue, QueueMessage given) {
         QueueMessage message = withDefaults(given);
         try {
-            authorizeSend(queue);
+            authorize(context, queue);
             RefusedStage<SendReceipt> refused = refusal(queue, message);
             if (refused != null) {
                 return refused;
@@ -108,7 +108,7 @@ final class ClientSends {
         if (!outcome.isDone()) {
             shared.store.drive();
         }
-        return engine.await(outcome);
+        return placement.awaitSend(outcome);
     }
 
     CompletionStage<RoutedReceipt> sendViaAsync(
@@ -120,19 +120,23 @@ final class ClientSends {
         }
     }
 
-    void authorizeSend(String queue) {
+    /** Checks that a caller may send to a queue. */
+    static void authorize(ClientContext context, String queue) {
         context.gate().admitQueue(context.caller(), queue);
-        permissions.authorize(Action.SEND, queue);
+        context.permissions().authorize(Action.SEND, queue);
     }
 
     private @Nullable RefusedStage<SendReceipt> refusal(String name, QueueMessage message) {
-        LiveQueue known = engine.find(name);
-        return known == null
-                        || known.isLeaving()
-                        || (exported != null
-                                && message.headers().get(UnifiedMessage.TARGET_CLUSTER).isPresent())
-                ? null
-                : known.writer().refusal(message.guarantee());
+        LiveQueue known = served.find(name);
+        RefusedStage<SendReceipt> full =
+                known == null || known.isLeaving()
+                        ? null
+                        : known.writer().refusal(message.guarantee());
+        return full == null || namesCluster(message) ? null : full;
+    }
+
+    private static boolean namesCluster(QueueMessage message) {
+        return message.headers().get(UnifiedMessage.TARGET_CLUSTER).isPresent();
     }
 
     /*
@@ -147,23 +151,22 @@ final class ClientSends {
                         terms,
                         message.timeToLive().isPresent());
         return dependsOnAbsence(name, message)
-                ? topicSending.whenKnown(
+                ? placement.whenKnown(
                         send.content().size(), () -> dispatch(name, message, send, false))
                 : dispatch(name, message, send, drive);
     }
 
     /* A send leaves the cluster if the queue does not exist, which only a current node can tell. */
     private boolean dependsOnAbsence(String name, QueueMessage message) {
-        return exported != null
-                && !topicSending.knowsAll()
-                && message.headers().get(UnifiedMessage.TARGET_CLUSTER).isEmpty()
+        return !placement.knowsAll()
+                && !namesCluster(message)
                 && !destination(name, message).equals(name);
     }
 
     private CompletableFuture<SendReceipt> dispatch(
             String name, QueueMessage message, QueueSend send, boolean drive) {
         String destination = destination(name, message);
-        if (exported != null && !destination.equals(name)) {
+        if (!destination.equals(name)) {
             return exported.send(
                     destination,
                     name,
@@ -171,7 +174,7 @@ final class ClientSends {
                     message.messageId(send.id()),
                     send.content());
         }
-        return engine.send(
+        return placement.send(
                 name,
                 send,
                 message.park() ? new SendOptions(options.creates(), permissions, true) : options,
@@ -183,13 +186,12 @@ final class ClientSends {
         if (context.caller().origin() == Caller.Origin.NODE) {
             return message;
         }
-        QueueMessage complete = shared.settings.sends().applyTo(message);
-        return exported == null ? complete : exported.port().arriving(context.caller(), complete);
+        return exported.port().arriving(context.caller(), shared.settings.sends().applyTo(message));
     }
 
     /* Returns the queue itself, or the link queue for its cluster. */
     private String destination(String queue, QueueMessage message) {
-        return exported == null ? queue : exported.destination(context.caller(), queue, message);
+        return exported.destination(context.caller(), queue, message);
     }
 
     private CompletableFuture<RoutedReceipt> route(
@@ -200,17 +202,9 @@ final class ClientSends {
         Ulid id = id(message);
         Supplier<CompletableFuture<RoutedReceipt>> here =
                 () -> routeHere(topic, message, strategy, terms, content, id);
-        return topicSending.whenKnown(
+        return placement.whenKnown(
                 content.size(),
-                exported == null
-                        ? here
-                        : () ->
-                                exported.route(
-                                        context.caller(),
-                                        strategy,
-                                        message.messageId(id),
-                                        content,
-                                        here));
+                () -> exported.route(context.caller(), strategy, message, id, content, here));
     }
 
     private CompletableFuture<RoutedReceipt> routeHere(
@@ -232,7 +226,7 @@ final class ClientSends {
                             guarantee.isEmpty() || message.guaranteeSet()
                                     ? terms
                                     : SendTerms.of(message.guarantee(guarantee.get()), shared);
-                    return engine.send(
+                    return placement.send(
                             queue,
                             new QueueSend(id, content, bound, ownLife),
                             message.park() ? SendOptions.PARKED : SendOptions.PLAIN,
@@ -245,15 +239,27 @@ final class ClientSends {
      * of a link queue.
      */
     String checkSend(String queue, QueueMessage message) {
-        authorizeSend(queue);
+        authorize(context, queue);
         SendTerms.of(message, shared);
         content(message.topic(), message);
         if (dependsOnAbsence(queue, message)) {
             topicSending.awaitBindings();
         }
         String destination = destination(queue, message);
-        engine.require(destination, permissions);
+        require(destination);
         return destination;
+    }
+
+    /* Checks that a queue exists on any node, and creates it first if the settings allow that. */
+    private void require(String queue) {
+        if (placement.exists(queue)) {
+            return;
+        }
+        if (shared.settings.autoCreate()) {
+            placement.create(served.implicit(queue), permissions);
+        } else if (placement.editor(queue).isEmpty()) {
+            served.get(queue);
+        }
     }
 
     /** Makes the checks of a send on the message's topic, and returns the chosen queues. */
@@ -267,9 +273,7 @@ final class ClientSends {
                 () ->
                         topicSending.choose(
                                 TopicName.of(topic), strategy, content, id(message), permissions);
-        return exported == null
-                ? here.get()
-                : exported.choose(context.caller(), strategy, content, here);
+        return exported.choose(context.caller(), strategy, content, here);
     }
 
     private Ulid id(QueueMessage message) {

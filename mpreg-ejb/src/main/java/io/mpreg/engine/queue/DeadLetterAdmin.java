@@ -4,7 +4,6 @@ import io.mpreg.api.MpregRequestException;
 import io.mpreg.api.Ulid;
 import io.mpreg.api.queue.DeadLetter;
 import io.mpreg.api.queue.RedriveSpec;
-import io.mpreg.engine.queue.cluster.ClusterQueues;
 import io.mpreg.engine.queue.live.LiveQueue;
 import io.mpreg.engine.queue.live.WriteResult;
 import io.mpreg.engine.queue.spi.DeadLetterCause;
@@ -26,16 +25,12 @@ import java.util.function.Predicate;
 /** Lists and redrives the dead letters of a queue, and purges them or its messages. */
 final class DeadLetterAdmin {
 
-    private final QueueEngine engine;
+    private final QueuePlacement placement;
     private final LiveQueue queue;
 
-    DeadLetterAdmin(QueueEngine engine, LiveQueue queue) {
-        this.engine = engine;
+    DeadLetterAdmin(QueuePlacement placement, LiveQueue queue) {
+        this.placement = placement;
         this.queue = queue;
-    }
-
-    List<DeadLetter> list(int limit) {
-        return select(Set.of(), limit).stream().map(this::letter).toList();
     }
 
     /**
@@ -80,15 +75,11 @@ final class DeadLetterAdmin {
                 Instant.ofEpochMilli(dead.cause().diedAt()));
     }
 
-    Optional<DeadLetter> find(Ulid id) {
-        return select(Set.of(id), 1).stream().findFirst().map(this::letter);
-    }
-
     /** Prepares a redrive, which the caller has to begin. */
     Redrive redrive(RedriveSpec spec, Predicate<DeadLetterCause> causes) {
         String to = spec.to().orElse(queue.name());
-        if (!engine.exists(to)) {
-            engine.get(to);
+        if (!placement.exists(to)) {
+            placement.served().get(to);
         }
         double rate = spec.ratePerSecond().orElse(Redrive.UNLIMITED);
         if (!(rate > 0)) {
@@ -98,7 +89,7 @@ final class DeadLetterAdmin {
         Optional<TopicPattern> pattern = spec.topic().map(TopicPattern::of);
         boolean any = pattern.isEmpty() && spec.headers().isEmpty();
         List<DeadLetters.Dead> chosen = new ArrayList<>();
-        for (DeadLetters.Dead dead : select(new HashSet<>(spec.messageIds()), Integer.MAX_VALUE)) {
+        for (DeadLetters.Dead dead : select(new HashSet<>(spec.messageIds()))) {
             DeadLetterCause cause = dead.cause();
             boolean fits =
                     spec.reason()
@@ -110,7 +101,7 @@ final class DeadLetterAdmin {
                 chosen.add(dead);
             }
         }
-        return new Redrive(engine, queue, to, chosen, rate);
+        return new Redrive(placement, queue, to, chosen, rate);
     }
 
     private static boolean fits(
@@ -136,15 +127,15 @@ final class DeadLetterAdmin {
             long purged = queue.call(stored, removal);
             queue.shared().store.drive();
             queue.shared().store.awaitReplicas();
-            ClusterQueues cluster = engine.cluster();
-            var unused = cluster == null ? StoreWait.await(stored) : cluster.context.await(stored);
+            placement.await(stored);
             return purged;
         } finally {
             queue.endJob();
         }
     }
 
-    private List<DeadLetters.Dead> select(Set<Ulid> ids, int limit) {
-        return queue.call(state -> state.deadLetters().select(dead -> isOne(dead, ids), limit));
+    private List<DeadLetters.Dead> select(Set<Ulid> ids) {
+        return queue.call(
+                state -> state.deadLetters().select(dead -> isOne(dead, ids), Integer.MAX_VALUE));
     }
 }

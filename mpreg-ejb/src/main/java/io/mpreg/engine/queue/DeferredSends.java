@@ -5,10 +5,9 @@ import io.mpreg.api.Payload;
 import io.mpreg.api.Ulid;
 import io.mpreg.api.queue.Durability;
 import io.mpreg.api.queue.QueueMessage;
-import io.mpreg.api.queue.QueueSpec;
 import io.mpreg.api.queue.SendStrategy;
 import io.mpreg.engine.gate.ClientContext;
-import io.mpreg.engine.queue.cluster.ClusterQueues;
+import io.mpreg.engine.queue.cluster.send.ParkedSends;
 import io.mpreg.engine.queue.cluster.send.Parking;
 import io.mpreg.engine.queue.live.AtomicSends;
 import io.mpreg.engine.queue.live.LiveQueue;
@@ -49,22 +48,18 @@ public final class DeferredSends {
     static final String NO_QUEUE = "";
 
     private static final Logger LOG = System.getLogger(DeferredSends.class.getName());
-    private final QueueEngine engine;
+    private final QueuePlacement placement;
     private final QueueContext shared;
     private final TopicSender topics;
     private final AtomicSends atomic;
-    private List<StoredNote> recovered;
+    private final ExportedSends exported;
 
-    DeferredSends(
-            QueueEngine engine,
-            QueueContext shared,
-            TopicSender topics,
-            List<StoredNote> recovered) {
-        this.engine = engine;
-        this.shared = shared;
+    DeferredSends(QueuePlacement placement, TopicSender topics, ExportedSends exported) {
+        this.placement = placement;
+        this.shared = placement.served().shared();
         this.topics = topics;
         this.atomic = new AtomicSends(shared);
-        this.recovered = recovered;
+        this.exported = exported;
     }
 
     /** A message and its room in a queue. Used by one thread at a time. */
@@ -120,15 +115,14 @@ public final class DeferredSends {
 
     /** Checks a send as a client's queue API does, and reserves its room. */
     public Reservation reserve(ClientContext context, String queue, QueueMessage message) {
-        String destination = client(context).sends.checkSend(queue, message);
+        String destination = sends(context).checkSend(queue, message);
         return reserveCopy(destination, entry(destination, queue, Optional.empty(), message));
     }
 
     /** Returns the message as a queue stores it: as it is, unless that is a link queue. */
     public QueueMessage entry(
             String queue, String target, Optional<SendStrategy> strategy, QueueMessage message) {
-        ExportedSends exported = engine.exported();
-        return exported == null || !queue.startsWith(QueueExport.LINK_QUEUES)
+        return !queue.startsWith(QueueExport.LINK_QUEUES)
                 ? message
                 : exported.port()
                         .entry(
@@ -147,7 +141,7 @@ public final class DeferredSends {
      * chooses.
      */
     public List<String> route(ClientContext context, QueueMessage message, SendStrategy strategy) {
-        return client(context).sends.checkSendVia(message, strategy);
+        return sends(context).checkSendVia(message, strategy);
     }
 
     /* The node's own queues do not depend on a default that is meant for applications. */
@@ -157,8 +151,8 @@ public final class DeferredSends {
                 : shared.settings.sends().applyTo(message);
     }
 
-    private LocalQueues client(ClientContext context) {
-        return new LocalQueues(engine, shared, topics, context, true);
+    private ClientSends sends(ClientContext context) {
+        return new ClientSends(placement, topics, exported, context, true);
     }
 
     /** Reserves room for a message that has been checked. */
@@ -168,15 +162,14 @@ public final class DeferredSends {
         Reservation reservation = new Reservation(queue, message, false);
         // A FIRE_AND_FORGET message never waits in the queue.
         LiveQueue destination =
-                message.guarantee() == Guarantee.FIRE_AND_FORGET || !engine.exists(queue)
+                message.guarantee() == Guarantee.FIRE_AND_FORGET || !placement.exists(queue)
                         ? null
-                        : pin(queue);
+                        : placement.pinDestination(queue);
         if (destination == null) {
             return reservation;
         }
         try {
-            Optional.ofNullable(engine.cluster())
-                    .ifPresent(cluster -> cluster.sends.parking().checkRoom(queue));
+            placement.parking().checkRoom(queue);
             return reservation.take(destination, reservation.content.size(), false);
         } finally {
             destination.unpin();
@@ -196,20 +189,7 @@ public final class DeferredSends {
 
     /** Returns the strategy of a send that names none. */
     public SendStrategy strategy() {
-        return engine.strategy();
-    }
-
-    /**
-     * Pins the queue of this node's store that takes the messages for a name: that queue, or its
-     * parking queue.
-     */
-    private @Nullable LiveQueue pin(String name) {
-        ClusterQueues cluster = engine.clusterOf(name);
-        if (cluster != null) {
-            return cluster.sends.parking().pinDestination(name);
-        }
-        LiveQueue queue = engine.find(name);
-        return queue != null && queue.pin() ? queue : null;
+        return shared.settings.sends().strategy();
     }
 
     /**
@@ -217,30 +197,25 @@ public final class DeferredSends {
      * {@code waits} is set.
      */
     public void checkMajority(Reservation send, boolean waits) {
-        ClusterQueues cluster = engine.cluster();
-        if (cluster != null) {
-            cluster.sends.parking().checkMajority(send.name, waits);
-        }
+        placement.parking().checkMajority(send.name, waits);
     }
 
     /** Throws if a message would be parked because this node knows no owner of its queue. */
     public void checkOwner(Reservation send) {
-        ClusterQueues cluster = engine.clusterOf(send.name);
-        if (cluster != null && !send.name.equals(NO_QUEUE)) {
-            cluster.sends.parking().checkOwner(send.name);
+        if (placement.isShared(send.name) && !send.name.equals(NO_QUEUE)) {
+            placement.parking().checkOwner(send.name);
         }
     }
 
-    /** Returns the sent messages that are still parked; see {@link Parking#unconfirmed}. */
+    /** Returns the sent messages that are still parked; see {@link ParkedSends#unconfirmed}. */
     public Map<Ulid, String> unconfirmed(Supplier<Set<Ulid>> all, Supplier<Set<Ulid>> ordered) {
-        ClusterQueues cluster = engine.cluster();
-        return cluster == null ? Map.of() : cluster.sends.parking().unconfirmed(all, ordered);
+        return placement.parking().unconfirmed(all, ordered);
     }
 
     /** Reserves room after a restart, even beyond the limits. */
     public Reservation restore(String queue, QueueMessage message) {
         Reservation reservation = new Reservation(queue, withDefaults(queue, message), true);
-        return reservation.take(engine.find(queue), reservation.content.size(), true);
+        return reservation.take(placement.served().find(queue), reservation.content.size(), true);
     }
 
     /**
@@ -263,10 +238,7 @@ public final class DeferredSends {
             pinned.values().forEach(LiveQueue::unpin);
         }
         reservations.forEach(sent -> sent.queue = null);
-        ClusterQueues cluster = engine.cluster();
-        if (cluster != null) {
-            cluster.sends.parking().forward(pinned.keySet());
-        }
+        placement.parking().forward(pinned.keySet());
         return ref;
     }
 
@@ -282,15 +254,12 @@ public final class DeferredSends {
                         message.timeToLive().isPresent());
         // After a restart, a queue that this node does not know may be on a node that is still
         // away.
-        boolean exists = !name.equals(NO_QUEUE) && (reservation.restored || engine.exists(name));
-        LiveQueue queue = exists ? pinned.computeIfAbsent(name, this::pin) : null;
+        boolean exists = !name.equals(NO_QUEUE) && (reservation.restored || placement.exists(name));
+        LiveQueue queue = exists ? pinned.computeIfAbsent(name, placement::pinDestination) : null;
         if (queue == null) {
             send = QueueSend.dead(send.id(), send.content(), deadReason(name, send));
             name = QueueEngineSettings.UNROUTABLE;
-            if (engine.cluster() == null) {
-                engine.create(QueueSpec.named(name), null);
-            }
-            queue = Objects.requireNonNull(pinned.computeIfAbsent(name, this::pin));
+            queue = pinned.computeIfAbsent(name, any -> placement.pinUnroutable());
         }
         if (!queue.name().equals(name)) {
             send = Parking.wrap(send);
@@ -332,8 +301,7 @@ public final class DeferredSends {
     }
 
     /** Passes on the notes that the start has found, in the order of writing, and forgets them. */
-    public synchronized void drainRecovered(Consumer<StoredNote> reader) {
-        recovered.forEach(reader);
-        recovered = List.of();
+    public void drainRecovered(Consumer<StoredNote> reader) {
+        placement.served().own().takeNotes().forEach(reader);
     }
 }

@@ -13,6 +13,7 @@ import io.mpreg.engine.topic.TopicName;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -21,17 +22,29 @@ import java.util.stream.Stream;
  *
  * <p><b>Threads.</b> Thread-safe.
  */
-record ExportedSends(QueueExport port, QueueEngine engine, TopicSender topics) {
+final class ExportedSends {
+
+    private final Predicate<String> hasQueue;
+    private final Predicate<String> hasBinding;
+    private volatile QueueExport port = QueueExport.NONE;
+
+    ExportedSends(QueuePlacement placement, TopicSender topics) {
+        this.hasQueue = placement::exists;
+        this.hasBinding = topic -> !topics.candidates(TopicName.of(topic)).isEmpty();
+    }
+
+    void connect(QueueExport export) {
+        port = export;
+    }
+
+    QueueExport port() {
+        return port;
+    }
 
     /** Returns the link queue for a send to a queue, or that queue if the send stays. */
     String destination(Caller sender, String queue, QueueMessage message) {
         List<String> links =
-                port.divert(
-                                sender,
-                                queue,
-                                Optional.empty(),
-                                message.headers(),
-                                () -> engine.exists(queue))
+                port.divert(sender, queue, Optional.empty(), message.headers(), hasQueue)
                         .linkQueues();
         if (links.isEmpty()) {
             return queue;
@@ -67,10 +80,11 @@ record ExportedSends(QueueExport port, QueueEngine engine, TopicSender topics) {
             Caller sender,
             SendStrategy strategy,
             QueueMessage message,
+            Ulid id,
             MessageContent content,
             Supplier<CompletableFuture<RoutedReceipt>> here) {
         QueueExport.Diversion way = divert(sender, strategy, content);
-        Ulid id = message.messageId().orElseThrow();
+
         CompletableFuture<RoutedReceipt> all =
                 way.here()
                         ? here.get()
@@ -88,7 +102,7 @@ record ExportedSends(QueueExport port, QueueEngine engine, TopicSender topics) {
                                     link,
                                     content.topic().orElseThrow(),
                                     Optional.of(strategy),
-                                    message,
+                                    message.messageId(id),
                                     content),
                             (before, sent) ->
                                     new RoutedReceipt(
@@ -106,12 +120,11 @@ record ExportedSends(QueueExport port, QueueEngine engine, TopicSender topics) {
 
     private QueueExport.Diversion divert(
             Caller sender, SendStrategy strategy, MessageContent content) {
-        String topic = content.topic().orElseThrow();
         return port.divert(
                 sender,
-                topic,
+                content.topic().orElseThrow(),
                 Optional.of(strategy),
                 content.headers(),
-                () -> !topics.candidates(TopicName.of(topic)).isEmpty());
+                hasBinding);
     }
 }

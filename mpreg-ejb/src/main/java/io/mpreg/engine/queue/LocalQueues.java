@@ -22,76 +22,57 @@ import io.mpreg.engine.gate.Action;
 import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.gate.Permissions;
-import io.mpreg.engine.queue.cluster.ClusterQueues;
-import io.mpreg.engine.queue.live.Completions;
-import io.mpreg.engine.queue.live.LiveQueue;
+import io.mpreg.engine.queue.cluster.consume.ConsumerRequest;
 import io.mpreg.engine.queue.live.LocalConsumer;
 import io.mpreg.engine.queue.live.QueueArguments;
 import io.mpreg.engine.queue.live.QueueContext;
 import io.mpreg.engine.queue.live.QueueEditor;
 import io.mpreg.engine.queue.live.SendTerms;
-import io.mpreg.engine.queue.spi.BrowsePosition;
-import io.mpreg.engine.queue.spi.DeadLetterCause;
-import io.mpreg.engine.queue.spi.client.ConsumerEnd;
 import io.mpreg.engine.queue.spi.client.DeliverySink;
 import io.mpreg.engine.queue.spi.client.NodeConsumer;
 import io.mpreg.engine.queue.spi.client.NodeDelivery;
 import io.mpreg.engine.queue.spi.client.NodeQueueClient;
 import io.mpreg.engine.queue.spi.client.QueuePage;
-import io.mpreg.engine.queue.state.QueueState;
 import io.mpreg.engine.topic.TopicPattern;
 import java.lang.System.Logger;
 import java.lang.reflect.Type;
+import java.util.ArrayList;
 import java.util.Collection;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The queue API for one client of this node. Consumer ids are scoped to the client.
+ * The queue API for one client of this node. Definitions change through a {@link QueueEditor},
+ * sends go through {@link ClientSends}, and other operations through {@link OwnerCalls}. Consumer
+ * ids are scoped to the client.
  *
  * <p><b>Threads.</b> Thread-safe.
  */
-sealed class LocalQueues implements NodeQueueClient permits ClusterQueueClient {
+final class LocalQueues implements NodeQueueClient {
 
     private static final Logger LOG = System.getLogger(LocalQueues.class.getName());
-    private static final int TIDY_EVERY = 64;
-
-    final QueueEngine engine;
+    private final QueuePlacement placement;
     private final QueueContext shared;
-    private final TopicSender topicSending;
-    final ClientContext context;
+    private final ClientContext context;
     private final Permissions permissions;
-    final ClientSends sends;
-    final Completions completions;
-    private final Map<String, LocalConsumer> consumers = new ConcurrentHashMap<>();
+    private final ClientSends sends;
+    private final OwnerCalls owner;
+    private final QueuePlacement.ConsumerScope consumers;
 
-    /** Creates a client. Its sends may create a missing queue only if {@code autoCreate} is set. */
-    LocalQueues(
-            QueueEngine engine,
-            QueueContext shared,
-            TopicSender topicSending,
-            ClientContext context,
-            boolean autoCreate) {
-        this.engine = engine;
-        this.shared = shared;
-        this.topicSending = topicSending;
+    LocalQueues(QueuePlacement placement, ClientContext context, ClientSends sends) {
+        this.placement = placement;
+        this.shared = placement.served().shared();
         this.context = context;
         this.permissions = context.permissions();
-        this.completions = new Completions(context.callbacks(), shared.batches);
-        this.sends =
-                new ClientSends(engine, shared, topicSending, context, completions, autoCreate);
-    }
-
-    /** Creates another client for the same caller. */
-    LocalQueues(LocalQueues like) {
-        this(like.engine, like.shared, like.topicSending, like.context, like.sends.creates());
+        this.sends = sends;
+        this.owner =
+                new OwnerCalls(placement, permissions, new QueueAdministration(placement, context));
+        this.consumers = placement.newConsumerScope();
     }
 
     @Override
@@ -100,8 +81,8 @@ sealed class LocalQueues implements NodeQueueClient permits ClusterQueueClient {
         if (!permissions.usesQueue(spec.name())) {
             permissions.authorize(Action.ADMINISTER, spec.name());
         }
-        if (engine.create(spec, permissions)) {
-            engine.announce(context.caller());
+        if (placement.create(spec, permissions)) {
+            announce();
             return true;
         }
         // A remote client learns of the differences itself.
@@ -113,18 +94,21 @@ sealed class LocalQueues implements NodeQueueClient permits ClusterQueueClient {
 
     @Override
     public QueueSettings configure(QueueSpec spec) {
+        placement.awaitCreation(spec.name());
         admit(spec.name());
         return edit(spec.name()).configure(spec);
     }
 
+    /* Waits until other clusters know the queue or binding that the client has made. */
+    private void announce() {
+        if (context.caller().origin() != Caller.Origin.NODE) {
+            shared.router.otherClusters().ifPresent(others -> others.await(others.announceAll()));
+        }
+    }
+
     private void warn(QueueSpec spec) {
-        ClusterQueues members = engine.clusterOf(spec.name());
-        Optional<QueueSettings> known =
-                members == null
-                        ? Optional.ofNullable(engine.find(spec.name())).map(LiveQueue::settings)
-                        : Optional.ofNullable(members.context.definitions().find(spec.name()))
-                                .map(queue -> queue.definition().settings());
-        Map<String, QueueSpec.Difference> other = known.map(spec::differences).orElse(Map.of());
+        Map<String, QueueSpec.Difference> other =
+                placement.settings(spec.name()).map(spec::differences).orElse(Map.of());
         if (!other.isEmpty()) {
             LOG.log(
                     Logger.Level.WARNING,
@@ -136,76 +120,66 @@ sealed class LocalQueues implements NodeQueueClient permits ClusterQueueClient {
 
     @Override
     public boolean delete(String queue) {
+        placement.awaitCreation(queue);
         QueueArguments.check(queue);
         return editor(queue).map(QueueEditor::delete).orElse(false);
     }
 
     @Override
     public long purge(String queue) {
-        return new DeadLetterAdmin(engine, own(queue)).purge(QueueState::purge);
+        return owner.run(OwnerOperation.PURGE, queue, "");
     }
 
     @Override
     public void pause(String queue) {
-        own(queue).pause(true);
+        owner.run(OwnerOperation.PAUSE, queue, true);
     }
 
     @Override
     public void resume(String queue) {
-        own(queue).pause(false);
+        owner.run(OwnerOperation.PAUSE, queue, false);
     }
 
     @Override
     public List<String> list() {
         permissions.authorize(Action.MONITOR, "queue.list");
-        return engine.names().stream().filter(permissions::seesQueue).toList();
+        return placement.names().filter(permissions::seesQueue).sorted().toList();
     }
 
     @Override
     public Optional<QueueInfo> info(String queue) {
-        if (!permissions.seesQueue(queue)) {
-            permissions.authorize(Action.BROWSE, queue);
-        }
-        return Optional.ofNullable(engine.find(queue))
-                .map(
-                        found ->
-                                new QueueInspector(found)
-                                        .info(
-                                                Optional.ofNullable(engine.cluster())
-                                                        .map(
-                                                                members ->
-                                                                        members.context
-                                                                                .cluster()
-                                                                                .self()
-                                                                                .node())));
+        return owner.run(OwnerOperation.INFO, queue, "").queue();
     }
 
     @Override
     public void bind(QueueBinding binding) {
+        placement.awaitCreation(binding.queue());
         binding.patterns().stream()
                 .map(TopicPattern::of)
                 .forEach(permissions::authorizeSubscription);
         // Every subscriber of a topic queue repeats its binding, which needs no ownership.
         admit(binding.queue());
         boolean changes =
-                engine.editor(binding.queue())
+                placement
+                        .editor(binding.queue())
                         .filter(
                                 known ->
                                         permissions.usesQueue(binding.queue())
                                                 && known.has(binding))
                         .orElseGet(() -> edit(binding.queue()))
                         .bind(binding);
-        if (engine.clusterOf(binding.queue()) == null) {
+        if (!placement.isShared(binding.queue())) {
             shared.router.awaitAnnounced();
         }
         if (changes) {
-            engine.announce(context.caller());
+            announce();
             shared.events.bound(binding, context.caller());
         }
     }
 
     @Override
     public int unbind(String queue, List<String> patterns) {
+        placement.awaitCreation(queue);
         List<String> removed = edit(queue).unbind(patterns.stream().map(TopicPattern::of).toList());
         if (!removed.isEmpty()) {
 
@@ -226,7 +200,7 @@ sealed class LocalQueues implements NodeQueueClient permits ClusterQueueClient {
 
     @Override
     public RoutedReceipt sendVia(String topic, @Nullable Object payload) {
-        return sendVia(topic, QueueMessage.of(payload), engine.strategy());
+        return sendVia(topic, QueueMessage.of(payload), shared.settings.sends().strategy());
     }
 
     @Override
@@ -263,107 +237,77 @@ sealed class LocalQueues implements NodeQueueClient permits ClusterQueueClient {
                 .ifPresent(name -> SendTerms.text("group", name));
         admit(spec.queue());
         permissions.authorizeRead(Action.CONSUME, spec.queue());
-        return attach(
-                spec, spec.id().orElseGet(() -> shared.ulids.next().toString()), type, listener);
-    }
-
-    /** Starts a consumer that has passed the checks, in the place of one with the same id. */
-    NodeConsumer attach(
-            ConsumerSpec spec, String id, Type type, DeliverySink<NodeDelivery> listener) {
-        LiveQueue queue = engine.get(spec.queue());
-        LocalConsumer replaced = consumers.get(id);
-        if (replaced != null) {
-            // A refused request must leave the working consumer alone.
-            queue.run(
-                    s ->
-                            s.groups()
-                                    .admitReplacement(
-                                            spec.group().orElse(""), spec.exclusive(), replaced));
-        }
-        end(consumers.remove(id));
-
-        LocalConsumer consumer =
-                queue.attach(
-                        spec, id, new LocalConsumer.Client(context, completions), type, listener);
-        end(consumers.put(id, consumer));
-        if (consumers.size() % TIDY_EVERY == 0) {
-            consumers.values().removeIf(LocalConsumer::isGone);
-        }
-        return consumer;
+        return consumers.attach(
+                new ConsumerRequest(
+                        spec,
+                        spec.id().orElseGet(() -> shared.ulids.next().toString()),
+                        new LocalConsumer.Client(context, sends.completions),
+                        type,
+                        listener));
     }
 
     @Override
     public List<WaitingMessage> browse(String queue, int limit) {
-        return new QueueInspector(readable(queue)).browse(atLeastOne(limit));
+        List<WaitingMessage> all = new ArrayList<>();
+        browse(QueuePage.first(queue, limit), all::add);
+        return all;
     }
 
     @Override
     public Optional<String> browse(QueuePage page, Predicate<WaitingMessage> sink) {
-        return new QueueInspector(readable(page.queue()))
-                .browse(atLeastOne(page.limit()), BrowsePosition.of(page.after()), sink)
-                .map(BrowsePosition::cursor);
+        return owner.browse(page, sink);
+    }
+
+    @Override
+    public CompletionStage<Optional<Ulid>> dropOldest(String queue, List<Ulid> spared) {
+        return owner.begin(OwnerOperation.DROP_OLDEST, queue, new OwnerOperation.Ids(spared))
+                .thenApply(dropped -> dropped.ids().stream().findAny());
     }
 
     @Override
     public Optional<String> deadLetters(
             QueuePage page, Collection<Ulid> ids, Predicate<DeadLetter> sink) {
-        long after = page.after().map(BrowsePosition::number).orElse(-1L);
-        return new DeadLetterAdmin(engine, readable(page.queue()))
-                .list(new HashSet<>(ids), atLeastOne(page.limit()), after, sink)
-                .map(String::valueOf);
+        return owner.deadLetters(page, ids, sink);
     }
 
     @Override
     public List<DeadLetter> deadLetters(String queue, int limit) {
-        return new DeadLetterAdmin(engine, readable(queue)).list(atLeastOne(limit));
+        return letters(queue, limit, List.of());
     }
 
     @Override
     public Optional<DeadLetter> deadLetter(String queue, Ulid messageId) {
-        return new DeadLetterAdmin(engine, readable(queue)).find(messageId);
+        return letters(queue, 1, List.of(messageId)).stream().findFirst();
+    }
+
+    private List<DeadLetter> letters(String queue, int limit, List<Ulid> ids) {
+        List<DeadLetter> all = new ArrayList<>();
+        deadLetters(QueuePage.first(queue, limit), ids, all::add);
+        return all;
     }
 
     @Override
     public int redrive(String queue, RedriveSpec spec) {
-        Redrive redriving = redriving(queue, spec);
-        return StoreWait.await(redriving.begin(), redriving.timeoutMs());
+        return owner.redrive(queue, spec);
     }
 
     @Override
     public CompletionStage<Integer> redriveAsync(String queue, RedriveSpec spec) {
         try {
-            return completions.forApplication(redriving(queue, spec).begin());
+            return sends.completions.forApplication(
+                    owner.begin(OwnerOperation.REDRIVE, queue, spec));
         } catch (MpregException e) {
             return CompletableFuture.failedFuture(e);
         }
     }
 
-    private Redrive redriving(String queue, RedriveSpec spec) {
-        return redriving(queue, spec, any -> true);
-    }
-
-    Redrive redriving(String queue, RedriveSpec spec, Predicate<DeadLetterCause> causes) {
-        if (spec.to().isPresent()) {
-            // The letters become readable in the other queue.
-            sends.authorizeSend(spec.to().get());
-            permissions.authorizeRead(Action.BROWSE, queue);
-        }
-        return new DeadLetterAdmin(engine, own(queue)).redrive(spec, causes);
-    }
-
     @Override
     public long purgeDeadLetters(String queue) {
-        return new DeadLetterAdmin(engine, own(queue)).purge(QueueState::purgeDead);
+        return owner.run(OwnerOperation.PURGE_DEAD, queue, "");
     }
 
     private void admit(String queue) {
         context.gate().admitQueue(context.caller(), queue);
-    }
-
-    /** Returns a queue after checking that this client may change it and consume from it. */
-    LiveQueue own(String queue) {
-        authorizeChange(queue, engine.maker(queue));
-        return engine.get(queue);
     }
 
     private QueueEditor edit(String queue) {
@@ -376,36 +320,8 @@ sealed class LocalQueues implements NodeQueueClient permits ClusterQueueClient {
     }
 
     private Optional<QueueEditor> editor(String queue) {
-        Optional<QueueEditor> known = engine.editor(queue);
-        authorizeChange(queue, known.map(QueueEditor::maker).orElse(""));
+        Optional<QueueEditor> known = placement.editor(queue);
+        owner.here().authorizeChange(queue, known.map(QueueEditor::maker).orElse(""));
         return known;
-    }
-
-    private void authorizeChange(String queue, String maker) {
-        if (queue.startsWith(QueueExport.LINK_QUEUES)) {
-            // Operators may pause, purge, redrive and delete these queues of the node.
-            permissions.authorize(Action.ADMINISTER, queue);
-            return;
-        }
-        admit(queue);
-        permissions.authorizeOwned(Action.ADMINISTER, queue, maker, permissions.usesQueue(queue));
-    }
-
-    LiveQueue readable(String queue) {
-        permissions.authorizeRead(Action.BROWSE, queue);
-        return engine.get(queue);
-    }
-
-    private static int atLeastOne(int limit) {
-        if (limit < 1) {
-            throw MpregRequestException.field("limit", "it must be at least 1, was " + limit);
-        }
-        return limit;
-    }
-
-    private static void end(@Nullable LocalConsumer consumer) {
-        if (consumer != null) {
-            consumer.end(ConsumerEnd.LOST);
-        }
     }
 }

@@ -10,11 +10,11 @@ import io.mpreg.engine.queue.live.LiveQueue;
 import io.mpreg.engine.queue.live.LocalConsumer;
 import io.mpreg.engine.queue.live.QueueContext;
 import io.mpreg.engine.queue.live.QueueRecovery;
+import io.mpreg.engine.queue.spi.StoredNote;
 import io.mpreg.engine.queue.spi.StoredQueue;
 import io.mpreg.engine.queue.spi.client.ConsumerEnd;
 import io.mpreg.engine.queue.state.QueueContents;
 import io.mpreg.engine.queue.state.QueueState;
-import io.mpreg.engine.topic.TopicName;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -28,42 +28,53 @@ import org.jspecify.annotations.Nullable;
  *
  * <p><b>Threads.</b> Thread-safe. Lookups take no lock.
  */
-final class OwnQueues {
+final class OwnQueues implements AutoCloseable {
     private final QueueContext shared;
     private final Map<String, LiveQueue> queues = new ConcurrentHashMap<>();
 
-    private BiConsumer<String, Boolean> nameWatcher = (name, exists) -> {};
+    private final BiConsumer<String, Boolean> nameWatcher;
+    private List<StoredNote> notes;
     private int numbers;
     private volatile boolean closed;
 
-    OwnQueues(QueueContext shared, QueueRecovery recovered) {
+    /**
+     * Recovers the queues from the store.
+     *
+     * @param nameWatcher gets each present and new name with true, and each removed one with false
+     */
+    OwnQueues(QueueContext shared, BiConsumer<String, Boolean> nameWatcher) {
         this.shared = shared;
+        this.nameWatcher = nameWatcher;
+        QueueRecovery recovered = new QueueRecovery(shared);
+        shared.store.batchCallbacksWith(shared.batches::during);
+        shared.store.recover(recovered);
         this.numbers = recovered.highestNumber();
+        this.notes = recovered.notes();
         queues.putAll(recovered.queues());
         shared.account.add(queues.size() * LiveQueue.BYTES);
+        queues.keySet().forEach(name -> nameWatcher.accept(name, true));
+    }
+
+    /** Returns the notes that the start has found, in the order of writing, and forgets them. */
+    synchronized List<StoredNote> takeNotes() {
+        List<StoredNote> found = notes;
+        notes = List.of();
+        return found;
     }
 
     /**
-     * Leaves the bindings to the cluster, and from now on reports each present and new name with
-     * true and each removed one with false.
-     *
-     * @return the numbers of the definitions that a release without a registry has kept of other
-     *     nodes' queues
+     * Closes the definitions that a release without a registry has kept of other nodes' queues, and
+     * returns their numbers.
      */
-    synchronized List<Integer> join(BiConsumer<String, Boolean> watcher) {
-        shared.joinCluster();
+    synchronized List<Integer> unlistForeign() {
         List<Integer> foreign = new ArrayList<>();
         for (LiveQueue queue : all()) {
             // A node that has run alone meanwhile may have used the queue.
             if (!queue.definition().movedTo().isEmpty() && queue.call(QueueContents::isEmpty)) {
                 foreign.add(queue.number());
                 unlist(queue);
-            } else if (!queue.name().startsWith(TopicName.CONTROL_PREFIX)) {
-                queue.bindings().withdraw();
             }
         }
-        nameWatcher = watcher;
-        queues.keySet().forEach(name -> watcher.accept(name, true));
         return foreign;
     }
 
@@ -157,7 +168,8 @@ final class OwnQueues {
     }
 
     /** Closes the queues, waits for their listeners, and closes the store. */
-    void close() {
+    @Override
+    public void close() {
         synchronized (this) {
             if (closed) {
                 return;

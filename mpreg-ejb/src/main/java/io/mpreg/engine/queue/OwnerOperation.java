@@ -14,6 +14,7 @@ import io.mpreg.engine.queue.cluster.protocol.ArgumentForm;
 import io.mpreg.engine.queue.spi.MessageContent;
 import io.mpreg.engine.queue.spi.client.QueuePage;
 import io.mpreg.engine.queue.state.QueueContents;
+import io.mpreg.engine.queue.state.QueueState;
 import io.mpreg.wire.bin.BinaryReader;
 import java.util.ArrayList;
 import java.util.List;
@@ -39,14 +40,14 @@ public final class OwnerOperation<A, R> {
                     String.class,
                     Long.class,
                     Effect.REMOVES,
-                    (at, queue, none) -> at.purge(queue));
+                    (at, queue, none) -> at.purge(queue, QueueState::purge));
     static final OwnerOperation<String, Long> PURGE_DEAD =
             of(
                     "purge dead",
                     String.class,
                     Long.class,
                     Effect.REMOVES,
-                    (at, queue, none) -> at.purgeDeadLetters(queue));
+                    (at, queue, none) -> at.purge(queue, QueueState::purgeDead));
     static final OwnerOperation<Ids, Ids> DROP_OLDEST =
             of("drop oldest", Ids.class, Ids.class, Effect.REMOVES, OwnerOperation::dropOldest);
     static final OwnerOperation<Boolean, Boolean> PAUSE =
@@ -113,7 +114,7 @@ public final class OwnerOperation<A, R> {
     }
 
     private interface Body<A, R> {
-        R run(LocalQueues at, String queue, A argument);
+        R run(QueueAdministration at, String queue, A argument);
     }
 
     private OwnerOperation(
@@ -154,13 +155,13 @@ public final class OwnerOperation<A, R> {
     }
 
     /** Runs the operation for another node. */
-    CompletableFuture<R> answer(LocalQueues at, String queue, BinaryReader in) {
+    CompletableFuture<R> answer(QueueAdministration at, String queue, BinaryReader in) {
         return body.run(at, queue, ArgumentForm.read(in, argument));
     }
 
-    OwnerRequests.Call<R> call(LocalQueues at, String queue, A given) {
+    OwnerRequests.Call<R> call(QueueAdministration at, String queue, A given) {
         return new OwnerRequests.Call<>(
-                at.context.caller(),
+                at.caller(),
                 name,
                 queue,
                 given,
@@ -169,13 +170,13 @@ public final class OwnerOperation<A, R> {
                 () -> body.run(at, queue, given));
     }
 
-    private static Ids dropOldest(LocalQueues at, String queue, Ids spared) {
+    private static Ids dropOldest(QueueAdministration at, String queue, Ids spared) {
         return new Ids(
                 at.own(queue).call(state -> QueueContents.dropOldest(state, spared.ids)).stream()
                         .toList());
     }
 
-    private static Listing list(LocalQueues at, Selection selection) {
+    private static Listing list(QueueAdministration at, Selection selection) {
         List<WaitingMessage> waiting = new ArrayList<>();
         List<DeadLetter> dead = new ArrayList<>();
         AtomicLong bytes = new AtomicLong();
@@ -187,7 +188,7 @@ public final class OwnerOperation<A, R> {
                                 < PAGE_BYTES;
         Optional<String> cursor =
                 selection.dead
-                        ? at.deadLetters(
+                        ? at.listDeadLetters(
                                 selection.page,
                                 selection.ids,
                                 one -> fits.test(one.headers(), one.payload()) && dead.add(one))

@@ -2,26 +2,40 @@ package io.mpreg.engine.queue;
 
 import io.mpreg.api.MpregRequestException;
 import io.mpreg.api.Ulid;
+import io.mpreg.api.queue.DeadLetter;
+import io.mpreg.api.queue.QueueInfo;
 import io.mpreg.api.queue.RedriveSpec;
+import io.mpreg.api.queue.WaitingMessage;
+import io.mpreg.engine.gate.Action;
 import io.mpreg.engine.gate.Caller;
+import io.mpreg.engine.gate.ClientContext;
+import io.mpreg.engine.gate.Permissions;
 import io.mpreg.engine.queue.live.LiveQueue;
 import io.mpreg.engine.queue.live.LocalConsumer;
+import io.mpreg.engine.queue.spi.BrowsePosition;
 import io.mpreg.engine.queue.spi.ConsumerGauges;
 import io.mpreg.engine.queue.spi.DeadLetterCause;
 import io.mpreg.engine.queue.spi.DeadLetterJob;
 import io.mpreg.engine.queue.spi.QueueGauges;
+import io.mpreg.engine.queue.spi.client.QueuePage;
 import io.mpreg.engine.queue.state.QueueState;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
- * An operator's access to the queues that this node owns or leads, beyond the public API. Changes
- * and dead letters are checked against the operator's permissions. Thread-safe.
+ * One caller's access to the queues that this node owns or leads: the work of an {@link
+ * OwnerOperation}, and an operator's requests beyond the public API. Changes and dead letters are
+ * checked against the caller's permissions.
+ *
+ * <p><b>Threads.</b> Thread-safe.
  */
 public final class QueueAdministration {
     /**
@@ -39,33 +53,78 @@ public final class QueueAdministration {
     /** A dead letter without its content. */
     public record Letter(Ulid id, DeadLetterCause cause) {}
 
-    private final QueueEngine engine;
-    private final LocalQueues client;
+    private final QueuePlacement placement;
+    private final ServedQueues served;
+    private final ClientContext context;
+    private final Permissions permissions;
 
-    QueueAdministration(QueueEngine engine, LocalQueues client) {
-        this.engine = engine;
-        this.client = client;
+    QueueAdministration(QueuePlacement placement, ClientContext context) {
+        this.placement = placement;
+        this.served = placement.served();
+        this.context = context;
+        this.permissions = context.permissions();
+    }
+
+    Caller caller() {
+        return context.caller();
+    }
+
+    Optional<QueueInfo> info(String queue) {
+        if (!permissions.seesQueue(queue)) {
+            permissions.authorize(Action.BROWSE, queue);
+        }
+        return Optional.ofNullable(served.find(queue))
+                .map(found -> new QueueInspector(found).info(placement.node()));
+    }
+
+    long purge(String queue, Function<QueueState, Long> removal) {
+        return new DeadLetterAdmin(placement, own(queue)).purge(removal);
+    }
+
+    /** Lists a page of waiting messages and returns the next cursor. */
+    Optional<String> browse(QueuePage page, Predicate<WaitingMessage> sink) {
+        return new QueueInspector(readable(page.queue()))
+                .browse(limit(page), BrowsePosition.of(page.after()), sink)
+                .map(BrowsePosition::cursor);
+    }
+
+    /** Lists a page of dead letters and returns the next cursor. */
+    Optional<String> listDeadLetters(
+            QueuePage page, Collection<Ulid> ids, Predicate<DeadLetter> sink) {
+        long after = page.after().map(BrowsePosition::number).orElse(-1L);
+        return new DeadLetterAdmin(placement, readable(page.queue()))
+                .list(new HashSet<>(ids), limit(page), after, sink)
+                .map(String::valueOf);
+    }
+
+    private static int limit(QueuePage page) {
+        if (page.limit() < 1) {
+            throw MpregRequestException.field(
+                    "limit", "it must be at least 1, was " + page.limit());
+        }
+        return page.limit();
     }
 
     public QueueGauges gauges(String queue) {
-        return engine.get(queue).call(QueueState::gauges);
+        return served.get(queue).call(QueueState::gauges);
     }
 
     /** Returns the user or application that made a queue; empty if there is none. */
     public String maker(String queue) {
-        return engine.maker(queue);
+        LiveQueue live = served.find(queue);
+        return live == null ? "" : live.owner();
     }
 
     /** Returns the patterns to which a queue is bound. */
     public List<String> patterns(String queue) {
-        return engine.get(queue).bindings().all().stream()
+        return served.get(queue).bindings().all().stream()
                 .flatMap(binding -> binding.patterns().stream())
                 .toList();
     }
 
     /** Returns the consumers of a queue; none if it is gone. */
     public List<Attached> consumers(String queue) {
-        LiveQueue live = engine.find(queue);
+        LiveQueue live = served.find(queue);
         List<Attached> all = new ArrayList<>();
         if (live != null) {
             byKey(live)
@@ -88,7 +147,7 @@ public final class QueueAdministration {
     /** Ends a consumer, and makes its unsettled deliveries ready. */
     public void disconnect(String queue, String key) {
         LocalConsumer found =
-                byKey(client.own(queue)).entrySet().stream()
+                byKey(own(queue)).entrySet().stream()
                         .filter(
                                 one ->
                                         one.getKey().equals(key)
@@ -116,8 +175,7 @@ public final class QueueAdministration {
 
     /** Lists all dead letters without reading from the store. */
     public List<Letter> deadLetters(String queue) {
-        return client
-                .readable(queue)
+        return readable(queue)
                 .call(state -> state.deadLetters().select(any -> true, Integer.MAX_VALUE))
                 .stream()
                 .map(dead -> new Letter(dead.copy().id(), dead.cause()))
@@ -127,17 +185,47 @@ public final class QueueAdministration {
     /** Selects dead letters for a redrive. */
     public DeadLetterJob redrive(
             String queue, RedriveSpec spec, Predicate<DeadLetterCause> causes) {
-        return client.redriving(queue, spec, causes);
+        return redriving(queue, spec, causes);
     }
 
     /** Selects dead letters for removal. */
     public DeadLetterJob discard(
             String queue, RedriveSpec spec, Predicate<DeadLetterCause> causes) {
-        return client.redriving(queue, spec, causes).discarding();
+        return redriving(queue, spec, causes).discarding();
     }
 
     /** Returns the queues whose owner is away, or whose replicas have no leader. */
     public List<String> leaderless() {
-        return engine.ownerless();
+        return placement.ownerless();
+    }
+
+    Redrive redriving(String queue, RedriveSpec spec, Predicate<DeadLetterCause> causes) {
+        if (spec.to().isPresent()) {
+            // The letters become readable in the other queue.
+            ClientSends.authorize(context, spec.to().get());
+            permissions.authorizeRead(Action.BROWSE, queue);
+        }
+        return new DeadLetterAdmin(placement, own(queue)).redrive(spec, causes);
+    }
+
+    /** Returns a queue after checking that the caller may change it and consume from it. */
+    LiveQueue own(String queue) {
+        authorizeChange(queue, maker(queue));
+        return served.get(queue);
+    }
+
+    void authorizeChange(String queue, String maker) {
+        if (queue.startsWith(QueueExport.LINK_QUEUES)) {
+            // Operators may pause, purge, redrive and delete these queues of the node.
+            permissions.authorize(Action.ADMINISTER, queue);
+            return;
+        }
+        context.gate().admitQueue(context.caller(), queue);
+        permissions.authorizeOwned(Action.ADMINISTER, queue, maker, permissions.usesQueue(queue));
+    }
+
+    private LiveQueue readable(String queue) {
+        permissions.authorizeRead(Action.BROWSE, queue);
+        return served.get(queue);
     }
 }

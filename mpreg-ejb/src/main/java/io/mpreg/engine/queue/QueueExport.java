@@ -9,7 +9,7 @@ import io.mpreg.engine.queue.spi.MessageContent;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 
 /**
  * The queues' port to other clusters. A send that leaves becomes an entry of a link queue. Its name
@@ -21,6 +21,9 @@ public interface QueueExport {
 
     /** The prefix of the link queues; the target cluster follows. */
     String LINK_QUEUES = "mpreg.federation.link.";
+
+    /** The port of a node without federation, to which the default methods belong. */
+    QueueExport NONE = new QueueExport() {};
 
     /**
      * The places of a send.
@@ -34,27 +37,36 @@ public interface QueueExport {
     /**
      * Chooses the clusters of a send.
      *
-     * @param servedHere whether this cluster has the queue, or a binding for the topic
+     * @param servedHere tells by the name whether this cluster has the queue, or a binding for the
+     *     topic
      * @throws io.mpreg.api.MpregException if no rule lets it go to the cluster that its header
      *     names
      */
-    Diversion divert(
+    default Diversion divert(
             Caller sender,
             String name,
             Optional<SendStrategy> strategy,
             Headers headers,
-            BooleanSupplier servedHere);
+            Predicate<String> servedHere) {
+        return Diversion.NONE;
+    }
 
     /** Returns the entry of a link queue for a checked message that has its id. */
-    QueueMessage entry(
+    default QueueMessage entry(
             String linkQueue,
             String name,
             Optional<SendStrategy> strategy,
             QueueMessage message,
-            MessageContent content);
+            MessageContent content) {
+        return message;
+    }
 
-    CompletableFuture<SendReceipt> store(String linkQueue, QueueMessage entry);
+    default CompletableFuture<SendReceipt> store(String linkQueue, QueueMessage entry) {
+        throw new IllegalStateException("no send is diverted to " + linkQueue);
+    }
 
     /** Returns a message with the guarantee that it needs if it comes from another cluster. */
-    QueueMessage arriving(Caller sender, QueueMessage message);
+    default QueueMessage arriving(Caller sender, QueueMessage message) {
+        return message;
+    }
 }

@@ -8,14 +8,13 @@ import io.mpreg.engine.queue.spi.MessageContent;
 import io.mpreg.engine.queue.state.BrowseSelection;
 import io.mpreg.engine.queue.state.Copy;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 
 /** Reads the statistics and the waiting messages of a queue. */
-public final class QueueInspector {
+final class QueueInspector {
 
     /** The maximum number of messages selected in one step under the lock. */
     private static final int TOGETHER = 1_000;
@@ -37,13 +36,6 @@ public final class QueueInspector {
                                 state.groups().isPaused(),
                                 node,
                                 replicas.stream().sorted().toList()));
-    }
-
-    /** Returns the first waiting messages, with delayed ones last. */
-    List<WaitingMessage> browse(int limit) {
-        List<WaitingMessage> shown = new ArrayList<>();
-        browse(limit, BrowsePosition.START, shown::add);
-        return shown;
     }
 
     /**

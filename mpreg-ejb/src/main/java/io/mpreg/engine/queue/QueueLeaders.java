@@ -11,23 +11,23 @@ import java.util.function.Consumer;
  * <p><b>Threads.</b> Thread-safe; no method blocks.
  */
 public final class QueueLeaders {
-    private final QueueEngine engine;
+    private final ServedQueues served;
 
-    public QueueLeaders(QueueEngine engine) {
-        this.engine = engine;
+    QueueLeaders(ServedQueues served) {
+        this.served = served;
     }
 
     /** Returns the number of replicas that the configuration gives a queue. */
     public int configuredReplicas(String queue) {
-        return engine.replicas(QueueSpec.named(queue));
+        return served.replicas(QueueSpec.named(queue));
     }
 
     public boolean isReplicated(String queue) {
-        return engine.replication().exists(queue);
+        return served.replication().exists(queue);
     }
 
     public Optional<Member> leader(String queue) {
-        return engine.replication().leader(queue);
+        return served.replication().leader(queue);
     }
 
     /**
@@ -35,7 +35,7 @@ public final class QueueLeaders {
      * does not.
      */
     public Optional<Object> term(String queue) {
-        return Optional.ofNullable(engine.replication().find(queue));
+        return Optional.ofNullable(served.replication().find(queue));
     }
 
     /**
@@ -43,6 +43,6 @@ public final class QueueLeaders {
      * not block.
      */
     public void watch(Consumer<String> listener) {
-        engine.replication().watch(listener);
+        served.replication().watch(listener);
     }
 }

@@ -4,22 +4,16 @@ import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.replica.ReplicaClient;
 import io.mpreg.api.replica.ReplicaGroup;
-import io.mpreg.engine.cluster.Cluster;
-import io.mpreg.engine.consensus.ConsensusGroups;
 import io.mpreg.engine.consensus.GroupDirectory;
 import io.mpreg.engine.consensus.spi.GroupStatus;
 import io.mpreg.engine.consensus.spi.LostGroup;
-import io.mpreg.engine.consensus.spi.ReplicaDisk;
 import io.mpreg.engine.gate.Permissions;
 import io.mpreg.engine.queue.replica.LocalReplicas;
 import io.mpreg.engine.queue.replica.LostGroups;
 import io.mpreg.engine.queue.replica.ReplicatedQueues;
-import io.mpreg.engine.registry.spi.SharedRegistry;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.BiConsumer;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 
 /**
  * The replicas of queues as a part of the node, from its start to its stop.
@@ -28,28 +22,10 @@ import java.util.function.Supplier;
  */
 public final class QueueReplicas implements AutoCloseable {
     /** Empty on a node that is alone. */
-    private volatile Optional<ReplicatedQueues> queues = Optional.empty();
+    private final Optional<ReplicatedQueues> queues;
 
-    /**
-     * Restores the replicas on a disk, before the node joins its cluster.
-     *
-     * @param disk closed with the replicas
-     */
-    public void start(
-            QueueEngine engine,
-            Cluster cluster,
-            SharedRegistry registry,
-            ReplicaDisk disk,
-            BiConsumer<String, Supplier<? extends Number>> metrics) {
-        engine.replicateWith(
-                registry,
-                (shared, definitions) -> {
-                    queues = Optional.of(new ReplicatedQueues(shared, cluster, definitions, disk));
-                    return queues.orElseThrow();
-                });
-        ConsensusGroups groups = queues.orElseThrow().groups();
-        groups.metrics(metrics);
-        groups.start();
+    QueueReplicas(Optional<ReplicatedQueues> queues) {
+        this.queues = queues;
     }
 
     public ReplicaClient client(Permissions permissions) {

@@ -1,9 +1,6 @@
 package io.mpreg.engine.queue;
 
 import io.mpreg.api.queue.SendStrategy;
-import io.mpreg.engine.queue.cluster.ClusterQueues;
-import io.mpreg.engine.queue.live.LiveQueue;
-import io.mpreg.engine.queue.live.QueueContext;
 import io.mpreg.engine.topic.TopicName;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -22,7 +19,7 @@ final class QueueSelector {
     /** The queue that last got a topic stays preferred until it is busier by this factor. */
     private static final double AFFINITY = 1.1;
 
-    private final QueueEngine engine;
+    private final QueuePlacement placement;
     private final RandomGenerator random;
     private final Map<TopicName, Last> lasts =
             new LinkedHashMap<>(16, 0.75f, true) {
@@ -34,9 +31,9 @@ final class QueueSelector {
                 }
             };
 
-    QueueSelector(QueueEngine engine, QueueContext shared) {
-        this.engine = engine;
-        this.random = shared.random;
+    QueueSelector(QueuePlacement placement) {
+        this.placement = placement;
+        this.random = placement.served().shared().random;
     }
 
     /**
@@ -58,25 +55,9 @@ final class QueueSelector {
 
     /** Leaves out the queues that have no owner now, unless none has one. */
     private List<CandidateQueue> available(List<CandidateQueue> all) {
-        ClusterQueues cluster = engine.cluster();
         List<CandidateQueue> served =
-                cluster == null
-                        ? all
-                        : all.stream()
-                                .filter(one -> cluster.directory.locate(one.name()).owner() != null)
-                                .toList();
+                all.stream().filter(one -> placement.hasOwner(one.name())).toList();
         return served.isEmpty() ? all : served;
-    }
-
-    private double drainTime(String name) {
-        LiveQueue queue = engine.find(name);
-        ClusterQueues cluster = engine.cluster();
-        if (cluster != null && (queue == null || queue.settings().replicas() > 1)) {
-            return cluster.loads.drainTime(name);
-        }
-        return queue == null
-                ? Double.MAX_VALUE
-                : LiveQueue.drainTime(queue.load(), queue.rate().perSecond());
     }
 
     private CandidateQueue next(List<CandidateQueue> candidates, TopicName topic) {
@@ -112,7 +93,7 @@ final class QueueSelector {
             CandidateQueue best = candidates.get(0);
             double least = Double.MAX_VALUE;
             for (CandidateQueue candidate : candidates) {
-                double busy = drainTime(candidate.name());
+                double busy = placement.drainTime(candidate.name());
                 busy /= candidate.name().equals(last.queue) ? AFFINITY : 1;
                 if (busy < least) {
                     least = busy;

@@ -3,7 +3,6 @@ package io.mpreg.engine.queue;
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.queue.SendReceipt;
-import io.mpreg.engine.queue.cluster.ClusterQueues;
 import io.mpreg.engine.queue.cluster.send.SendOptions;
 import io.mpreg.engine.queue.live.LiveQueue;
 import io.mpreg.engine.queue.live.QueueContext;
@@ -50,7 +49,7 @@ final class Redrive implements Runnable, DeadLetterJob {
     private static final Duration LEASE_POLL = Duration.ofMillis(25);
 
     private final LiveQueue queue;
-    private final QueueEngine engine;
+    private final QueuePlacement placement;
     private final String to;
     private final QueueContext shared;
     private final List<DeadLetters.Dead> all;
@@ -68,13 +67,13 @@ final class Redrive implements Runnable, DeadLetterJob {
     private volatile @Nullable MpregException failure;
 
     Redrive(
-            QueueEngine engine,
+            QueuePlacement placement,
             LiveQueue queue,
             String to,
             List<DeadLetters.Dead> all,
             double perSecond) {
         this.queue = queue;
-        this.engine = engine;
+        this.placement = placement;
         this.to = to;
         this.shared = queue.shared();
         this.all = all;
@@ -248,11 +247,7 @@ final class Redrive implements Runnable, DeadLetterJob {
         if (to.equals(queue.name())) {
             return resend(dead, queue);
         }
-        ClusterQueues cluster = engine.clusterOf(to);
-        if (cluster == null) {
-            return resend(dead, engine.get(to));
-        }
-        LiveQueue own = cluster.directory.pinOwn(to);
+        LiveQueue own = placement.pinOwn(to);
         if (own != null) {
             Resend resend;
             try {
@@ -275,7 +270,7 @@ final class Redrive implements Runnable, DeadLetterJob {
                         true,
                         "",
                         key(dead));
-        return removing(dead, engine.send(to, send, SendOptions.PLAIN, false));
+        return removing(dead, placement.send(to, send, SendOptions.PLAIN, false));
     }
 
     /* Every leader finds the same key. Its first character sets it apart from the ids of senders. */

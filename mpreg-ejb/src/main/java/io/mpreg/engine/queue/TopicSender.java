@@ -12,7 +12,6 @@ import io.mpreg.api.queue.SendStrategy;
 import io.mpreg.engine.cluster.spi.ErrorCodec;
 import io.mpreg.engine.gate.Action;
 import io.mpreg.engine.gate.Permissions;
-import io.mpreg.engine.queue.cluster.ClusterQueues;
 import io.mpreg.engine.queue.cluster.send.SendOptions;
 import io.mpreg.engine.queue.live.BindingInterest;
 import io.mpreg.engine.queue.live.QueueContext;
@@ -35,7 +34,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.LongAdder;
-import java.util.function.Supplier;
 
 /**
  * Sends to the queues that are bound to a topic.
@@ -51,18 +49,20 @@ final class TopicSender {
     private static final Duration FIRST_RETRY = Duration.ofMillis(100);
     private static final int RETRIES = 5;
 
-    private final QueueEngine engine;
+    private final QueuePlacement placement;
     private final QueueContext shared;
     private final QueueSelector choice;
     private final LongAdder leftOut = new LongAdder();
 
-    TopicSender(QueueEngine engine, QueueContext shared) {
-        this.engine = engine;
-        this.shared = shared;
-        this.choice = new QueueSelector(engine, shared);
+    TopicSender(QueuePlacement placement) {
+        this.placement = placement;
+        this.shared = placement.served().shared();
+        this.choice = new QueueSelector(placement);
     }
 
-    /** Sends by the bindings that this node has; call it through {@link #whenKnown}. */
+    /**
+     * Sends by the bindings that this node has; call it through {@link QueuePlacement#whenKnown}.
+     */
     CompletableFuture<RoutedReceipt> send(
             TopicName topic,
             SendStrategy strategy,
@@ -70,20 +70,6 @@ final class TopicSender {
             Ulid id,
             CopySender sender) {
         return attempt(new Routed(topic, strategy, content, id, sender, false), 0);
-    }
-
-    /** Returns whether this node knows all queues and bindings, and holds no earlier message. */
-    boolean knowsAll() {
-        ClusterQueues cluster = engine.cluster();
-        return cluster == null || cluster.gate.isOpen();
-    }
-
-    /** Routes a message of a size as soon as this node {@link #knowsAll}. */
-    <T> CompletableFuture<T> whenKnown(int size, Supplier<CompletableFuture<T>> routing) {
-        ClusterQueues cluster = engine.cluster();
-        return cluster == null || cluster.gate.isOpen()
-                ? routing.get()
-                : cluster.gate.pass(size, routing);
     }
 
     /** Returns the names of the queues that a send would reach, and sends nothing. */
@@ -107,10 +93,8 @@ final class TopicSender {
 
     /** Waits until this node knows all bindings, and the earlier messages are routed. */
     void awaitBindings() {
-        ClusterQueues cluster = engine.cluster();
-        if (cluster != null && !cluster.gate.isOpen()) {
-            cluster.context.await(
-                    cluster.gate.pass(0, () -> CompletableFuture.completedFuture(true)));
+        if (!placement.knowsAll()) {
+            placement.await(placement.whenKnown(0, () -> CompletableFuture.completedFuture(true)));
         }
     }
 
@@ -246,7 +230,7 @@ final class TopicSender {
 
     private CompletableFuture<RoutedReceipt> direct(Routed routed) {
         String name = routed.topic.value();
-        return engine.exists(name)
+        return placement.exists(name)
                 ? begin(routed, name, Optional.empty())
                         .thenApply(sent -> routed.receipt(List.of(name), List.of()))
                 : CompletableFuture.failedFuture(unroutable(routed.topic));
@@ -301,7 +285,8 @@ final class TopicSender {
     }
 
     private CompletableFuture<RoutedReceipt> deadLetter(Routed routed) {
-        return engine.send(
+        return placement
+                .send(
                         QueueEngineSettings.UNROUTABLE,
                         QueueSend.dead(routed.id, routed.content, unbound(routed.topic.value())),
                         new SendOptions(true, null, true),

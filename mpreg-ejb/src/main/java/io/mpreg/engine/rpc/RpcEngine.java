@@ -1,7 +1,6 @@
 package io.mpreg.engine.rpc;
 
 import io.mpreg.api.NodeInfo;
-import io.mpreg.api.queue.QueueClient;
 import io.mpreg.api.rpc.FunctionReport;
 import io.mpreg.api.rpc.RpcClient;
 import io.mpreg.api.rpc.RpcRequest;
@@ -18,6 +17,7 @@ import io.mpreg.engine.metric.MetricSink;
 import io.mpreg.engine.monitor.Activity;
 import io.mpreg.engine.monitor.Monitor;
 import io.mpreg.engine.queue.QueueLeaders;
+import io.mpreg.engine.queue.spi.client.NodeQueueClient;
 import io.mpreg.engine.route.Router;
 import io.mpreg.engine.rpc.await.EventWaitRegistry;
 import io.mpreg.engine.rpc.cluster.ClusterRpc;
@@ -31,8 +31,6 @@ import io.mpreg.engine.rpc.provider.Providers;
 import io.mpreg.engine.rpc.run.OpenRequests;
 import io.mpreg.engine.rpc.spi.CallView;
 import io.mpreg.engine.rpc.spi.ForeignCalls;
-import io.mpreg.engine.rpc.spi.QueueTrimmer;
-import io.mpreg.engine.rpc.spi.QueueVisitor;
 import io.mpreg.engine.rpc.spi.ResultCache;
 import io.mpreg.engine.rpc.spi.RpcHost;
 import io.mpreg.engine.rpc.spi.RpcSettings;
@@ -195,21 +193,14 @@ public final class RpcEngine implements AutoCloseable {
      * before creating clients.
      *
      * @param queues creates a queue client for a context
-     * @param visitor reads the messages of a queue
-     * @param trimmer makes room among the results
      */
-    public void keepRequestsIn(
-            Function<ClientContext, QueueClient> queues,
-            QueueVisitor visitor,
-            QueueTrimmer trimmer) {
+    public void keepRequestsIn(Function<ClientContext, NodeQueueClient> queues) {
         durable =
                 new KeptCalls(
                         new CallServices(
                                 host,
                                 requests,
                                 queues.apply(own),
-                                visitor,
-                                trimmer,
                                 topics::publish,
                                 own,
                                 waitingResults,

@@ -6,7 +6,6 @@ import io.mpreg.engine.cache.spi.InvalidationTrigger;
 import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.monitor.NodeMonitor;
 import io.mpreg.engine.queue.QueueEngine;
-import io.mpreg.engine.queue.QueueLeaders;
 import io.mpreg.engine.rpc.RpcEngine;
 
 /**
@@ -39,15 +38,13 @@ public record CallSystem(RpcEngine engine) implements AutoCloseable {
                 topics.exchange()::client,
                 settings.router().topicRpc(),
                 settings.router().maxHops());
-        engine.keepRequestsIn(queues::client, queues::visit, queues::dropOldest);
+        engine.keepRequestsIn(queues::client);
         engine.keepResultsIn(
                 new CachedResults(cache.engine(), node.context(Caller.NODE, Codecs.plain())));
         if (settings.cache().triggers().stream().anyMatch(InvalidationTrigger::isOfCommands)) {
             engine.publishCommandEnds();
         }
-        node.cluster()
-                .ifPresent(
-                        members -> engine.join(members, new QueueLeaders(queues), monitor::gauge));
+        node.cluster().ifPresent(members -> engine.join(members, queues.leaders(), monitor::gauge));
         engine.gauges(monitor::gauge);
         monitor.activities().add(MpregSystem.RPC, engine::activities);
         return new CallSystem(engine);

@@ -7,14 +7,12 @@ import io.mpreg.engine.consensus.spi.ReplicaDisk;
 import io.mpreg.engine.journal.spi.JournalStatus;
 import io.mpreg.engine.monitor.NodeMonitor;
 import io.mpreg.engine.queue.QueueEngine;
-import io.mpreg.engine.queue.QueueReplicas;
 import io.mpreg.engine.queue.spi.QueueStore;
 import io.mpreg.engine.queue.store.JournalStore;
 import java.util.Optional;
 
 /** The queues of a node, with their store and the replicas that the node holds. */
-public record QueueSystem(
-        QueueEngine engine, QueueStore store, QueueReplicas replicas, ReplicaDisk replicaDisk)
+public record QueueSystem(QueueEngine engine, QueueStore store, ReplicaDisk replicaDisk)
         implements AutoCloseable {
 
     /**
@@ -30,6 +28,7 @@ public record QueueSystem(
         NodeMonitor monitor = node.monitor();
         QueueStore store =
                 parts.add(node.stores().map(NodeStores::queues).orElseGet(() -> journal(node)));
+        ReplicaDisk disk = node.stores().flatMap(NodeStores::replicas).orElseGet(() -> disk(node));
         QueueEngine engine =
                 parts.add(
                         new QueueEngine(
@@ -40,21 +39,24 @@ public record QueueSystem(
                                 routing.router(),
                                 monitor,
                                 store,
-                                node.memory()));
-        ReplicaDisk disk = node.stores().flatMap(NodeStores::replicas).orElseGet(() -> disk(node));
-        QueueReplicas replicas = parts.add(new QueueReplicas());
-        if (node.cluster().isPresent()) {
-            Cluster cluster = node.cluster().get();
-            replicas.start(
-                    engine, cluster, node.sharedRegistry().orElseThrow(), disk, monitor::gauge);
-            engine.join(cluster, node.gate(), monitor::gauge);
-        }
+                                node.memory(),
+                                node.cluster().map(cluster -> membership(node, cluster, disk))));
         monitor.gauge("queue.leftOut", engine::leftOut);
         monitor.activities().add(MpregSystem.QUEUE, engine::activities);
         if (store instanceof JournalStore journal) {
             JournalGauges.register(monitor, journal);
         }
-        return new QueueSystem(engine, store, replicas, disk);
+        return new QueueSystem(engine, store, disk);
+    }
+
+    private static QueueEngine.Membership membership(
+            NodeServices node, Cluster cluster, ReplicaDisk disk) {
+        return new QueueEngine.Membership(
+                cluster,
+                node.sharedRegistry().orElseThrow(),
+                disk,
+                node.gate(),
+                node.monitor()::gauge);
     }
 
     private static QueueStore journal(NodeServices node) {
@@ -79,6 +81,6 @@ public record QueueSystem(
 
     @Override
     public void close() {
-        OpenParts.closeAll(replicas, engine, store);
+        OpenParts.closeAll(engine, store);
     }
 }

@@ -45,7 +45,7 @@ public record TopicSystem(Exchange exchange, DurableStore durables) implements A
             exchange.join(
                             node.cluster().get(),
                             node.sharedRegistry().orElseThrow(),
-                            queues.gate().orElseThrow(),
+                            queues.ownership().gate().orElseThrow(),
                             router,
                             node.memory())
                     .forEach(

@@ -30,9 +30,9 @@ class BrokenHandOverTest {
         List<Delivery<Integer>> open = new ArrayList<>();
         lab.at("a").<Integer>consume(ConsumerSpec.of("q"), Integer.class, open::add);
         lab.pass(100);
-        lab.nodes.node("b").queues().announceLeaving();
-        lab.nodes.node("c").queues().announceLeaving();
-        lab.nodes.node("a").queues().handOver();
+        lab.nodes.node("b").queues().ownership().announceLeaving();
+        lab.nodes.node("c").queues().ownership().announceLeaving();
+        lab.nodes.node("a").queues().ownership().handOver();
         assertThat(lab.holders("q")).containsExactly("a");
         assertThat(lab.nodes.await(open.get(0).ack())).isTrue();
     }

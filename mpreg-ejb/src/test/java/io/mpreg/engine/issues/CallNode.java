@@ -69,7 +69,7 @@ final class CallNode {
         exchange.keepPublicationsIn(queueing::existing);
         engine = new RpcEngine(RpcSettings.defaults(), NODE, platform, ulids, router, monitor);
         engine.callFrom(exchange::client, topicRpc, 10);
-        engine.keepRequestsIn(queueing::client, queueing::visit, queueing::dropOldest);
+        engine.keepRequestsIn(queueing::client);
         ClientContext context = context("test");
         rpc = engine.client(context);
         topics = exchange.client(context);

@@ -62,7 +62,7 @@ class MemoryOfCallsTest {
         RpcEngine rpc =
                 new RpcEngine(
                         RpcSettings.defaults(), NODE, platform, ulids, router, Monitor.OFF, memory);
-        rpc.keepRequestsIn(queues::client, queues::visit, queues::dropOldest);
+        rpc.keepRequestsIn(queues::client);
         client =
                 rpc.client(
                         new ClientContext(

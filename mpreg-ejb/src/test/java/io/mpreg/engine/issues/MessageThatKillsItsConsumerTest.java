@@ -105,7 +105,7 @@ class MessageThatKillsItsConsumerTest {
     @Test
     void norDoesAnOwnerThatStopsAndKeepsItsQueue() {
         MovingQueue.Holder holder = lab.hold("b", SPEC);
-        List.of("b", "c").forEach(id -> lab.nodes.node(id).queues().announceLeaving());
+        List.of("b", "c").forEach(id -> lab.nodes.node(id).queues().ownership().announceLeaving());
         lab.pass(100);
         lab.nodes.stop("a");
         lab.start("a");

@@ -60,8 +60,8 @@ final class MovingQueue extends OwnerLab {
             lead(IDS.get((IDS.indexOf(before) + 1) % IDS.size()));
         } else {
             QueueEngine engine = nodes.node(before).queues();
-            engine.handOver();
-            engine.stay();
+            engine.ownership().handOver();
+            engine.ownership().stay();
             pass(1_000);
         }
         assertThat(owner("c", "q")).isNotEqualTo(before);
@@ -73,9 +73,9 @@ final class MovingQueue extends OwnerLab {
             nodes.client("b").replicas().place("q", IDS, Optional.of("b"));
             delay("c", "b", 2_500);
         } else {
-            nodes.node("c").queues().announceLeaving();
+            nodes.node("c").queues().ownership().announceLeaving();
             pass(100);
-            nodes.node("a").queues().handOver();
+            nodes.node("a").queues().ownership().handOver();
             delay("c", "b", 2_500);
         }
         while (!nodes.node("b").queues().gauges().containsKey("q")) {

@@ -174,7 +174,7 @@ class AddressingModelTest {
                 default -> {
                     journal.work();
                     // No send is in flight now.
-                    QueueValidator.check(world.engine.get(QUEUE));
+                    QueueValidator.check(world.engine.served().get(QUEUE));
                 }
             }
         }
@@ -317,7 +317,7 @@ class AddressingModelTest {
                 world.runAll();
                 journal.work();
             }
-            QueueValidator.check(world.engine.get(QUEUE));
+            QueueValidator.check(world.engine.served().get(QUEUE));
         }
 
         /** Acknowledges every delivery; the queue must then be empty. */
@@ -332,7 +332,7 @@ class AddressingModelTest {
             assertThat(again).as("acknowledged before").isEmpty();
             assertThat(world.client.browse(QUEUE, 1000)).isEmpty();
             assertThat(world.stats(QUEUE).depth()).isZero();
-            assertThat(world.engine.get(QUEUE).load()).isZero();
+            assertThat(world.engine.served().get(QUEUE).load()).isZero();
             assertThat(journal.status().liveRecords()).isEqualTo(1);
         }
     }

@@ -54,7 +54,7 @@ class AddressingTest {
     }
 
     private long held() {
-        return world.engine.get("q").load();
+        return world.engine.served().get("q").load();
     }
 
     private final class Member {

@@ -532,9 +532,9 @@ class QueueEngineTest {
         world.client.send("q", message);
         world.settle();
         one.last().ack();
-        assertThat(world.engine.get("q").load()).isEqualTo(1);
+        assertThat(world.engine.served().get("q").load()).isEqualTo(1);
         two.last().ack();
-        assertThat(world.engine.get("q").load()).isZero();
+        assertThat(world.engine.served().get("q").load()).isZero();
         assertThat(done(three.last().ack())).isTrue();
         world.settle();
         assertThat(world.stats("q").inFlight()).isZero();

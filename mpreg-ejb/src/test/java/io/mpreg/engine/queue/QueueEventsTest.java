@@ -144,6 +144,7 @@ class QueueEventsTest {
         IntFunction<Optional<String>> topic =
                 i -> i % 100 < 80 ? Optional.of("t." + i % 3) : Optional.empty();
         world.engine
+                .served()
                 .get("q")
                 .shared()
                 .batches

@@ -142,7 +142,7 @@ final class QueueFixture {
     /** Runs all tasks and validates every queue. No send may be in flight. */
     void settle() {
         runAll();
-        engine.names().stream().map(engine::get).forEach(QueueValidator::check);
+        engine.served().all().forEach(QueueValidator::check);
     }
 
     void pass(Duration time) {

@@ -131,7 +131,7 @@ class QueueModelTest {
                 default -> {}
             }
             log.add("send " + message.guarantee() + " " + message.payload());
-            long held = world.engine.get(QUEUE).load();
+            long held = world.engine.served().get(QUEUE).load();
             try {
                 Ulid id = world.client.send(QUEUE, message).messageId();
                 assertThat(held).isLessThan(30);
@@ -221,14 +221,14 @@ class QueueModelTest {
 
         private void redrive() {
             log.add("redrive");
-            long room = 30 - world.engine.get(QUEUE).load();
+            long room = 30 - world.engine.served().get(QUEUE).load();
             if (room > 0) {
                 world.client.redrive(QUEUE, List.of(), Optional.empty());
             }
         }
 
         private void check() {
-            QueueValidator.check(world.engine.get(QUEUE));
+            QueueValidator.check(world.engine.served().get(QUEUE));
         }
 
         /** Acknowledges every message; the queue must then be empty. */
@@ -253,7 +253,7 @@ class QueueModelTest {
             assertThat(stats.inFlight()).isZero();
             world.client.purgeDeadLetters(QUEUE);
             assertThat(world.store().size()).isZero();
-            assertThat(world.engine.get(QUEUE).load()).isZero();
+            assertThat(world.engine.served().get(QUEUE).load()).isZero();
             long acks = sent.values().stream().mapToLong(s -> s.acks).sum();
             assertThat(stats.acknowledged()).isEqualTo(acks);
         }

@@ -126,7 +126,7 @@ class QueueStressTest {
         assertThat(failure.get()).isNull();
         assertThat(acknowledged).hasSize(MESSAGES);
         assertThat(acknowledged.values()).allMatch(times -> times.get() == 1);
-        QueueValidator.check(engine.get("q"));
+        QueueValidator.check(engine.served().get("q"));
         assertThat(client.info("q").orElseThrow().stats().depth()).isZero();
         engine.close();
         start(journal());
@@ -237,7 +237,7 @@ class QueueStressTest {
             client.purge("q");
             assertThat(late).hasValue(0);
         }
-        QueueValidator.check(engine.get("q"));
+        QueueValidator.check(engine.served().get("q"));
     }
 
     @Test

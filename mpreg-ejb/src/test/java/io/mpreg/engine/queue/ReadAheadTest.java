@@ -103,7 +103,7 @@ class ReadAheadTest {
         }
 
         BoundedCounter ahead() {
-            return world.engine.get("a").shared().readAhead;
+            return world.engine.served().get("a").shared().readAhead;
         }
 
         void run() {
@@ -214,7 +214,7 @@ class ReadAheadTest {
                 String queue = QUEUES.get(random.nextInt(2));
                 world.client.browse(queue, 10_000).forEach(m -> gone.add(m.messageId()));
                 // A client would wait for the journal, which has no thread here.
-                world.engine.get(queue).call(QueueState::purge);
+                world.engine.served().get(queue).call(QueueState::purge);
             }
         }
 

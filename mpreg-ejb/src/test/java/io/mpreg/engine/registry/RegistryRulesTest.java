@@ -495,7 +495,7 @@ class RegistryRulesTest {
         lab.drain(accidental, "q", "both");
         lab.send(accidental, "q", ONCE);
         lab.send(accidental, "q", QueueMessage.of(3));
-        assertThat(lab.nodes.node("c").queues().isProvisional("q")).isTrue();
+        assertThat(lab.nodes.node("c").queues().ownership().isProvisional("q")).isTrue();
 
         lab.heal();
 

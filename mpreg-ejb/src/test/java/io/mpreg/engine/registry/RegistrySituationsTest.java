@@ -135,7 +135,7 @@ class RegistrySituationsTest {
             assertThat(lab.publish(other, "old", i).durables()).containsExactly("name");
         }
         lab.create(other, "new");
-        assertThat(lab.nodes.node(other).queues().isProvisional("new")).isTrue();
+        assertThat(lab.nodes.node(other).queues().ownership().isProvisional("new")).isTrue();
         lab.publish(other, "new", 1);
 
         lab.kill(other);
@@ -213,7 +213,8 @@ class RegistrySituationsTest {
         lab.form("a", "b", "c").create("a", "q");
         lab.publish("a", "q", 1);
         lab.start("d", "e", "f");
-        List.of("a", "b", "c").forEach(id -> lab.nodes.node(id).queues().announceLeaving());
+        List.of("a", "b", "c")
+                .forEach(id -> lab.nodes.node(id).queues().ownership().announceLeaving());
         List.of("a", "b", "c").forEach(id -> lab.nodes.node(id).prepareToLeave());
         List.of("a", "b", "c").forEach(lab::stop);
         lab.pass(100);

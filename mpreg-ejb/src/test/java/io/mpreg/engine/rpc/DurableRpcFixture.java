@@ -72,7 +72,7 @@ final class DurableRpcFixture {
                         journal == null ? store : journal.store(),
                         MemoryBudget.unlimited());
         rpc = new RpcEngine(RpcSettings.defaults(), NODE, platform, ulids, router, Monitor.OFF);
-        rpc.keepRequestsIn(queues::client, queues::visit, queues::dropOldest);
+        rpc.keepRequestsIn(queues::client);
         client = rpc.client(context(Caller.local("app")));
     }
 

@@ -39,7 +39,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicIntegerArray;
-import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
@@ -78,7 +78,7 @@ public final class QueueCarrier implements QueueExport {
             String name,
             Optional<SendStrategy> strategy,
             Headers headers,
-            BooleanSupplier servedHere) {
+            Predicate<String> servedHere) {
         String named = headers.values().get(UnifiedMessage.TARGET_CLUSTER);
         if (sender.origin() == Caller.Origin.NODE
                 || ForeignIdentity.isForeign(sender)
@@ -125,7 +125,7 @@ public final class QueueCarrier implements QueueExport {
         if (all.isEmpty()) {
             return Diversion.NONE;
         }
-        boolean here = servedHere.getAsBoolean();
+        boolean here = servedHere.test(name);
         if (strategy.isPresent()) {
             return byBindings(name, all, strategy.get(), here);
         }

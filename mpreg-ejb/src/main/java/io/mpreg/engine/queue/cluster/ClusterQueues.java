@@ -12,7 +12,10 @@ import io.mpreg.engine.queue.cluster.directory.QueueLoads;
 import io.mpreg.engine.queue.cluster.move.QueueMoves;
 import io.mpreg.engine.queue.cluster.send.ForwardedSends;
 import java.lang.System.Logger;
+import java.util.List;
 import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -22,7 +25,7 @@ import java.util.stream.Stream;
  *
  * <p><b>Threads.</b> Thread-safe.
  */
-public final class ClusterQueues {
+public final class ClusterQueues implements AutoCloseable {
     private static final Logger LOG = System.getLogger(ClusterQueues.class.getName());
 
     /** Messages that wait until the node is current may use an eighth of the node's memory. */
@@ -90,6 +93,33 @@ public final class ClusterQueues {
         }
     }
 
+    /**
+     * Drops the stored definitions of other nodes' queues once this node is current. Those nodes
+     * bring the definitions, so no registry may begin without them.
+     */
+    public void dropWhenCurrent(List<Integer> foreign) {
+        if (!foreign.isEmpty()) {
+            Queue<Integer> left = new ConcurrentLinkedQueue<>(foreign);
+            context.registry().expectAllNodes();
+            context.registry()
+                    .onCurrent(() -> context.cluster().workers().execute(() -> drop(left)));
+        }
+    }
+
+    private void drop(Queue<Integer> left) {
+        try {
+            Integer number;
+            while (!context.registry().isFresh() && (number = left.poll()) != null) {
+                context.shared().store.drop(number, new long[0]);
+            }
+        } catch (MpregException e) {
+            LOG.log(
+                    Logger.Level.DEBUG,
+                    "the definitions of other nodes' queues stay until the next start",
+                    e);
+        }
+    }
+
     /** Takes the queues of other members again. */
     public void stay() {
         handedOver = false;
@@ -97,6 +127,7 @@ public final class ClusterQueues {
     }
 
     /** Ends this node's consumers, hands its queues over, and ends its open sends. */
+    @Override
     public void close() {
         if (!closed) {
             closed = true;

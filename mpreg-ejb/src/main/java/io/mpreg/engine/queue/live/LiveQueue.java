@@ -9,6 +9,7 @@ import io.mpreg.api.queue.QueueBinding;
 import io.mpreg.api.queue.QueueSettings;
 import io.mpreg.api.queue.QueueSpec;
 import io.mpreg.api.queue.SendReceipt;
+import io.mpreg.engine.monitor.Activity;
 import io.mpreg.engine.queue.capacity.QueueCapacity;
 import io.mpreg.engine.queue.spi.ConsumerName;
 import io.mpreg.engine.queue.spi.DeadLetterCause;
@@ -19,6 +20,7 @@ import io.mpreg.engine.queue.spi.client.DeliverySink;
 import io.mpreg.engine.queue.state.ConsumerGroup;
 import io.mpreg.engine.queue.state.ConsumerState;
 import io.mpreg.engine.queue.state.Deduplication;
+import io.mpreg.engine.queue.state.DeliveryState;
 import io.mpreg.engine.queue.state.QueueEffects;
 import io.mpreg.engine.queue.state.QueueState;
 import io.mpreg.engine.time.Deadlines;
@@ -554,6 +556,16 @@ public final class LiveQueue {
         return call(s -> s.groups().consumers()).stream().map(LocalConsumer.class::cast).toList();
     }
 
+    /** Reports the deliveries that listeners have and have not settled. */
+    public void activities(Consumer<Activity> sink) {
+        call(QueueState::handedOver).forEach(state -> sink.accept(local(state).activity()));
+    }
+
+    /* The state machine holds only the deliveries that this queue's consumers have made for it. */
+    private static LocalDelivery local(DeliveryState delivery) {
+        return (LocalDelivery) delivery;
+    }
+
     /** Returns the number of messages that wait or are in flight. */
     public long load() {
         return capacity.messages().taken();
@@ -567,7 +579,7 @@ public final class LiveQueue {
     }
 
     private void report(QueueEffects.FailedDelivery failure, long sequence) {
-        LocalDelivery delivery = (LocalDelivery) failure.delivery();
+        LocalDelivery delivery = local(failure.delivery());
         MessageContent content;
         try {
             content = delivery.content();

@@ -4,11 +4,13 @@ import io.mpreg.api.Headers;
 import io.mpreg.api.Payload;
 import io.mpreg.api.Ulid;
 import io.mpreg.api.queue.Refusal;
+import io.mpreg.engine.monitor.Activity;
 import io.mpreg.engine.queue.spi.MessageContent;
 import io.mpreg.engine.queue.spi.StoredMessage;
 import io.mpreg.engine.queue.spi.client.NodeDelivery;
 import io.mpreg.engine.queue.state.Copy;
 import io.mpreg.engine.queue.state.DeliveryState;
+import io.mpreg.engine.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -17,6 +19,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /** A delivery as a listener on this node sees it. */
@@ -100,6 +103,18 @@ public final class LocalDelivery extends DeliveryState implements NodeDelivery {
                                         && copy().terms().orderingKey().isEmpty()));
         long waited = Integer.toUnsignedLong((int) now - since);
         return plain && waited <= now - ready ? waited : -1;
+    }
+
+    /** Returns this delivery as the monitor lists it while a listener has it. */
+    Activity activity() {
+        Clock clock = consumer.live.shared().platform.clock();
+        return new Activity(
+                messageId,
+                headers().correlationId().orElseGet(messageId::toString),
+                "delivery",
+                queue(),
+                clock.millis() - TimeUnit.NANOSECONDS.toMillis(clock.nanos() - handedAt()),
+                "");
     }
 
     /** Returns the content, reading it from the store if necessary. */

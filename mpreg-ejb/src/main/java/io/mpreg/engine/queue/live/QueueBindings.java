@@ -23,7 +23,7 @@ public final class QueueBindings {
 
     public static final int MAX_PATTERNS = 1_000;
 
-    private @Nullable Router router;
+    private final @Nullable Router router;
     private final String queue;
     private final Map<TopicPattern, BindingInterest> byPattern = new LinkedHashMap<>();
 
@@ -37,12 +37,6 @@ public final class QueueBindings {
         QueueBindings bindings = new QueueBindings(null, queue);
         present.forEach(bindings::bind);
         return bindings;
-    }
-
-    /** Takes the bindings out of the router, for good. */
-    public synchronized void withdraw() {
-        byPattern.forEach(this::unregister);
-        router = null;
     }
 
     /** Binds all patterns or none, and replaces their earlier bindings. */

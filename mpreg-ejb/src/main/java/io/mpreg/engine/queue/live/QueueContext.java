@@ -13,6 +13,7 @@ import io.mpreg.engine.time.Platform;
 import io.mpreg.engine.time.UlidSource;
 import io.mpreg.engine.topic.TopicName;
 import java.util.List;
+import java.util.Random;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
@@ -60,10 +61,15 @@ public final class QueueContext {
     private final List<Consumer<String>> watchers;
 
     /** The queues that register their own bindings. */
-    private volatile Predicate<String> routing = name -> true;
+    private final Predicate<String> routing;
 
     private final List<Consumer<LiveQueue>> takeOverWatchers;
 
+    /**
+     * Creates the context of the node's own store.
+     *
+     * @param clustered true if a cluster routes the bindings, except those of the node's own queues
+     */
     public QueueContext(
             QueueEngineSettings settings,
             NodeInfo node,
@@ -72,15 +78,16 @@ public final class QueueContext {
             Router router,
             Monitor monitor,
             QueueStore store,
-            RandomGenerator random,
-            MemoryBudget memory) {
+            MemoryBudget memory,
+            boolean clustered) {
         this.settings = settings;
         this.node = node;
         this.platform = platform;
         this.ulids = ulids;
         this.router = router;
         this.store = store;
-        this.random = random;
+        this.random = new Random(ulids.next().low());
+        this.routing = name -> !clustered || name.startsWith(TopicName.CONTROL_PREFIX);
         this.events = new QueueEvents(this, monitor);
         this.memory = memory;
         this.batches = new ConfirmedBatches();
@@ -125,11 +132,6 @@ public final class QueueContext {
     /** Returns the wall-clock time in milliseconds since 1970, for users and the store. */
     public long millis() {
         return platform.clock().millis();
-    }
-
-    /** Leaves the bindings of later queues to the cluster, except those of the node's own. */
-    public void joinCluster() {
-        routing = name -> name.startsWith(TopicName.CONTROL_PREFIX);
     }
 
     boolean routes(String queue) {

@@ -1,10 +1,8 @@
 package io.mpreg.engine.rpc.durable;
 
-import io.mpreg.api.queue.QueueClient;
 import io.mpreg.engine.gate.ClientContext;
+import io.mpreg.engine.queue.spi.client.NodeQueueClient;
 import io.mpreg.engine.rpc.run.OpenRequests;
-import io.mpreg.engine.rpc.spi.QueueTrimmer;
-import io.mpreg.engine.rpc.spi.QueueVisitor;
 import io.mpreg.engine.rpc.spi.RpcHost;
 import java.util.concurrent.atomic.LongAdder;
 
@@ -17,9 +15,7 @@ import java.util.concurrent.atomic.LongAdder;
 public record CallServices(
         RpcHost host,
         OpenRequests requests,
-        QueueClient queues,
-        QueueVisitor visitor,
-        QueueTrimmer trimmer,
+        NodeQueueClient queues,
         ResultPublication.Publisher publisher,
         ClientContext own,
         WaitingResults waiting,

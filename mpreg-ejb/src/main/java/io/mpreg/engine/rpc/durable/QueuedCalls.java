@@ -16,6 +16,7 @@ import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.gate.Permissions;
 import io.mpreg.engine.gate.UserLimits;
 import io.mpreg.engine.monitor.Event;
+import io.mpreg.engine.queue.spi.client.QueuePage;
 import io.mpreg.engine.rpc.run.OpenRequest;
 import io.mpreg.engine.rpc.run.OpenRequests;
 import io.mpreg.engine.rpc.spi.DurableSettings;
@@ -75,9 +76,9 @@ public final class QueuedCalls implements CallStore {
     public void open() {
         results.open();
         pair.services
-                .visitor()
-                .visit(
-                        pair.calls,
+                .queues()
+                .browse(
+                        QueuePage.first(pair.calls, Integer.MAX_VALUE),
                         message -> {
                             runner.recover(message.payload());
                             return true;

@@ -5,16 +5,16 @@ import io.mpreg.api.Headers;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.Payload;
 import io.mpreg.api.Ulid;
-import io.mpreg.api.queue.QueueClient;
 import io.mpreg.api.queue.QueueMessage;
 import io.mpreg.api.queue.SendReceipt;
 import io.mpreg.api.rpc.Command;
 import io.mpreg.engine.gate.CallRights;
 import io.mpreg.engine.gate.Permissions;
 import io.mpreg.engine.memory.MemoryAccount;
+import io.mpreg.engine.queue.spi.client.NodeQueueClient;
+import io.mpreg.engine.queue.spi.client.QueuePage;
 import io.mpreg.engine.rpc.run.OpenRequest;
 import io.mpreg.engine.rpc.spi.DurableSettings;
-import io.mpreg.engine.rpc.spi.QueueVisitor;
 import io.mpreg.engine.time.Clock;
 import io.mpreg.engine.time.Deadlines;
 import java.util.HashMap;
@@ -51,8 +51,7 @@ final class ResultStore {
 
     private final CallServices services;
     private final String queue;
-    private final QueueClient queues;
-    private final QueueVisitor visitor;
+    private final NodeQueueClient queues;
     private final DurableSettings settings;
     private final Clock clock;
     private final LinkedHashMap<String, IndexEntry> index = new LinkedHashMap<>();
@@ -71,7 +70,7 @@ final class ResultStore {
         this.services = services;
         this.queue = queue;
         this.queues = services.queues();
-        this.visitor = services.visitor();
+
         this.settings = services.host().settings().durable();
         this.clock = services.host().platform().clock();
         this.account = services.host().memory().account(account, this::reclaim);
@@ -84,8 +83,8 @@ final class ResultStore {
             pinned.clear();
             shrink(0);
         }
-        visitor.visit(
-                queue,
+        queues.browse(
+                QueuePage.first(queue, Integer.MAX_VALUE),
                 result -> {
                     Headers headers = result.headers();
                     headers.get(REQUEST)
@@ -228,7 +227,7 @@ final class ResultStore {
         var unused =
                 CompletableFuture.completedFuture(queue)
                         .thenComposeAsync(
-                                full -> services.trimmer().dropOldest(full, pinnedIds()),
+                                full -> queues.dropOldest(full, pinnedIds()),
                                 services.host().platform().workers())
                         .thenAccept(
                                 dropped -> {
@@ -283,8 +282,8 @@ final class ResultStore {
 
     private Optional<Payload> read(String requestId) {
         AtomicReference<@Nullable Payload> found = new AtomicReference<>();
-        visitor.visit(
-                queue,
+        queues.browse(
+                QueuePage.first(queue, Integer.MAX_VALUE),
                 message -> {
                     if (message.headers().get(REQUEST).equals(Optional.of(requestId))) {
                         found.set(message.payload());

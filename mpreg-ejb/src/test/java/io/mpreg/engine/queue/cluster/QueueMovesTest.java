@@ -241,7 +241,7 @@ class QueueMovesTest {
     @Test
     void aSuccessorThatStopsTooIsPassedOver() {
         lab.create("a", "q");
-        lab.nodes.node("b").queues().handOver();
+        lab.nodes.node("b").queues().ownership().handOver();
         lab.nodes.stop("a");
         assertThat(lab.owner("b", "q")).isEqualTo("c");
     }

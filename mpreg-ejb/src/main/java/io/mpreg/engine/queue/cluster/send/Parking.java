@@ -42,7 +42,7 @@ import java.util.function.Supplier;
  *
  * <p><b>Threads.</b> Thread-safe. Its lock guards the creation and deletion of parking queues.
  */
-public final class Parking {
+public final class Parking implements ParkedSends {
     private static final String CONTENT_TYPE = "application/vnd.mpreg.parked";
     final OwnerContext context;
     final QueueDirectory directory;
@@ -101,9 +101,7 @@ public final class Parking {
         return own != null ? own : pin(target).queue;
     }
 
-    /**
-     * Forwards the messages that a transaction has stored, and waits while their owners take them.
-     */
+    @Override
     public void forward(Collection<String> targets) {
         context.awaitDone(
                 CompletableFuture.allOf(
@@ -115,12 +113,7 @@ public final class Parking {
                 context.settings().ownerWait());
     }
 
-    /**
-     * Throws if a queue is replicated and has no leader, so that a message would stay on this disk
-     * alone.
-     *
-     * @param waits true to wait for an election
-     */
+    @Override
     public void checkMajority(String target, boolean waits) {
         BooleanSupplier led =
                 () -> directory.locate(target).state() != QueueLocation.State.ELECTING;
@@ -130,7 +123,7 @@ public final class Parking {
         }
     }
 
-    /** Throws if a queue exists or may exist, and this node knows no owner of it. */
+    @Override
     public void checkOwner(String target) {
         QueueLocation location = directory.locate(target);
         if (location.owner() == null && location.state() != QueueLocation.State.ABSENT) {
@@ -138,12 +131,7 @@ public final class Parking {
         }
     }
 
-    /**
-     * Returns those of some messages that wait here, each with its queue.
-     *
-     * @param all the messages that count if their queue is or may be replicated
-     * @param ordered those of them that count for any queue
-     */
+    @Override
     public Map<Ulid, String> unconfirmed(Supplier<Set<Ulid>> all, Supplier<Set<Ulid>> ordered) {
         Map<Ulid, String> found = new HashMap<>();
         byTarget.forEach(
@@ -163,7 +151,7 @@ public final class Parking {
         return found;
     }
 
-    /** Throws the owner's refusal of an earlier message that still waits here. */
+    @Override
     public void checkRoom(String target) {
         Optional.ofNullable(byTarget.get(target)).ifPresent(ParkedMessages::checkRoom);
     }

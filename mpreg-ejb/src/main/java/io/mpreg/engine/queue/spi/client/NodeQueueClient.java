@@ -6,7 +6,9 @@ import io.mpreg.api.queue.DeadLetter;
 import io.mpreg.api.queue.QueueClient;
 import io.mpreg.api.queue.WaitingMessage;
 import java.util.Collection;
+import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletionStage;
 import java.util.function.Predicate;
 
 /**
@@ -33,4 +35,12 @@ public interface NodeQueueClient extends QueueClient {
      * @param ids the message ids to list; empty for all
      */
     Optional<String> deadLetters(QueuePage page, Collection<Ulid> ids, Predicate<DeadLetter> sink);
+
+    /**
+     * Removes the oldest message of a queue without consumers, and yields its id; empty if there is
+     * none. It does not block, and completes on a thread of the node.
+     *
+     * @param spared the ids of messages that must stay
+     */
+    CompletionStage<Optional<Ulid>> dropOldest(String queue, List<Ulid> spared);
 }

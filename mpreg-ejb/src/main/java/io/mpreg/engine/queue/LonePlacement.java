@@ -1,0 +1,211 @@
+package io.mpreg.engine.queue;
+
+import io.mpreg.api.queue.ConsumerSpec;
+import io.mpreg.api.queue.QueueSettings;
+import io.mpreg.api.queue.QueueSpec;
+import io.mpreg.api.queue.SendReceipt;
+import io.mpreg.engine.gate.Permissions;
+import io.mpreg.engine.queue.cluster.OwnerRequests;
+import io.mpreg.engine.queue.cluster.consume.ConsumerRequest;
+import io.mpreg.engine.queue.cluster.send.ParkedSends;
+import io.mpreg.engine.queue.cluster.send.SendOptions;
+import io.mpreg.engine.queue.live.LiveQueue;
+import io.mpreg.engine.queue.live.LocalConsumer;
+import io.mpreg.engine.queue.live.QueueContext;
+import io.mpreg.engine.queue.live.QueueEditor;
+import io.mpreg.engine.queue.live.QueueReplication;
+import io.mpreg.engine.queue.live.QueueSend;
+import io.mpreg.engine.queue.spi.QueueEngineSettings;
+import io.mpreg.engine.queue.spi.SendOrigin;
+import io.mpreg.engine.queue.spi.StoredQueue;
+import io.mpreg.engine.queue.spi.client.ConsumerEnd;
+import io.mpreg.engine.queue.spi.client.NodeConsumer;
+import io.mpreg.engine.registry.spi.Definition;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The queues that only this node knows: all of a node that is alone, and a member's own ones below
+ * {@code mpreg.}.
+ */
+record LonePlacement(ServedQueues served) implements QueuePlacement {
+
+    /** Recovers the queues of a node that is alone. */
+    static LonePlacement open(QueueContext shared) {
+        return new LonePlacement(
+                new ServedQueues(
+                        shared,
+                        new OwnQueues(shared, (name, exists) -> {}),
+                        QueueReplication.NONE));
+    }
+
+    @Override
+    public QueueReplicas replicas() {
+        return new QueueReplicas(Optional.empty());
+    }
+
+    @Override
+    public Optional<String> node() {
+        return Optional.empty();
+    }
+
+    @Override
+    public boolean isShared(String name) {
+        return false;
+    }
+
+    @Override
+    public boolean exists(String name) {
+        return served.find(name) != null;
+    }
+
+    @Override
+    public Stream<String> names() {
+        served.own().checkOpen();
+        return served.allOwn().stream().map(LiveQueue::name);
+    }
+
+    @Override
+    public Optional<QueueSettings> settings(String name) {
+        return Optional.ofNullable(served.find(name)).map(LiveQueue::settings);
+    }
+
+    @Override
+    public boolean create(QueueSpec spec, @Nullable Permissions by) {
+        QueueSettings settings = served.settings(spec, by);
+        if (settings.replicas() > 1 && !exists(spec.name())) {
+            // Without a cluster this throws the refusal.
+            served.replication().chooseGroup(spec.name(), settings.replicas());
+        }
+        return served.own()
+                .create(
+                        StoredQueue.fresh(
+                                        spec.name(),
+                                        settings,
+                                        by == null ? "" : by.caller().owner())
+                                .identified(Definition.idOf(served.shared().ulids.next())),
+                        by);
+    }
+
+    @Override
+    public void awaitCreation(String name) {}
+
+    @Override
+    public Optional<QueueEditor> editor(String name) {
+        return Optional.ofNullable(served.find(name))
+                .map(queue -> new OwnQueueEditor(served.own(), queue));
+    }
+
+    @Override
+    public CompletableFuture<SendReceipt> send(
+            String name, QueueSend send, SendOptions options, boolean drive) {
+        LiveQueue queue = served.find(name);
+        if (queue == null && options.creates()) {
+            create(served.implicit(name), options.sender());
+        }
+        return send.writeTo(queue == null ? served.get(name) : queue, SendOrigin.HERE, drive);
+    }
+
+    @Override
+    public <T> T awaitSend(CompletableFuture<T> sent) {
+        return StoreWait.await(sent);
+    }
+
+    @Override
+    public boolean knowsAll() {
+        return true;
+    }
+
+    @Override
+    public <T> CompletableFuture<T> whenKnown(int size, Supplier<CompletableFuture<T>> routing) {
+        return routing.get();
+    }
+
+    @Override
+    public boolean hasOwner(String name) {
+        return true;
+    }
+
+    @Override
+    public double drainTime(String name) {
+        LiveQueue queue = served.find(name);
+        return queue == null
+                ? Double.MAX_VALUE
+                : LiveQueue.drainTime(queue.load(), queue.rate().perSecond());
+    }
+
+    @Override
+    public @Nullable LiveQueue pinOwn(String name) {
+        LiveQueue queue = served.find(name);
+        return queue != null && queue.pin() ? queue : null;
+    }
+
+    @Override
+    public @Nullable LiveQueue pinDestination(String name) {
+        return pinOwn(name);
+    }
+
+    @Override
+    public LiveQueue pinUnroutable() {
+        create(QueueSpec.named(QueueEngineSettings.UNROUTABLE), null);
+        return Objects.requireNonNull(pinOwn(QueueEngineSettings.UNROUTABLE));
+    }
+
+    @Override
+    public ParkedSends parking() {
+        return ParkedSends.NONE;
+    }
+
+    @Override
+    public ConsumerScope newConsumerScope() {
+        Map<String, LocalConsumer> consumers = new ConcurrentHashMap<>();
+        return request -> attach(request, consumers);
+    }
+
+    private NodeConsumer attach(ConsumerRequest request, Map<String, LocalConsumer> consumers) {
+        ConsumerSpec spec = request.spec();
+        LiveQueue queue = served.get(spec.queue());
+        LocalConsumer replaced = consumers.get(request.id());
+        if (replaced != null) {
+            // A refused request must leave the working consumer alone.
+            String group = spec.group().orElse("");
+            queue.run(s -> s.groups().admitReplacement(group, spec.exclusive(), replaced));
+        }
+        end(consumers.remove(request.id()));
+        LocalConsumer consumer =
+                queue.attach(
+                        spec, request.id(), request.client(), request.type(), request.listener());
+        end(consumers.put(request.id(), consumer));
+        if (consumers.size() % ConsumerScope.TIDY_EVERY == 0) {
+            consumers.values().removeIf(LocalConsumer::isGone);
+        }
+        return consumer;
+    }
+
+    private static void end(@Nullable LocalConsumer consumer) {
+        if (consumer != null) {
+            consumer.end(ConsumerEnd.LOST);
+        }
+    }
+
+    @Override
+    public <R> CompletableFuture<R> atOwner(OwnerRequests.Call<R> call) {
+        return call.here().get();
+    }
+
+    @Override
+    public <T> T await(CompletableFuture<T> outcome, long storeTimeoutMs) {
+        return StoreWait.await(outcome, storeTimeoutMs);
+    }
+
+    @Override
+    public void close() {
+        served.own().close();
+    }
+}

@@ -1,0 +1,54 @@
+package io.mpreg.engine.queue;
+
+import io.mpreg.engine.cluster.spi.DefinitionGate;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * A node's part in the ownership of its cluster's queues. The default methods are those of a node
+ * that is alone.
+ *
+ * <p><b>Threads.</b> Thread-safe.
+ */
+public interface QueueOwnership {
+
+    /** Returns the queues that no member owns or leads, sorted. */
+    default List<String> ownerless() {
+        return List.of();
+    }
+
+    /** Returns the queues without replicas that a member owns, sorted. */
+    default List<String> ownedBy(String node) {
+        return List.of();
+    }
+
+    /**
+     * Gives the queues of a node that is gone for good to the members, where they start empty, and
+     * returns their names. It blocks.
+     */
+    default List<String> replaceOwner(String node) {
+        return List.of();
+    }
+
+    /** Returns whether the registry of the cluster lacks this node's definition of a queue. */
+    default boolean isProvisional(String name) {
+        return false;
+    }
+
+    /** Tells the other members not to hand their queues to this node, which is about to stop. */
+    default void announceLeaving() {}
+
+    /**
+     * Gives this node's queues to the other members, and takes none of theirs. It blocks for a
+     * bounded time.
+     */
+    default void handOver() {}
+
+    /** Takes the queues of other members again after {@link #handOver}. */
+    default void stay() {}
+
+    /** Returns the gate of the messages that need all bindings of the cluster. */
+    default Optional<DefinitionGate> gate() {
+        return Optional.empty();
+    }
+}

@@ -1,0 +1,130 @@
+package io.mpreg.engine.queue;
+
+import io.mpreg.api.queue.QueueSettings;
+import io.mpreg.api.queue.QueueSpec;
+import io.mpreg.api.queue.SendReceipt;
+import io.mpreg.engine.gate.Permissions;
+import io.mpreg.engine.queue.cluster.OwnerRequests;
+import io.mpreg.engine.queue.cluster.consume.ConsumerRequest;
+import io.mpreg.engine.queue.cluster.send.ParkedSends;
+import io.mpreg.engine.queue.cluster.send.SendOptions;
+import io.mpreg.engine.queue.live.LiveQueue;
+import io.mpreg.engine.queue.live.QueueEditor;
+import io.mpreg.engine.queue.live.QueueSend;
+import io.mpreg.engine.queue.spi.client.NodeConsumer;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The port through which a name leads to its queue, on this node or on another member. A node has
+ * either a {@link LonePlacement} or a {@link ClusterPlacement}.
+ *
+ * <p><b>Threads.</b> Thread-safe.
+ */
+interface QueuePlacement extends QueueOwnership, AutoCloseable {
+
+    /** The consumers of one client. A new one takes the place of the one with its id. */
+    interface ConsumerScope {
+        /** The number of consumers after which a scope forgets those that have ended. */
+        int TIDY_EVERY = 64;
+
+        NodeConsumer attach(ConsumerRequest request);
+    }
+
+    ServedQueues served();
+
+    QueueReplicas replicas();
+
+    /** Returns the id of this node, if it is a member of a cluster. */
+    Optional<String> node();
+
+    // Definitions
+
+    /** Returns whether a name means one queue in a whole cluster. */
+    boolean isShared(String name);
+
+    /** Returns whether this or any other node has a queue. */
+    boolean exists(String name);
+
+    Stream<String> names();
+
+    Optional<QueueSettings> settings(String name);
+
+    /**
+     * Creates a queue for a client, which is null if it is the node; returns false if it exists.
+     */
+    boolean create(QueueSpec spec, @Nullable Permissions by);
+
+    /** Waits for a queue that an earlier send is about to create. */
+    void awaitCreation(String name);
+
+    /**
+     * Waits until this node can tell whether a queue exists, and returns the means to change it.
+     */
+    Optional<QueueEditor> editor(String name);
+
+    // Sends
+
+    /**
+     * Starts a send.
+     *
+     * @param drive true for a blocking caller, whose thread may do the write
+     */
+    CompletableFuture<SendReceipt> send(
+            String name, QueueSend send, SendOptions options, boolean drive);
+
+    /** Waits for the outcome of a send. */
+    <T> T awaitSend(CompletableFuture<T> sent);
+
+    /** Returns whether this node knows all queues and bindings, and holds no earlier message. */
+    boolean knowsAll();
+
+    /** Routes a message of a size as soon as this node {@link #knowsAll}. */
+    <T> CompletableFuture<T> whenKnown(int size, Supplier<CompletableFuture<T>> routing);
+
+    /** Returns whether a node serves a queue now. */
+    boolean hasOwner(String name);
+
+    /** Returns a measure of the time in which a queue would deliver one more message. */
+    double drainTime(String name);
+
+    // Writes to this node's own store
+
+    /** Pins a queue if it is in this node's own store. */
+    @Nullable LiveQueue pinOwn(String name);
+
+    /**
+     * Pins the queue that takes a transaction's messages for a name: its own, or its parking queue.
+     */
+    @Nullable LiveQueue pinDestination(String name);
+
+    /** Pins the queue that takes a transaction's messages that have no queue. */
+    LiveQueue pinUnroutable();
+
+    ParkedSends parking();
+
+    // Work at a queue's owner
+
+    ConsumerScope newConsumerScope();
+
+    /** Runs an operation at the owner of its queue. */
+    <R> CompletableFuture<R> atOwner(OwnerRequests.Call<R> call);
+
+    /**
+     * Waits for the outcome of an operation.
+     *
+     * @param storeTimeoutMs the limit on a node that is alone; in a cluster the loss of the owner
+     *     ends the wait
+     */
+    <T> T await(CompletableFuture<T> outcome, long storeTimeoutMs);
+
+    default <T> T await(CompletableFuture<T> outcome) {
+        return await(outcome, StoreWait.TIMEOUT_MS);
+    }
+
+    @Override
+    void close();
+}

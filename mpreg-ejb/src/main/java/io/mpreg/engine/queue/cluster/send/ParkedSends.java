@@ -1,0 +1,45 @@
+package io.mpreg.engine.queue.cluster.send;
+
+import io.mpreg.api.Ulid;
+import java.util.Collection;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Supplier;
+
+/**
+ * The parked messages as transactions see them. The default methods are those of a node that is
+ * alone, and so parks nothing.
+ */
+public interface ParkedSends {
+
+    ParkedSends NONE = new ParkedSends() {};
+
+    /** Throws the owner's refusal of an earlier message that still waits here. */
+    default void checkRoom(String target) {}
+
+    /**
+     * Throws if a queue is replicated and has no leader, so that a message would stay on this disk
+     * alone.
+     *
+     * @param waits true to wait for an election
+     */
+    default void checkMajority(String target, boolean waits) {}
+
+    /** Throws if a queue exists or may exist, and this node knows no owner of it. */
+    default void checkOwner(String target) {}
+
+    /**
+     * Forwards the messages that a transaction has stored, and waits while their owners take them.
+     */
+    default void forward(Collection<String> targets) {}
+
+    /**
+     * Returns those of some messages that wait here, each with its queue.
+     *
+     * @param all the messages that count if their queue is or may be replicated
+     * @param ordered those of them that count for any queue
+     */
+    default Map<Ulid, String> unconfirmed(Supplier<Set<Ulid>> all, Supplier<Set<Ulid>> ordered) {
+        return Map.of();
+    }
+}
