@@ -188,6 +188,25 @@ class IndirectAccessTest {
     }
 
     @Test
+    void aSessionIsNotUnknownWhileANodeIsCutOff() {
+        nodes.network().pause("b");
+        nodes.advance(Duration.ofSeconds(30));
+        assertThat(nodes.node("a").cluster().orElseThrow().member("b")).isEmpty();
+
+        assertThat(operate("session.end", "user", "bob").texts("unanswered")).containsExactly("b");
+        assertThat(operate("session.end", "session", "any").text("code")).isEqualTo("MPREG-1503");
+    }
+
+    @Test
+    void aNodeThatHasStoppedInOrderIsNotSilent() {
+        nodes.stop("b");
+        nodes.advance(Duration.ofSeconds(30));
+
+        assertThat(operate("session.list", "user", "bob").texts("unanswered")).isEmpty();
+        assertThat(operate("session.end", "session", "any").text("code")).isEqualTo("MPREG-1404");
+    }
+
+    @Test
     void aBridgedListenersDenialsArePublishedForTheSender() throws InterruptedException {
         try (BridgedNode server = new BridgedNode(data.resolve("bridged"))) {
             BlockingQueue<String> events = new LinkedBlockingQueue<>();
