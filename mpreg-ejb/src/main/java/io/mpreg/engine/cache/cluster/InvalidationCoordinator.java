@@ -239,7 +239,7 @@ final class InvalidationCoordinator implements RegionCoordinator {
 
     @Override
     public long fingerprint(String key) {
-        RegionEntry entry = region.stored(key);
+        RegionEntry entry = region.contents().stored(key);
         return entry == null ? 0 : RegionFingerprints.of(key, entry.value());
     }
 

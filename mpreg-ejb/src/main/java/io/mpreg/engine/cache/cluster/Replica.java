@@ -79,17 +79,17 @@ final class Replica {
             } else {
                 WriteContent content = winner.content();
                 if (content != null && content.attributes().lifeAt(outbox.clock().nanos()) > 0) {
-                    visible = region.accept(id, content.value(), content.attributes());
+                    visible = region.writer().accept(id, content.value(), content.attributes());
                 }
                 if (visible == null) {
-                    gone = region.dropSilently(id);
+                    gone = region.contents().takeOut(id, any -> true);
                 } else if (winner.stamp().agreed() || !region.isReplicated()) {
                     visible.markShared(outbox.time());
                 }
                 after = new KeyState(merged, visible);
             }
             records.put(record.key(), after, outbox.clock().nanos());
-            if (visible != null && !region.holds(visible)) {
+            if (visible != null && !region.contents().holds(visible)) {
                 records.evicted(visible, outbox.clock().nanos());
             }
         } finally {
@@ -181,7 +181,7 @@ final class Replica {
                             .map(each -> each.stamp().same(record.stamp()) ? each.evicted() : each);
             boolean shows = held.visible() != null && rest.winner(records.resolver()).isLive();
             if (held.visible() != null && !shows) {
-                region.discard(held.visible());
+                region.contents().discard(held.visible());
                 dropped.add(id);
             }
             records.put(

@@ -7,6 +7,7 @@ import io.mpreg.engine.cache.cluster.protocol.WriteContent;
 import io.mpreg.engine.cache.cluster.protocol.WriteRecord;
 import io.mpreg.engine.cache.cluster.protocol.WriteStamp;
 import io.mpreg.engine.cache.region.Region;
+import io.mpreg.engine.cache.region.RegionWriter;
 import io.mpreg.engine.cache.spi.KeyRef;
 import io.mpreg.engine.cache.store.RegionEntry;
 import io.mpreg.engine.time.VectorClock;
@@ -112,7 +113,7 @@ public final class ReplicatedKeys {
 
     /** Returns whether this node has an entry for a key that it has not replicated. */
     public boolean hasCopy(String key) {
-        return region.stored(key) != null && fingerprint(key) == 0;
+        return region.contents().stored(key) != null && fingerprint(key) == 0;
     }
 
     /**
@@ -125,7 +126,7 @@ public final class ReplicatedKeys {
         ReentrantLock keyLock = region.keyLock(new KeyRef(region.name(), key));
         keyLock.lock();
         try {
-            RegionEntry copy = region.stored(key);
+            RegionEntry copy = region.contents().stored(key);
             if (copy != null && fingerprint(key) == 0) {
                 replicate(key, copy, provisional);
                 copy.markShared(1);
@@ -147,8 +148,10 @@ public final class ReplicatedKeys {
      * @return empty, with nothing changed, if a later ballot has written the key or its entry has
      *     just gone
      */
-    public <R> Optional<Region.Changed<R>> change(
-            String key, Ballot ballot, BiFunction<@Nullable RegionEntry, Region.Writer, R> change) {
+    public <R> Optional<RegionWriter.Changed<R>> change(
+            String key,
+            Ballot ballot,
+            BiFunction<@Nullable RegionEntry, RegionWriter.NextEntry, R> change) {
         ReentrantLock keyLock = region.keyLock(new KeyRef(region.name(), key));
         keyLock.lock();
         try {
@@ -162,9 +165,9 @@ public final class ReplicatedKeys {
                 return Optional.empty();
             }
             ballots.put(key, ballot);
-            Region.Changed<R> changed = region.change(key, change);
+            RegionWriter.Changed<R> changed = region.writer().change(key, change);
             if (changed.written() == null && ballot.rewrites()) {
-                replicate(key, region.stored(key));
+                replicate(key, region.contents().stored(key));
             }
             return Optional.of(changed);
         } finally {
@@ -211,7 +214,7 @@ public final class ReplicatedKeys {
                                 region.name(), sent, progress.held().retain(outbox::isMember)));
             }
         }
-        if (entry != null && !region.holds(entry)) {
+        if (entry != null && !region.contents().holds(entry)) {
             records.evicted(entry, now);
         }
     }

@@ -92,7 +92,7 @@ final class AbsenceWatch {
                     now - before >= SLEEP_NANOS
                             && (!peers.others().isEmpty() || goneSince(before).isPresent());
             if (slept) {
-                regions.all().forEach(region -> region.withhold(region.isShared()));
+                regions.all().forEach(region -> region.contents().withhold(region.isShared()));
                 ungreeted.addAll(peers.others());
                 recover(before);
             }
@@ -162,7 +162,7 @@ final class AbsenceWatch {
                 schedulePoll();
             } else {
                 for (Region region : regions.all()) {
-                    region.withhold(false);
+                    region.contents().withhold(false);
                 }
             }
         }

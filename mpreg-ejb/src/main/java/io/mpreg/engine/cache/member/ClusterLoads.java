@@ -99,7 +99,7 @@ final class ClusterLoads {
             // The invalidation of another tag or input would not have marked this load.
             if (load.tags().containsAll(attributes.tags())
                     && load.inputs().containsAll(attributes.inputs())) {
-                region.keep(load, content.value(), attributes);
+                region.writer().keep(load, content.value(), attributes);
             }
             return Optional.of(content.value());
         }

@@ -7,6 +7,7 @@ import io.mpreg.concurrent.Futures;
 import io.mpreg.engine.cache.cluster.PeerCluster;
 import io.mpreg.engine.cache.cluster.ReplicatedKeys;
 import io.mpreg.engine.cache.region.Region;
+import io.mpreg.engine.cache.region.RegionWriter;
 import io.mpreg.engine.cache.spi.KeyRef;
 import io.mpreg.engine.cache.store.RegionEntry;
 import io.mpreg.engine.time.Platform;
@@ -54,9 +55,9 @@ final class KeyAgreement<R> {
     private final Services services;
     private final Region region;
     private final KeyRef id;
-    private final BiFunction<@Nullable RegionEntry, Region.Writer, R> change;
+    private final BiFunction<@Nullable RegionEntry, RegionWriter.NextEntry, R> change;
     private final @Nullable String correlation = Correlation.current().orElse(null);
-    private final CompletableFuture<Region.Changed<R>> result = new CompletableFuture<>();
+    private final CompletableFuture<RegionWriter.Changed<R>> result = new CompletableFuture<>();
     private final long deadline;
     private volatile boolean wrote;
 
@@ -64,7 +65,7 @@ final class KeyAgreement<R> {
             Services services,
             Region region,
             String key,
-            BiFunction<@Nullable RegionEntry, Region.Writer, R> change) {
+            BiFunction<@Nullable RegionEntry, RegionWriter.NextEntry, R> change) {
         this.services = services;
         this.region = region;
         this.id = new KeyRef(region.name(), key);
@@ -72,7 +73,7 @@ final class KeyAgreement<R> {
         this.deadline = services.platform().clock().nanos() + services.timeout().toNanos();
     }
 
-    CompletableFuture<Region.Changed<R>> start() {
+    CompletableFuture<RegionWriter.Changed<R>> start() {
         attempt();
         return result;
     }
@@ -101,7 +102,7 @@ final class KeyAgreement<R> {
                                 });
     }
 
-    private CompletableFuture<Region.Changed<R>> prepare() {
+    private CompletableFuture<RegionWriter.Changed<R>> prepare() {
         List<String> nodes = services.peers().all();
         ReplicatedKeys keys = PeerCluster.keys(region);
         long time = services.peers().time();
@@ -113,7 +114,7 @@ final class KeyAgreement<R> {
                         promises -> {
                             boolean rewrites =
                                     promises.stream().anyMatch(KeyPromises.Promise::unfinished);
-                            Region.Changed<R> changed =
+                            RegionWriter.Changed<R> changed =
                                     apply(
                                                     keys,
                                                     new ReplicatedKeys.Ballot(
@@ -155,7 +156,8 @@ final class KeyAgreement<R> {
         return gathered.thenApply(done -> promises);
     }
 
-    private Optional<Region.Changed<R>> apply(ReplicatedKeys keys, ReplicatedKeys.Ballot ballot) {
+    private Optional<RegionWriter.Changed<R>> apply(
+            ReplicatedKeys keys, ReplicatedKeys.Ballot ballot) {
         if (region.isRemoved()) {
             throw MpregException.of(
                     ErrorCode.UNAVAILABLE, "the region was removed meanwhile; try again");

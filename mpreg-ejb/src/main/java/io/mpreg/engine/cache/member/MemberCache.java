@@ -8,6 +8,7 @@ import io.mpreg.engine.cache.region.InFlightLoad;
 import io.mpreg.engine.cache.region.KeyCoordination;
 import io.mpreg.engine.cache.region.LocalLoadQueue;
 import io.mpreg.engine.cache.region.Region;
+import io.mpreg.engine.cache.region.RegionWriter;
 import io.mpreg.engine.cache.region.Regions;
 import io.mpreg.engine.cache.region.SharedRegionState;
 import io.mpreg.engine.cache.spi.CoordinationSettings;
@@ -162,12 +163,14 @@ public final class MemberCache implements KeyCoordination {
     }
 
     @Override
-    public <R> Region.Changed<R> change(
-            Region region, String key, BiFunction<@Nullable RegionEntry, Region.Writer, R> change) {
+    public <R> RegionWriter.Changed<R> change(
+            Region region,
+            String key,
+            BiFunction<@Nullable RegionEntry, RegionWriter.NextEntry, R> change) {
         if (!region.isShared()) {
-            return region.change(key, change);
+            return region.writer().change(key, change);
         }
-        CompletableFuture<Region.Changed<R>> result =
+        CompletableFuture<RegionWriter.Changed<R>> result =
                 new KeyAgreement<>(agreement, region, key, change).start();
         return await(
                 result,

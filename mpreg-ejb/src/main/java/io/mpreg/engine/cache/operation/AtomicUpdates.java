@@ -10,6 +10,7 @@ import io.mpreg.api.cache.RegionSpec;
 import io.mpreg.api.cache.StructureResult;
 import io.mpreg.api.cache.StructureType;
 import io.mpreg.engine.cache.region.Region;
+import io.mpreg.engine.cache.region.RegionWriter;
 import io.mpreg.engine.cache.store.RegionEntry;
 import io.mpreg.engine.cache.structure.AtomicOutcome;
 import io.mpreg.engine.cache.structure.JsonTrees;
@@ -67,7 +68,8 @@ final class AtomicUpdates {
                                 ? new PutReceipt(false, before.version())
                                 : new PutReceipt(
                                         true,
-                                        writer.write(value, region.attributes(options)).version()));
+                                        writer.write(value, region.writer().attributes(options))
+                                                .version()));
     }
 
     AtomicResult atomic(
@@ -119,7 +121,7 @@ final class AtomicUpdates {
             }
         }
         Region region = present == null ? obtain.get() : present;
-        BiFunction<@Nullable RegionEntry, Region.Writer, StructureResult> apply =
+        BiFunction<@Nullable RegionEntry, RegionWriter.NextEntry, StructureResult> apply =
                 (before, writer) -> {
                     MutableStructure own = before == null ? null : before.structure();
                     boolean inPlace = own != null && own.type() == type && fits(region, own, given);
@@ -140,10 +142,15 @@ final class AtomicUpdates {
                 };
         return RegionRights.onlyReads(operation)
                 ? finish(
-                        region.change(
-                                key,
-                                (before, writer) ->
-                                        apply.apply(region.isWithheld() ? null : before, writer)))
+                        region.writer()
+                                .change(
+                                        key,
+                                        (before, writer) ->
+                                                apply.apply(
+                                                        region.contents().isWithheld()
+                                                                ? null
+                                                                : before,
+                                                        writer)))
                 : change(region, key, apply);
     }
 
@@ -152,15 +159,17 @@ final class AtomicUpdates {
      */
     private boolean fits(Region region, MutableStructure live, StructureArguments given) {
         long size = (long) live.bytes() + given.size();
-        return context.gate().holds(size) && region.holds(size) && !given.isDeep();
+        return context.gate().holds(size) && region.writer().holds(size) && !given.isDeep();
     }
 
     private <R> R change(
-            Region region, String key, BiFunction<@Nullable RegionEntry, Region.Writer, R> change) {
+            Region region,
+            String key,
+            BiFunction<@Nullable RegionEntry, RegionWriter.NextEntry, R> change) {
         return finish(core.keys().change(region, key, change));
     }
 
-    private <R> R finish(Region.Changed<R> changed) {
+    private <R> R finish(RegionWriter.Changed<R> changed) {
         if (changed.written() != null) {
             core.events().written(changed.written(), cause.orCurrent());
             core.events().changes().wrote(changed.written(), cause);

@@ -9,6 +9,7 @@ import io.mpreg.api.cache.RegionSpec;
 import io.mpreg.api.monitor.TraceContext;
 import io.mpreg.engine.cache.region.CacheTopic;
 import io.mpreg.engine.cache.region.Region;
+import io.mpreg.engine.cache.region.RegionEventFilter;
 import io.mpreg.engine.cache.region.RegionTopics;
 import io.mpreg.engine.cache.spi.CacheEvent;
 import io.mpreg.engine.cache.spi.CacheMessageClass;
@@ -122,7 +123,7 @@ public final class CacheEventPublisher {
         ChangeCause cause = ChangeCause.current();
         recordEvent("cache.conflict", id, cause);
         boolean manual = region.spec().conflict() == RegionSpec.Conflict.MANUAL;
-        if (!manual && !region.publishes(CacheEvent.CONFLICT)) {
+        if (!manual && !region.eventFilter().publishes(CacheEvent.CONFLICT)) {
             return;
         }
         TopicName topic = region.topics().event(CacheEvent.CONFLICT).topic();
@@ -190,29 +191,29 @@ public final class CacheEventPublisher {
      */
     void hit(Region region, RegionEntry entry, long hits, ChangeCause cause) {
         trace("cache.hit", cause);
-        if (monitor.watches(MpregSystem.CACHE) && isRecorded(region, hits, cause)) {
+        if (monitor.watches(MpregSystem.CACHE) && isRecorded(hits, cause)) {
             long now = clock.millis();
             monitor.remember(event("cache.hit", entry.id(), cause, now), now);
         }
-        if (region.publishesReads()) {
+        if (region.eventFilter().publishesReads()) {
             publish(region, CacheEvent.HIT, entry.key(), entry, cause);
         }
     }
 
     void missed(Region region, String key, long misses, ChangeCause cause) {
         trace("cache.miss", cause);
-        if (monitor.watches(MpregSystem.CACHE) && isRecorded(region, misses, cause)) {
+        if (monitor.watches(MpregSystem.CACHE) && isRecorded(misses, cause)) {
             KeyRef id = new KeyRef(region.name(), key);
             long now = clock.millis();
             monitor.remember(event("cache.miss", id, cause, now), now);
         }
-        if (region.publishesReads()) {
+        if (region.eventFilter().publishesReads()) {
             publish(region, CacheEvent.MISS, key, null, cause);
         }
     }
 
-    private static boolean isRecorded(Region region, long number, ChangeCause cause) {
-        return region.isSample(number) || cause.correlation().isPresent();
+    private static boolean isRecorded(long number, ChangeCause cause) {
+        return RegionEventFilter.isSample(number) || cause.correlation().isPresent();
     }
 
     /*
@@ -270,7 +271,7 @@ public final class CacheEventPublisher {
             @Nullable RegionEntry entry,
             ChangeCause cause,
             Map<String, String> details) {
-        if (!region.publishes(event)) {
+        if (!region.eventFilter().publishes(event)) {
             return;
         }
         CacheTopic topic = region.topics().event(event);
@@ -278,7 +279,7 @@ public final class CacheEventPublisher {
             KeyRef id = new KeyRef(region.name(), key);
             Map<String, @Nullable Object> body = body(event.word(), id, entry);
             body.putAll(details);
-            if (region.fulfils(body, entry)) {
+            if (region.eventFilter().fulfilledBy(body, entry)) {
                 send(topic.topic(), id, body, CacheMessageClass.MONITORING, cause);
             }
         }

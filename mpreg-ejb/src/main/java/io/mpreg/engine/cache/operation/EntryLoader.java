@@ -228,11 +228,11 @@ public final class EntryLoader {
             long took = shared.clock().nanos() - start;
             PutOptions costed = how.cost().isZero() ? how.cost(Duration.ofNanos(took)) : how;
             // Before completing the load, because invalid options must leave it open.
-            EntryAttributes attributes = region.attributes(costed);
+            EntryAttributes attributes = region.writer().attributes(costed);
             if (!load.result().complete(value)) {
                 return null;
             }
-            RegionEntry kept = region.keep(load, value, attributes);
+            RegionEntry kept = region.writer().keep(load, value, attributes);
             region.counters().countLoad(took);
             if (old != null) {
                 old.endRefresh();
@@ -265,7 +265,8 @@ public final class EntryLoader {
             T loaded = run(load.id(), request.loader());
             long took = shared.clock().nanos() - start;
             Payload value = request.context().encode(loaded);
-            RegionEntry kept = request.region().keep(load, value, attributes(request, took));
+            RegionEntry kept =
+                    request.region().writer().keep(load, value, attributes(request, took));
             stored = true;
             load.result().complete(value);
             request.region().counters().countLoad(took);
@@ -289,6 +290,7 @@ public final class EntryLoader {
     private static EntryAttributes attributes(Request<?> request, long took) {
         PutOptions options = request.options();
         return request.region()
+                .writer()
                 .attributes(
                         options.cost().isZero() ? options.cost(Duration.ofNanos(took)) : options);
     }

@@ -100,11 +100,13 @@ public final class InvalidationCascade {
                         KeyPattern pattern = KeyPattern.of(invalidation.value());
                         yield region == null
                                 ? List.of()
-                                : region.dropMatching(pattern, issued, dropped);
+                                : region.invalidator().dropMatching(pattern, issued, dropped);
                     }
                     case TAG -> {
                         String tag = CacheNames.tag(invalidation.value());
-                        yield region == null ? List.of() : region.dropTagged(tag, issued, dropped);
+                        yield region == null
+                                ? List.of()
+                                : region.invalidator().dropTagged(tag, issued, dropped);
                     }
                     case DEPENDENCY -> CacheNames.inputs(name, invalidation.value());
                 };
@@ -113,6 +115,7 @@ public final class InvalidationCascade {
                 invalidation.by() == Invalidation.By.DEPENDENCY ? Set.copyOf(keys) : Set.of(),
                 (entry, fits) ->
                         Region.of(entry)
+                                .invalidator()
                                 .dropIf(
                                         entry.id(),
                                         fits.and(present -> present.sharedAt() <= issued)),
@@ -123,7 +126,7 @@ public final class InvalidationCascade {
             @Nullable Region region, KeyRef id, long issued, Map<KeyRef, RegionEntry> dropped) {
         RegionEntry entry = null;
         if (region != null) {
-            entry = region.drop(id, issued);
+            entry = region.invalidator().dropKey(id, issued);
         } else {
             shared.loads().markAllStale(load -> load.id().equals(id));
         }
@@ -150,6 +153,7 @@ public final class InvalidationCascade {
                     Set.of(),
                     (entry, fits) ->
                             Region.of(entry)
+                                    .invalidator()
                                     .dropIf(
                                             entry.id(),
                                             present -> fits.test(present) && !sent.test(present)),
@@ -174,7 +178,7 @@ public final class InvalidationCascade {
             dropDependents(
                     keys,
                     Set.of(),
-                    (entry, fits) -> Region.of(entry).dropLocally(entry.id(), fits),
+                    (entry, fits) -> Region.of(entry).invalidator().dropLocally(entry.id(), fits),
                     dropped);
         } finally {
             lock.unlock();
@@ -193,7 +197,7 @@ public final class InvalidationCascade {
         Lock lock = shared.cascadeLock();
         lock.lock();
         try {
-            entry = region == null ? null : region.drop(id);
+            entry = region == null ? null : region.invalidator().dropKey(id, Long.MAX_VALUE);
             dropDependents(List.of(id), dropped);
             notifyCluster(id.region(), Invalidation.key(id.key()), cause);
         } finally {
@@ -217,7 +221,11 @@ public final class InvalidationCascade {
         Lock lock = shared.cascadeLock();
         lock.lock();
         try {
-            removed = dropAll(region, region::drop, dropped);
+            removed =
+                    dropAll(
+                            region,
+                            id -> region.invalidator().dropKey(id, Long.MAX_VALUE),
+                            dropped);
             notifyCluster(region.name(), Invalidation.pattern("#"), cause);
         } finally {
             lock.unlock();
@@ -249,7 +257,11 @@ public final class InvalidationCascade {
         try {
             region = regions.remove(name);
             if (region != null) {
-                removed = dropAll(region, id -> region.dropLocally(id, any -> true), dropped);
+                removed =
+                        dropAll(
+                                region,
+                                id -> region.invalidator().dropLocally(id, any -> true),
+                                dropped);
             }
         } finally {
             lock.unlock();
@@ -270,7 +282,7 @@ public final class InvalidationCascade {
             Region region,
             Function<KeyRef, @Nullable RegionEntry> drop,
             Map<KeyRef, RegionEntry> dropped) {
-        Collection<KeyRef> keys = region.markLoadsStale(load -> true);
+        Collection<KeyRef> keys = region.invalidator().markLoadsStale(load -> true);
         List<RegionEntry> removed = new ArrayList<>();
         for (RegionEntry found : region.entries()) {
             RegionEntry entry = drop.apply(found.id());
@@ -297,7 +309,8 @@ public final class InvalidationCascade {
         regions.reclaim(shared.takeOwed());
         RegionEntry orphaned;
         while ((orphaned = shared.nextOrphan()) != null) {
-            if (Region.of(orphaned).dropLocally(orphaned.id(), orphaned::equals) != null) {
+            if (Region.of(orphaned).invalidator().dropLocally(orphaned.id(), orphaned::equals)
+                    != null) {
                 Region.of(orphaned).counters().countInvalidation();
                 events.invalidated(
                         orphaned.id(), orphaned, ChangeCause.REQUEST.selecting(LOST_INPUT));
@@ -318,7 +331,7 @@ public final class InvalidationCascade {
         dropDependents(
                 from,
                 Set.of(),
-                (entry, fits) -> Region.of(entry).dropIf(entry.id(), fits),
+                (entry, fits) -> Region.of(entry).invalidator().dropIf(entry.id(), fits),
                 dropped);
     }
 

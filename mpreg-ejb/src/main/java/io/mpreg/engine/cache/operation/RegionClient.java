@@ -23,6 +23,8 @@ import io.mpreg.api.cache.StructureType;
 import io.mpreg.api.cache.WarmOptions;
 import io.mpreg.api.cache.WarmUp;
 import io.mpreg.engine.cache.region.Region;
+import io.mpreg.engine.cache.region.RegionEventFilter;
+import io.mpreg.engine.cache.region.RegionWriter;
 import io.mpreg.engine.cache.spi.CacheNames;
 import io.mpreg.engine.cache.spi.ClusteredRegion;
 import io.mpreg.engine.cache.spi.Invalidation;
@@ -211,8 +213,9 @@ public final class RegionClient implements CacheClient, RegionDifferences, Clust
             return updates.putIfAbsent(obtain(), key, payload, options);
         }
         Region region = obtain();
-        Region.Written written =
-                region.put(key, payload, region.attributes(options), options.ifAbsent());
+        RegionWriter.Written written =
+                region.writer()
+                        .put(key, payload, region.writer().attributes(options), options.ifAbsent());
         if (written.stored()) {
             core.events().written(written.entry(), cause.orCurrent());
             core.events().changes().wrote(written.entry(), cause);
@@ -377,7 +380,7 @@ public final class RegionClient implements CacheClient, RegionDifferences, Clust
         }
         entry.hit();
         long hits = region.countHit();
-        if (correlated || region.reportsRead(hits)) {
+        if (correlated || region.eventFilter().reportsRead(hits)) {
             core.events().hit(region, entry, hits, cause.orCurrent());
         }
         if (region.evictionsPending()) {
@@ -388,7 +391,7 @@ public final class RegionClient implements CacheClient, RegionDifferences, Clust
 
     private void countHotRead(Region region, String key) {
         long hits = region.countHit();
-        if (region.isSample(hits)) {
+        if (RegionEventFilter.isSample(hits)) {
             sampled(region, key, hits);
         }
     }
@@ -406,7 +409,7 @@ public final class RegionClient implements CacheClient, RegionDifferences, Clust
         CacheNames.key(key);
         if (region != null) {
             long misses = region.countMiss();
-            if (correlated || region.reportsRead(misses)) {
+            if (correlated || region.eventFilter().reportsRead(misses)) {
                 core.events().missed(region, key, misses, cause.orCurrent());
             }
         }

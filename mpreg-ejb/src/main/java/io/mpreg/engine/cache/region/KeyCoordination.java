@@ -36,9 +36,11 @@ public interface KeyCoordination {
     default void checkAwake() {}
 
     /** Runs {@link Region#change}; in a shared region, on the latest entry of all nodes. */
-    default <R> Region.Changed<R> change(
-            Region region, String key, BiFunction<@Nullable RegionEntry, Region.Writer, R> change) {
-        return region.change(key, change);
+    default <R> RegionWriter.Changed<R> change(
+            Region region,
+            String key,
+            BiFunction<@Nullable RegionEntry, RegionWriter.NextEntry, R> change) {
+        return region.writer().change(key, change);
     }
 
     /**

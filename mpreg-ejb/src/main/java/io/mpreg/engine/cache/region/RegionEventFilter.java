@@ -16,15 +16,23 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Decides which events of a region are published, by the first {@link EventRule} that matches. */
-final class RegionEventFilter {
+/**
+ * Decides which events of a region are published, by the first {@link EventRule} that matches, and
+ * which reads are sampled.
+ */
+public final class RegionEventFilter {
+
+    /** The monitor records one in 64 reads without a correlation id. */
+    private static final int SAMPLE_MASK = 63;
 
     private final Set<CacheEvent> events;
     private final List<Condition> conditions;
+    private final boolean publishesReads;
 
     private RegionEventFilter(EventRule rule) {
         this.events = rule.events();
         this.conditions = rule.conditions();
+        this.publishesReads = events.contains(CacheEvent.HIT) || events.contains(CacheEvent.MISS);
     }
 
     static RegionEventFilter of(CacheSettings settings, String region) {
@@ -38,12 +46,30 @@ final class RegionEventFilter {
                 new EventRule(TopicPattern.of("#"), settings.events(), List.of()));
     }
 
-    boolean publishes(CacheEvent event) {
+    public boolean publishesReads() {
+        return publishesReads;
+    }
+
+    /**
+     * Returns whether a read without a correlation id is sampled or published.
+     *
+     * @param number the calling thread's count of hits or misses
+     */
+    public boolean reportsRead(long number) {
+        return isSample(number) || publishesReads;
+    }
+
+    /** Returns whether the read with this count is sampled for the monitor. */
+    public static boolean isSample(long number) {
+        return (number & SAMPLE_MASK) == 1;
+    }
+
+    public boolean publishes(CacheEvent event) {
         return events.contains(event);
     }
 
     /** Returns whether the fields of an event meet all conditions. */
-    boolean fulfilledBy(Map<String, @Nullable Object> body, @Nullable RegionEntry entry) {
+    public boolean fulfilledBy(Map<String, @Nullable Object> body, @Nullable RegionEntry entry) {
         if (conditions.isEmpty()) {
             return true;
         }

@@ -1,0 +1,166 @@
+package io.mpreg.engine.cache.region;
+
+import io.mpreg.api.cache.RegionSpec;
+import io.mpreg.engine.cache.spi.CacheSettings;
+import io.mpreg.engine.cache.spi.KeyRef;
+import io.mpreg.engine.cache.store.EntryAttributes;
+import io.mpreg.engine.cache.store.EntryStore;
+import io.mpreg.engine.cache.store.EntryStores;
+import io.mpreg.engine.cache.store.RegionEntry;
+import io.mpreg.engine.cache.store.RemovalReason;
+import java.util.List;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The stored entries of a region, with its indexes and its byte count kept in step. Its changes
+ * reach neither loads nor other nodes; only evictions are reported.
+ *
+ * <p><b>Threads.</b> Thread-safe. A caller that stores or removes an entry holds its key lock.
+ */
+public final class RegionContents implements EntryStore.Listener {
+
+    private final SharedRegionState shared;
+    private final RegionCounters counters;
+    private final CacheCluster.RegionListener listener;
+    private final RegionCapacity capacity;
+    private final EntryStore store;
+    private final EntryIndex<String> tags = new EntryIndex<>();
+    private volatile boolean removed;
+    private volatile boolean withheld;
+
+    RegionContents(
+            RegionSpec spec,
+            CacheSettings settings,
+            SharedRegionState shared,
+            RegionCapacity capacity,
+            RegionCounters counters,
+            CacheCluster.RegionListener listener) {
+        this.shared = shared;
+        this.counters = counters;
+        this.listener = listener;
+        this.capacity = capacity;
+        this.store =
+                EntryStores.open(
+                        spec,
+                        settings,
+                        shared.clock(),
+                        entry -> shared.dependents().has(entry.id()),
+                        this);
+    }
+
+    EntryStore store() {
+        return store;
+    }
+
+    RegionCapacity capacity() {
+        return capacity;
+    }
+
+    /** Returns a snapshot of the entries with a tag. */
+    List<RegionEntry> tagged(String tag) {
+        return tags.of(tag);
+    }
+
+    /** Makes all reads miss and keeps no loaded value, or ends that. The entries stay. */
+    public void withhold(boolean now) {
+        withheld = now;
+    }
+
+    public boolean isWithheld() {
+        return withheld;
+    }
+
+    /** Discards every entry that is stored from now on. */
+    void remove() {
+        removed = true;
+    }
+
+    boolean isRemoved() {
+        return removed;
+    }
+
+    /** Returns the entry of a key and counts an access, also while the entries are withheld. */
+    @Nullable RegionEntry access(String key) {
+        return readable(store.read(key));
+    }
+
+    @Nullable RegionEntry peek(String key) {
+        return withheld ? null : stored(key);
+    }
+
+    /**
+     * Returns the entry of a key without counting an access, also while the entries are withheld.
+     */
+    public @Nullable RegionEntry stored(String key) {
+        return readable(store.peek(key));
+    }
+
+    private static @Nullable RegionEntry readable(@Nullable RegionEntry entry) {
+        return entry == null || entry.orphaned() ? null : entry;
+    }
+
+    /** Returns whether an entry is still stored. */
+    public boolean holds(RegionEntry entry) {
+        return store.peek(entry.key()) == entry;
+    }
+
+    RegionEntry place(RegionEntry entry) {
+        // Index before storing, so that an invalidation finds every readable entry.
+        index(entry);
+        store.put(entry);
+        if (removed) {
+            discard(entry);
+        }
+        capacity.evictToLimit(store);
+        return entry;
+    }
+
+    /** Removes an entry from the store and the indexes. */
+    public boolean discard(RegionEntry entry) {
+        if (!store.remove(entry)) {
+            return false;
+        }
+        capacity.release(entry);
+        unindex(entry);
+        return true;
+    }
+
+    /** Discards the entry of a key if it matches, and returns it. */
+    public @Nullable RegionEntry takeOut(KeyRef id, Predicate<RegionEntry> fits) {
+        RegionEntry entry = store.peek(id.key());
+        return entry != null && fits.test(entry) && discard(entry) ? entry : null;
+    }
+
+    @Override
+    public void grew(int counted, int taken) {
+        capacity.grew(counted, taken);
+    }
+
+    @Override
+    public void removed(RegionEntry entry, RemovalReason reason) {
+        if (reason != RemovalReason.REPLACED) {
+            capacity.release(entry);
+            counters.countEviction(reason);
+            shared.recordEviction(entry, reason);
+            listener.evicted(entry);
+        }
+        unindex(entry);
+    }
+
+    private void index(RegionEntry entry) {
+        EntryAttributes attributes = entry.attributes();
+        if (!attributes.isPlain()) {
+            attributes.tags().forEach(tag -> tags.add(tag, entry));
+            attributes.inputs().forEach(input -> shared.dependents().add(input, entry));
+        }
+    }
+
+    private void unindex(RegionEntry entry) {
+        EntryAttributes attributes = entry.attributes();
+        if (!attributes.isPlain()) {
+            attributes.tags().forEach(tag -> tags.remove(tag, entry));
+            attributes.inputs().forEach(input -> shared.dependents().remove(input, entry));
+        }
+    }
+}

@@ -1,0 +1,212 @@
+package io.mpreg.engine.cache.region;
+
+import io.mpreg.api.Payload;
+import io.mpreg.api.cache.PutOptions;
+import io.mpreg.engine.cache.spi.CacheNames;
+import io.mpreg.engine.cache.spi.CacheSettings;
+import io.mpreg.engine.cache.spi.KeyRef;
+import io.mpreg.engine.cache.store.EntryAttributes;
+import io.mpreg.engine.cache.store.RegionEntry;
+import io.mpreg.engine.cache.structure.MutableStructure;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.BiFunction;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The writes of a region: those of callers, of loads and of peers. Each gives its entry the
+ * region's next version and makes the loads of its key stale.
+ *
+ * <p><b>Threads.</b> Thread-safe. A write takes the key lock.
+ */
+public final class RegionWriter {
+
+    private final RegionEntry.Owner owner;
+    private final String name;
+    private final Optional<Duration> timeToLive;
+    private final SharedRegionState shared;
+    private final RegionContents contents;
+    private final RegionCapacity capacity;
+    private final CacheCluster.RegionListener listener;
+    private final AtomicLong versions = new AtomicLong();
+
+    RegionWriter(
+            RegionEntry.Owner owner,
+            Optional<Duration> timeToLive,
+            SharedRegionState shared,
+            RegionContents contents,
+            CacheCluster.RegionListener listener) {
+        this.owner = owner;
+        this.name = owner.name();
+        this.timeToLive = timeToLive;
+        this.shared = shared;
+        this.contents = contents;
+        this.capacity = contents.capacity();
+        this.listener = listener;
+    }
+
+    /** Returns the attributes of an entry written now with these options. */
+    @SuppressWarnings("ReferenceEquality") // a shortcut: an equal instance takes the general path
+    public EntryAttributes attributes(PutOptions options) {
+        EntryAttributes lasting =
+                options == PutOptions.NONE
+                        ? EntryAttributes.PLAIN
+                        : new EntryAttributes(
+                                options.tags(),
+                                CacheNames.inputs(name, options.dependsOn()),
+                                options.cost(),
+                                options.weight().orElse(EntryAttributes.BY_SIZE),
+                                options.quality(),
+                                false,
+                                0);
+        Optional<Duration> life =
+                options.timeToLive().isPresent()
+                        ? CacheSettings.limit(options.timeToLive())
+                        : timeToLive;
+        return life.isEmpty() ? lasting : lasting.expiringAfter(life.get(), shared.clock().nanos());
+    }
+
+    /** The current entry of a key, and whether this call stored it. */
+    public record Written(RegionEntry entry, boolean stored) {}
+
+    /** Writes an entry, unless {@code ifAbsent} is set and the key has one. */
+    public Written put(String key, Payload value, EntryAttributes attributes, boolean ifAbsent) {
+        ReentrantLock keyLock = shared.keyLocks().of(name, key);
+        keyLock.lock();
+        try {
+            RegionEntry present = ifAbsent ? contents.peek(key) : null;
+            return present != null
+                    ? new Written(present, false)
+                    : new Written(write(key, value, attributes), true);
+        } finally {
+            keyLock.unlock();
+        }
+    }
+
+    /** The result of a change, and the entry it wrote, if any. */
+    public record Changed<R>(R result, @Nullable RegionEntry written) {}
+
+    /** Writes a key's next entry with the attributes of its current one. */
+    public interface NextEntry {
+
+        void write(Payload value);
+
+        /** Writes a value with other attributes. */
+        RegionEntry write(Payload value, EntryAttributes attributes);
+
+        /** Writes a data structure, which must fit the region. */
+        void write(MutableStructure value);
+    }
+
+    /** Returns whether there is room for a value of that many bytes. */
+    public boolean holds(long size) {
+        return capacity.fits(size);
+    }
+
+    /**
+     * Runs a change under the key lock, passing it the current entry (or null) and the means to
+     * write the next.
+     */
+    public <R> Changed<R> change(
+            String key, BiFunction<@Nullable RegionEntry, NextEntry, R> change) {
+        ReentrantLock keyLock = shared.keyLocks().of(name, key);
+        keyLock.lock();
+        try {
+            RegionEntry before = contents.access(key);
+            EntryAttributes attributes =
+                    before == null ? attributes(PutOptions.NONE) : before.attributes();
+            RegionEntry[] written = new RegionEntry[1];
+            R result =
+                    change.apply(
+                            before,
+                            new NextEntry() {
+                                @Override
+                                public void write(Payload value) {
+                                    write(value, attributes);
+                                }
+
+                                @Override
+                                public RegionEntry write(Payload value, EntryAttributes given) {
+                                    written[0] = RegionWriter.this.write(key, value, given);
+                                    return written[0];
+                                }
+
+                                @Override
+                                public void write(MutableStructure value) {
+                                    capacity.admit(name, key, value.bytes());
+                                    written[0] = wrote(place(key, value, attributes));
+                                }
+                            });
+            return new Changed<>(result, written[0]);
+        } finally {
+            keyLock.unlock();
+        }
+    }
+
+    /**
+     * Stores a loaded value, unless the load is stale or the value is too large.
+     *
+     * @return the entry, or null if the value was not stored
+     */
+    public @Nullable RegionEntry keep(
+            InFlightLoad load, Payload value, EntryAttributes attributes) {
+        ReentrantLock keyLock = shared.keyLocks().of(load.id());
+        keyLock.lock();
+        try {
+            boolean wanted = !load.stale() && !contents.isWithheld() && capacity.fits(value.size());
+            // Store before unregistering, so that an invalidation finds the load or its entry.
+            RegionEntry entry = wanted ? place(load.id().key(), value, attributes) : null;
+            if (entry == null) {
+                shared.loads().unregister(load);
+            } else {
+                shared.loads().markStale(load.id());
+                listener.loaded(entry);
+            }
+            return entry;
+        } finally {
+            keyLock.unlock();
+        }
+    }
+
+    /** Stores a peer's value; returns null if it is too large. The caller holds the key lock. */
+    public @Nullable RegionEntry accept(KeyRef id, Payload value, EntryAttributes attributes) {
+        if (!capacity.fits(value.size())) {
+            shared.loads().markStale(id);
+            return null;
+        }
+        RegionEntry entry = place(id.key(), value, attributes);
+        shared.loads().markStale(id);
+        return entry;
+    }
+
+    private RegionEntry write(String key, Payload value, EntryAttributes attributes) {
+        capacity.admit(name, key, value.size());
+        return wrote(place(key, value, attributes));
+    }
+
+    private RegionEntry wrote(RegionEntry entry) {
+        // After storing, so that a load that starts from now on finds the entry.
+        shared.loads().markStale(name, entry.key());
+        listener.wrote(entry);
+        return entry;
+    }
+
+    private RegionEntry place(String key, Payload value, EntryAttributes attributes) {
+        return contents.place(
+                new RegionEntry(
+                        owner,
+                        key,
+                        value,
+                        versions.incrementAndGet(),
+                        shared.clock().millis(),
+                        attributes));
+    }
+
+    private RegionEntry place(String key, MutableStructure value, EntryAttributes attributes) {
+        long millis = shared.clock().millis();
+        return contents.place(
+                new RegionEntry(owner, key, value, versions.incrementAndGet(), millis, attributes));
+    }
+}
