@@ -41,7 +41,7 @@ import io.mpreg.wire.bin.InvokeForm;
 import io.mpreg.wire.bin.QueueForm;
 import io.mpreg.wire.text.LogText;
 import java.util.List;
-import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /** A client that speaks the protocol of a node over links of any kind. */
@@ -161,17 +161,17 @@ final class ProtocolClient implements RemoteMpregClient {
 
     @Override
     public Explanation explain(String topic) {
-        return monitor.explain(topic, Map.of());
+        return routing.explain(topic, Optional.empty(), Optional.empty());
     }
 
     @Override
     public Explanation explain(String topic, RouteKind kind) {
-        return monitor.explain(topic, Map.of("kind", kind.name()));
+        return routing.explain(topic, Optional.of(kind), Optional.empty());
     }
 
     @Override
     public Explanation explain(String topic, Guarantee guarantee) {
-        return monitor.explain(topic, Map.of("guarantee", guarantee.name()));
+        return routing.explain(topic, Optional.empty(), Optional.of(guarantee));
     }
 
     @Override

@@ -14,43 +14,19 @@ import io.mpreg.api.monitor.MonitorEvent;
 import io.mpreg.api.monitor.RecentRequest;
 import io.mpreg.api.monitor.SystemPair;
 import io.mpreg.api.monitor.TimelineKey;
-import io.mpreg.api.route.Explanation;
 import io.mpreg.client.connection.Connection;
-import io.mpreg.client.request.ClientFailures;
-import io.mpreg.client.request.Request;
-import io.mpreg.wire.Fields;
+import io.mpreg.wire.form.Nothing;
 import io.mpreg.wire.monitor.MonitorForms;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Function;
 
-/** The monitor over a connection, and the router's explanations. */
-public final class RemoteMonitor implements MonitorClient {
-
-    private final Connection connection;
-
-    public RemoteMonitor(Connection connection) {
-        this.connection = connection;
-    }
-
-    private Fields ask(Request request) {
-        return ClientFailures.await(connection.request(request));
-    }
-
-    private <T> ClusterAnswer<T> ask(Request request, String list, Function<Fields, T> form) {
-        Fields reply = ask(request);
-        return new ClusterAnswer<>(
-                reply.objects(list).stream().map(form).toList(), reply.texts("unanswered"));
-    }
+/** The monitor over a connection. */
+public record RemoteMonitor(Connection connection) implements MonitorClient {
 
     @Override
     public ClusterAnswer<MonitorEvent> timeline(TimelineKey key, String id) {
-        return ask(
-                Request.op("monitor.timeline").with(key.field(), id),
-                "events",
-                MonitorForms::event);
+        return connection.call(MonitorForms.TIMELINE, new MonitorForms.Timeline(key, id));
     }
 
     @Override
@@ -70,100 +46,41 @@ public final class RemoteMonitor implements MonitorClient {
 
     @Override
     public HealthReport health() {
-        return MonitorForms.health(ask(Request.op("monitor.health")));
+        return connection.call(MonitorForms.HEALTH, Nothing.VALUE);
     }
 
     @Override
     public EventPage search(EventQuery query) {
-        Fields reply = ask(Request.op("monitor.search").all(MonitorForms.of(query)));
-        return new EventPage(
-                reply.objects("events").stream().map(MonitorForms::event).toList(),
-                reply.optionalText("cursor"),
-                reply.texts("unanswered"));
+        return connection.call(MonitorForms.SEARCH, query);
     }
 
     @Override
     public ClusterAnswer<SystemPair> pairs() {
-        return ask(Request.op("monitor.pairs"), "pairs", MonitorForms::pair);
+        return connection.call(MonitorForms.PAIRS, Nothing.VALUE);
     }
 
     @Override
     public ClusterAnswer<ActiveOperation> active(Optional<MpregSystem> system, int limit) {
-        return ask(
-                Request.op("monitor.active").with("system", system).with("limit", limit),
-                "operations",
-                MonitorForms::operation);
+        return connection.call(MonitorForms.ACTIVE, new MonitorForms.Active(system, limit));
     }
 
     @Override
     public ClusterAnswer<Alert> alerts() {
-        return ask(Request.op("monitor.alerts"), "alerts", MonitorForms::alert);
+        return connection.call(MonitorForms.ALERTS, Nothing.VALUE);
     }
 
     @Override
     public ClusterAnswer<MemberFigures> members() {
-        return ask(Request.op("monitor.members"), "members", MonitorForms::member);
+        return connection.call(MonitorForms.MEMBERS, Nothing.VALUE);
     }
 
     @Override
     public List<RecentRequest> requests(Optional<String> session, int limit) {
-        return ask(
-                        Request.op("transport.requests")
-                                .with("session", session)
-                                .with("limit", limit),
-                        "requests",
-                        MonitorForms::request)
-                .items();
+        return connection.call(MonitorForms.REQUESTS, new MonitorForms.Requests(session, limit));
     }
 
     @Override
     public Map<String, Object> metrics() {
-        Fields reply = ask(Request.op("monitor.metrics"));
-        Fields numbers = reply.has("metrics") ? reply.object("metrics") : reply;
-        Map<String, Object> metrics = new LinkedHashMap<>();
-        numbers.fields()
-                .forEach(
-                        (name, value) -> {
-                            if (value != null && !name.equals("op") && !name.equals("id")) {
-                                metrics.put((String) name, value);
-                            }
-                        });
-        return metrics;
-    }
-
-    /**
-     * Asks for the receivers of a message.
-     *
-     * @param by request fields that describe the message; empty for a plain publication
-     */
-    public Explanation explain(String topic, Map<String, String> by) {
-        Fields reply = ask(Request.op("route.explain").with("topic", topic).all(by));
-        return new Explanation(
-                reply.text("topic", topic),
-                reply.objects("receivers").stream().map(RemoteMonitor::receiver).toList(),
-                reply.objects("excluded").stream().map(RemoteMonitor::exclusion).toList(),
-                reply.texts("path"),
-                reply.number("estimatedLatencyMs"),
-                reply.text("policy", ""));
-    }
-
-    private static Explanation.Receiver receiver(Fields frame) {
-        return new Explanation.Receiver(
-                frame.choice("system", MpregSystem.class, MpregSystem.PUBSUB),
-                frame.text("id", ""),
-                frame.text("node", ""),
-                frame.text("cluster", ""),
-                frame.text("pattern", ""),
-                frame.text("why", ""));
-    }
-
-    private static Explanation.Exclusion exclusion(Fields frame) {
-        return new Explanation.Exclusion(
-                frame.choice("system", MpregSystem.class, MpregSystem.PUBSUB),
-                frame.text("id", ""),
-                frame.text("node", ""),
-                frame.text("cluster", ""),
-                frame.text("pattern", ""),
-                frame.text("reason", ""));
+        return connection.call(MonitorForms.METRICS, Nothing.VALUE);
     }
 }

@@ -1,6 +1,6 @@
 /**
- * The JSON form of a federation's plan. The node and the remote client share it. Start at {@link
- * io.mpreg.wire.federation.PlanForm}.
+ * The operations on links and rules between clusters. The node, REST and the remote client share
+ * them. Start at {@link io.mpreg.wire.federation.FederationForms}.
  */
 @NullMarked
 package io.mpreg.wire.federation;

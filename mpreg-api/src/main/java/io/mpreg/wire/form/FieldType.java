@@ -120,6 +120,11 @@ public interface FieldType<V> {
         return of((in, name) -> read.apply(read(in, name)), value -> json(written.apply(value)));
     }
 
+    /** Returns a type that reads as this one, and writes another JSON value. */
+    default FieldType<V> written(Function<V, @Nullable Object> writer) {
+        return of(this::read, writer);
+    }
+
     /** Returns the form of an object whose only field has this type. */
     default Form<V> in(String name) {
         return Form.byHand(

@@ -12,11 +12,16 @@ import java.time.format.DateTimeFormatter;
 import java.time.format.DateTimeFormatterBuilder;
 import java.util.ArrayList;
 import java.util.Base64;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -85,6 +90,20 @@ public final class FieldTypes {
                     (in, name) -> in.fields().get(name) == null ? "" : in.fields().get(name),
                     value -> value);
 
+    /** An object of any values, written in the order of its names. Null values are not read. */
+    public static final FieldType<Map<String, Object>> OBJECT =
+            FieldType.of(
+                    (in, name) -> {
+                        Map<String, Object> all = new LinkedHashMap<>();
+                        in.object(name)
+                                .fields()
+                                .forEach(
+                                        (key, value) ->
+                                                all.computeIfAbsent((String) key, any -> value));
+                        return all;
+                    },
+                    TreeMap::new);
+
     static final FieldType<Duration> EXACT_DURATION =
             TEXT.convert(Duration::parse, Duration::toString).orElse(Duration.ZERO);
 
@@ -133,6 +152,19 @@ public final class FieldTypes {
                 (in, name) -> in.requiring(name).choice(name, type).orElseThrow(),
                 Enum::name,
                 true);
+    }
+
+    /** Returns the type of a set of constants. It skips those that only a later node knows. */
+    public static <E extends Enum<E>> FieldType<Set<E>> choices(Class<E> type) {
+        FieldType<Set<E>> strict = choice(type).set();
+        return FieldType.of(
+                (in, name) ->
+                        in.isRequest()
+                                ? strict.read(in, name)
+                                : Stream.of(type.getEnumConstants())
+                                        .filter(one -> in.texts(name).contains(one.name()))
+                                        .collect(Collectors.toSet()),
+                strict::json);
     }
 
     private static Fields needed(Fields in, String name) {

@@ -1,8 +1,14 @@
 package io.mpreg.wire.monitor;
 
+import static io.mpreg.wire.form.FieldTypes.EXACT_TIME;
+import static io.mpreg.wire.form.FieldTypes.INTEGER;
+import static io.mpreg.wire.form.FieldTypes.ROUNDED;
+
 import io.mpreg.api.MpregSystem;
 import io.mpreg.api.monitor.ActiveOperation;
 import io.mpreg.api.monitor.Alert;
+import io.mpreg.api.monitor.ClusterAnswer;
+import io.mpreg.api.monitor.EventPage;
 import io.mpreg.api.monitor.EventQuery;
 import io.mpreg.api.monitor.HealthReport;
 import io.mpreg.api.monitor.HealthStatus;
@@ -10,264 +16,201 @@ import io.mpreg.api.monitor.MemberFigures;
 import io.mpreg.api.monitor.MonitorEvent;
 import io.mpreg.api.monitor.RecentRequest;
 import io.mpreg.api.monitor.SystemPair;
+import io.mpreg.api.monitor.TimelineKey;
 import io.mpreg.wire.Fields;
+import io.mpreg.wire.form.FieldType;
+import io.mpreg.wire.form.FieldTypes;
+import io.mpreg.wire.form.Form;
+import io.mpreg.wire.form.Nothing;
+import io.mpreg.wire.form.Operation;
 import java.time.Instant;
-import java.time.format.DateTimeFormatter;
-import java.time.format.DateTimeFormatterBuilder;
 import java.util.EnumMap;
-import java.util.LinkedHashMap;
-import java.util.Locale;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Stream;
 
-/**
- * The JSON objects of the monitor's values. Each {@code of} writes one, and the method after it
- * reads it.
- */
+/** The operations of the monitor, and the forms of its values. */
 public final class MonitorForms {
 
     private static final double NANOS_PER_MILLI = 1e6;
-    private static final DateTimeFormatter TIME =
-            new DateTimeFormatterBuilder().appendInstant(3).toFormatter(Locale.ROOT);
+
+    /** The request for the events that have an id. */
+    public record Timeline(TimelineKey key, String id) {}
+
+    /** The request for the operations that are running. */
+    public record Active(Optional<MpregSystem> system, int limit) {}
+
+    /** The request for the last requests of a session, or of the own one. */
+    public record Requests(Optional<String> session, int limit) {}
+
+    private static final FieldType<Integer> LIMIT =
+            FieldTypes.integerFrom(1).orElse(EventQuery.DEFAULT_LIMIT);
+
+    /* A blank text selects all systems, as the empty choice of a page does. */
+    private static final FieldType<Optional<MpregSystem>> SYSTEM =
+            FieldType.of(
+                    (in, name) ->
+                            in.text(name, "").isBlank()
+                                    ? Optional.empty()
+                                    : in.choice(name, MpregSystem.class),
+                    system -> system.map(Enum::name).orElse(null));
+
+    public static final Form<MonitorEvent> EVENT =
+            Form.builder(MonitorEvent.class).inline("latencyMs", preciseTime("latency")).build();
+
+    public static final Form<Alert> ALERT =
+            Form.builder(Alert.class)
+                    .as(
+                            "severity",
+                            FieldTypes.choice(Alert.Severity.class).written(Alert.Severity::label))
+                    .build();
+
+    public static final Form<SystemPair> PAIR =
+            Form.builder(SystemPair.class)
+                    .as("p50Ms", ROUNDED)
+                    .as("p95Ms", ROUNDED)
+                    .as("p99Ms", ROUNDED)
+                    .build();
+
+    private static final Form<HealthReport.SystemHealth> SYSTEM_HEALTH =
+            Form.builder(HealthReport.SystemHealth.class).as("p95Ms", ROUNDED).build();
+
+    public static final Form<HealthReport> REPORT =
+            Form.builder(HealthReport.class)
+                    .as("systems", byConstant(MpregSystem.class, MpregSystem::label, SYSTEM_HEALTH))
+                    .as("counts", byConstant(HealthStatus.class, Enum::name, INTEGER))
+                    .as("reasons", FieldType.of(MonitorForms::reasons, reasons -> reasons))
+                    .build();
+
+    /* JSON has null for a value that is not finite. */
+    private static final FieldType<Map<String, Object>> FIGURES =
+            FieldType.of(
+                    (in, name) -> in.object(name).each(value -> value == null ? Double.NaN : value),
+                    TreeMap::new);
+
+    public static final Operation<Nothing, HealthReport> HEALTH =
+            Operation.of("monitor.health", Nothing.FORM, REPORT);
+
+    public static final Operation<Nothing, Map<String, Object>> METRICS =
+            Operation.of("monitor.metrics", Nothing.FORM, FieldTypes.OBJECT.in("metrics"));
+
+    public static final Operation<Timeline, ClusterAnswer<MonitorEvent>> TIMELINE =
+            Operation.of(
+                    "monitor.timeline",
+                    Form.byHand(
+                            Stream.of(TimelineKey.values()).map(TimelineKey::field).toList(),
+                            MonitorForms::timeline,
+                            (request, out) -> out.put(request.key().field(), request.id())),
+                    answer("events", EVENT));
+
+    public static final Operation<EventQuery, EventPage> SEARCH =
+            Operation.of(
+                    "monitor.search",
+                    Form.builder(EventQuery.class)
+                            .with(Instant.class, EXACT_TIME)
+                            .as("system", SYSTEM)
+                            .as("limit", LIMIT)
+                            .build(),
+                    Form.builder(EventPage.class).with(MonitorEvent.class, EVENT).build());
+
+    public static final Operation<Nothing, ClusterAnswer<SystemPair>> PAIRS =
+            Operation.of("monitor.pairs", Nothing.FORM, answer("pairs", PAIR));
+
+    public static final Operation<Active, ClusterAnswer<ActiveOperation>> ACTIVE =
+            Operation.of(
+                    "monitor.active",
+                    Form.builder(Active.class).as("system", SYSTEM).as("limit", LIMIT).build(),
+                    answer("operations", Form.of(ActiveOperation.class)));
+
+    public static final Operation<Nothing, ClusterAnswer<Alert>> ALERTS =
+            Operation.of("monitor.alerts", Nothing.FORM, answer("alerts", ALERT));
+
+    public static final Operation<Nothing, ClusterAnswer<MemberFigures>> MEMBERS =
+            Operation.of(
+                    "monitor.members",
+                    Nothing.FORM,
+                    answer(
+                            "members",
+                            Form.builder(MemberFigures.class)
+                                    .as("health", REPORT)
+                                    .as("metrics", FIGURES)
+                                    .build()));
+
+    public static final Operation<Requests, List<RecentRequest>> REQUESTS =
+            Operation.of(
+                    "transport.requests",
+                    Form.builder(Requests.class).as("limit", LIMIT).build(),
+                    Form.builder(RecentRequest.class)
+                            .inline("durationMs", preciseTime("duration"))
+                            .build()
+                            .list()
+                            .in("requests"));
 
     private MonitorForms() {}
 
-    public static Map<String, Object> of(MonitorEvent event) {
-        Map<String, Object> object = new LinkedHashMap<>();
-        object.put("trackingId", event.trackingId());
-        object.put("correlationId", event.correlationId());
-        object.put("type", event.type());
-        object.put("system", event.system().name());
-        event.target().ifPresent(target -> object.put("target", target.name()));
-        event.topic().ifPresent(topic -> object.put("topic", topic));
-        object.put("node", event.node());
-        object.put("cluster", event.cluster());
-        object.put("timestamp", TIME.format(event.timestamp()));
-        object.put("latencyMs", Math.round(event.latencyMs()));
-        object.put("latencyNs", Math.round(event.latencyMs() * NANOS_PER_MILLI));
-        object.put("success", event.success());
-        object.put("details", event.details());
-        return object;
-    }
-
-    public static MonitorEvent event(Fields object) {
-        return new MonitorEvent(
-                object.text("trackingId", ""),
-                object.text("correlationId", ""),
-                object.text("type"),
-                system(object, "system"),
-                object.choice("target", MpregSystem.class),
-                object.optionalText("topic"),
-                object.text("node", ""),
-                object.text("cluster", ""),
-                object.instant("timestamp"),
-                object.has("latencyNs")
-                        ? object.number("latencyNs") / NANOS_PER_MILLI
-                        : object.number("latencyMs"),
-                object.flag("success"),
-                object.object("details").texts());
-    }
-
-    public static Map<String, Object> of(EventQuery query) {
-        Map<String, Object> object = new LinkedHashMap<>();
-        query.system().ifPresent(system -> object.put("system", system.name()));
-        query.type().ifPresent(type -> object.put("type", type));
-        query.topic().ifPresent(topic -> object.put("topic", topic));
-        query.success().ifPresent(success -> object.put("success", success));
-        query.node().ifPresent(node -> object.put("node", node));
-        query.since().ifPresent(since -> object.put("since", since.toString()));
-        query.until().ifPresent(until -> object.put("until", until.toString()));
-        query.cursor().ifPresent(cursor -> object.put("cursor", cursor));
-        object.put("limit", query.limit());
-        return object;
-    }
-
-    public static EventQuery query(Fields object) {
-        return new EventQuery(
-                object.choice("system", MpregSystem.class),
-                object.optionalText("type"),
-                object.optionalText("topic"),
-                object.has("success") ? Optional.of(object.flag("success")) : Optional.empty(),
-                object.optionalText("node"),
-                object.optionalText("since").map(Instant::parse),
-                object.optionalText("until").map(Instant::parse),
-                object.integer("limit"),
-                object.optionalText("cursor"));
-    }
-
-    public static Map<String, Object> of(SystemPair pair) {
-        Map<String, Object> object = new LinkedHashMap<>();
-        object.put("from", pair.from().name());
-        object.put("to", pair.to().name());
-        object.put("count", pair.count());
-        object.put("perSecond", pair.perSecond());
-        object.put("errorRate", pair.errorRate());
-        object.put("p50Ms", Math.round(pair.p50Ms()));
-        object.put("p95Ms", Math.round(pair.p95Ms()));
-        object.put("p99Ms", Math.round(pair.p99Ms()));
-        return object;
-    }
-
-    public static SystemPair pair(Fields object) {
-        return new SystemPair(
-                system(object, "from"),
-                system(object, "to"),
-                object.whole("count"),
-                object.number("perSecond"),
-                object.number("errorRate"),
-                object.number("p50Ms"),
-                object.number("p95Ms"),
-                object.number("p99Ms"));
-    }
-
-    public static Map<String, Object> of(ActiveOperation operation) {
-        Map<String, Object> object = new LinkedHashMap<>();
-        object.put("trackingId", operation.trackingId());
-        object.put("correlationId", operation.correlationId());
-        object.put("system", operation.system().name());
-        object.put("type", operation.type());
-        object.put("name", operation.name());
-        object.put("startedAt", TIME.format(operation.startedAt()));
-        object.put("node", operation.node());
-        return object;
-    }
-
-    public static ActiveOperation operation(Fields object) {
-        return new ActiveOperation(
-                object.text("trackingId"),
-                object.text("correlationId"),
-                system(object, "system"),
-                object.text("type"),
-                object.text("name"),
-                object.instant("startedAt"),
-                object.text("node"));
-    }
-
-    public static Map<String, Object> of(RecentRequest request) {
-        Map<String, Object> object = new LinkedHashMap<>();
-        object.put("op", request.op());
-        object.put("startedAt", TIME.format(request.startedAt()));
-        object.put("durationMs", Math.round(request.durationMs()));
-        object.put("durationNs", Math.round(request.durationMs() * NANOS_PER_MILLI));
-        object.put("outcome", request.outcome());
-        return object;
-    }
-
-    public static RecentRequest request(Fields object) {
-        return new RecentRequest(
-                object.text("op"),
-                object.instant("startedAt"),
-                object.number("durationNs") / NANOS_PER_MILLI,
-                object.text("outcome"));
-    }
-
-    public static Map<String, Object> of(Alert alert) {
-        Map<String, Object> object = new LinkedHashMap<>();
-        object.put("id", alert.id());
-        object.put("type", alert.type());
-        object.put("severity", alert.severity().label());
-        object.put("subjectKind", alert.subjectKind());
-        object.put("subject", alert.subject());
-        object.put("message", alert.message());
-        object.put("value", alert.value());
-        object.put("threshold", alert.threshold());
-        object.put("since", TIME.format(alert.since()));
-        object.put("node", alert.node());
-        return object;
-    }
-
-    public static Alert alert(Fields object) {
-        return new Alert(
-                object.text("id"),
-                object.text("type"),
-                object.choice("severity", Alert.Severity.class, Alert.Severity.WARNING),
-                object.text("subjectKind"),
-                object.text("subject"),
-                object.text("message"),
-                object.number("value"),
-                object.number("threshold"),
-                object.instant("since"),
-                object.text("node"));
-    }
-
-    public static Map<String, Object> of(MemberFigures member) {
-        Map<String, Object> object = new LinkedHashMap<>();
-        object.put("node", member.node());
-        object.put("health", of(member.health()));
-        object.put("metrics", new TreeMap<>(member.metrics()));
-        return object;
-    }
-
-    public static MemberFigures member(Fields object) {
-        return new MemberFigures(
-                object.text("node"),
-                health(object.object("health")),
-                object.object("metrics")
-                        .each(value -> value == null ? Double.valueOf(Double.NaN) : value));
-    }
-
-    public static Map<String, Object> of(HealthReport report) {
-        Map<String, Object> systems = new LinkedHashMap<>();
-        new TreeMap<>(report.systems())
-                .forEach((system, health) -> systems.put(system.label(), of(health)));
-        Map<String, Object> counts = new LinkedHashMap<>();
-        new TreeMap<>(report.counts()).forEach((status, count) -> counts.put(status.name(), count));
-        Map<String, Object> object = new LinkedHashMap<>();
-        object.put("status", report.status().name());
-        object.put("score", report.score());
-        object.put("systems", systems);
-        object.put("counts", counts);
-        object.put("shortages", report.shortages());
-        object.put("reasons", report.reasons());
-        return object;
-    }
-
-    public static HealthReport health(Fields object) {
-        Map<MpregSystem, HealthReport.SystemHealth> systems = new EnumMap<>(MpregSystem.class);
-        Fields all = object.object("systems");
-        for (MpregSystem system : MpregSystem.values()) {
-            if (all.has(system.label())) {
-                systems.put(system, systemHealth(all.object(system.label())));
-            }
+    private static Timeline timeline(Fields in) {
+        List<TimelineKey> given =
+                Stream.of(TimelineKey.values()).filter(key -> in.has(key.field())).toList();
+        if (given.size() != 1) {
+            throw in.invalid(
+                    "trackingId",
+                    "one of trackingId, correlationId, messageId is needed, not "
+                            + given.stream().map(TimelineKey::field).toList());
         }
-        Map<HealthStatus, Integer> counts = new EnumMap<>(HealthStatus.class);
-        for (HealthStatus status : HealthStatus.values()) {
-            counts.put(status, object.object("counts").integer(status.name()));
-        }
-        return new HealthReport(
-                status(object),
-                object.number("score"),
-                systems,
-                counts,
-                object.texts("shortages"),
-                object.texts(object.has("reasons") ? "reasons" : "shortages"));
+        TimelineKey key = given.get(0);
+        String name = key.field();
+        return new Timeline(
+                key, key == TimelineKey.MESSAGE ? in.ulid(name).toString() : in.text(name));
     }
 
-    private static Map<String, Object> of(HealthReport.SystemHealth health) {
-        Map<String, Object> object = new LinkedHashMap<>();
-        object.put("status", health.status().name());
-        object.put("score", health.score());
-        object.put("operations", health.operations());
-        object.put("errorRate", health.errorRate());
-        object.put("p95Ms", Math.round(health.p95Ms()));
-        return object;
+    /* Earlier nodes report only shortages. */
+    private static List<String> reasons(Fields in, String name) {
+        return in.texts(in.has(name) ? name : "shortages");
     }
 
-    private static HealthReport.SystemHealth systemHealth(Fields object) {
-        return new HealthReport.SystemHealth(
-                status(object),
-                object.number("score"),
-                object.whole("operations"),
-                object.number("errorRate"),
-                object.number("p95Ms"));
+    /** Returns the form of the items of all members, with the list {@code unanswered}. */
+    private static <T> Form<ClusterAnswer<T>> answer(String name, Form<T> item) {
+        FieldType<List<T>> items = item.list();
+        return Form.byHand(
+                List.of(name, "unanswered"),
+                in -> new ClusterAnswer<>(items.read(in, name), in.texts("unanswered")),
+                (answer, out) -> {
+                    out.put(name, items.json(answer.items()));
+                    out.put("unanswered", answer.unanswered());
+                });
     }
 
-    private static HealthStatus status(Fields object) {
-        return object.choice("status", HealthStatus.class, HealthStatus.UNAVAILABLE);
+    /** Returns the form of a time in milliseconds, which is written in two units. */
+    private static Form<Double> preciseTime(String name) {
+        String millis = name + "Ms";
+        String nanos = name + "Ns";
+        return Form.byHand(
+                List.of(millis, nanos),
+                in -> in.has(nanos) ? in.number(nanos) / NANOS_PER_MILLI : in.number(millis),
+                (time, out) -> {
+                    out.put(millis, Math.round(time));
+                    out.put(nanos, Math.round(time * NANOS_PER_MILLI));
+                });
     }
 
-    private static MpregSystem system(Fields object, String name) {
-        return object.choice(name, MpregSystem.class, MpregSystem.TRANSPORT);
+    /** Returns the type of a map by constants, which skips those that only a later node knows. */
+    private static <K extends Enum<K>, V> FieldType<Map<K, V>> byConstant(
+            Class<K> keys, Function<K, String> label, FieldType<V> values) {
+        return FieldType.of(
+                (in, name) -> {
+                    Map<K, V> all = new EnumMap<>(keys);
+                    for (K key : keys.getEnumConstants()) {
+                        values.optional()
+                                .read(in.object(name), label.apply(key))
+                                .ifPresent(value -> all.put(key, value));
+                    }
+                    return all;
+                },
+                all ->
+                        values.byKey(FieldTypes.choice(keys).written(label::apply))
+                                .json(new TreeMap<>(all)));
     }
 }

@@ -1,5 +1,5 @@
 /**
- * The JSON forms of the monitor's values. Sessions, the remote client and the members of a cluster
+ * The operations of the monitor, and the forms of its values. The node, REST and the remote client
  * share them. Start at {@link io.mpreg.wire.monitor.MonitorForms}.
  */
 @NullMarked

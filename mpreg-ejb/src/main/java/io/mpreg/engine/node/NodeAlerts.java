@@ -164,7 +164,7 @@ final class NodeAlerts implements AutoCloseable {
                                 MessageKind.CONTROL,
                                 Guarantee.FIRE_AND_FORGET,
                                 Priority.HIGH,
-                                Payload.json(Json.write(MonitorForms.of(alert))),
+                                Payload.json(Json.write(MonitorForms.ALERT.json(alert))),
                                 Headers.of(Headers.CORRELATION_ID, alert.id()),
                                 Provenance.local(MpregSystem.TRANSPORT, systems.info().cluster()),
                                 systems.platform().clock().millis(),

@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The events that a search or a timeline has found, in causal order and each once.
@@ -45,7 +46,7 @@ record FoundEvents(NavigableMap<EventPosition, MonitorEvent> events, List<String
         List<Object> items = new ArrayList<>();
         events.forEach(
                 (position, event) -> {
-                    Map<String, Object> item = MonitorForms.of(event);
+                    Map<String, @Nullable Object> item = MonitorForms.EVENT.json(event);
                     item.put("position", position.text());
                     items.add(item);
                 });
@@ -55,7 +56,7 @@ record FoundEvents(NavigableMap<EventPosition, MonitorEvent> events, List<String
     private static FoundEvents read(Fields answer) {
         NavigableMap<EventPosition, MonitorEvent> events = new TreeMap<>();
         for (Fields item : answer.objects("items")) {
-            events.put(EventPosition.parse(item.text("position")), MonitorForms.event(item));
+            events.put(EventPosition.parse(item.text("position")), MonitorForms.EVENT.read(item));
         }
         return new FoundEvents(events, answer.texts("unanswered"));
     }

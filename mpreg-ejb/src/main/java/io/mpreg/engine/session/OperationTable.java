@@ -61,11 +61,10 @@ public final class OperationTable {
         ProviderOperations.operations(handlers.on(SessionHandlers::providers));
 
         ReplicaOperations.operations(client.on(SessionClient::replicas));
-        RouteOperations.operations(session);
-        MonitorOperations.operations(session);
+        RouteOperations.operations(client);
+        MonitorOperations.operations(all);
         ClusterOperations.operations(session);
         FederationOperations.operations(client.on(SessionClient::federation));
-        FederationOperations.ruleChanges(client);
         BreakerOperations.operations(session);
         SecurityOperations.operations(all);
 

@@ -44,7 +44,7 @@ final class EventResource {
                 .with("alert", alert.type())
                 .with("severity", alert.severity())
                 .withFrom(
-                        MonitorForms.of(alert),
+                        MonitorForms.ALERT.json(alert),
                         "id",
                         "subjectKind",
                         "subject",
@@ -66,7 +66,7 @@ final class EventResource {
                         IntStream.range(0, all.items().size())
                                 .mapToObj(
                                         i ->
-                                                Row.of(MonitorForms.of(all.items().get(i)))
+                                                Row.of(MonitorForms.EVENT.json(all.items().get(i)))
                                                         .with("position", i)),
                         all.unanswered());
     }
@@ -92,7 +92,7 @@ final class EventResource {
                                         Paging.limit(in, Paging.SIZE),
                                         given.optionalText("cursor")));
         return new Row()
-                .with("items", page.events().stream().map(MonitorForms::of).toList())
+                .with("items", page.events().stream().map(MonitorForms.EVENT::json).toList())
                 .with("cursor", page.cursor())
                 .with("unanswered", page.unanswered());
     }
@@ -126,7 +126,7 @@ final class EventResource {
                 .with("source", pair.from())
                 .with("target", pair.to())
                 .withFrom(
-                        MonitorForms.of(pair),
+                        MonitorForms.PAIR.json(pair),
                         "count",
                         "perSecond",
                         "errorRate",

@@ -94,7 +94,7 @@ final class HealthResource {
                 critical.isEmpty() ? report.status() : HealthStatus.CRITICAL,
                 List.copyOf(reasons),
                 report.score(),
-                Fields.of(MonitorForms.of(report)).object("systems").fields());
+                Fields.of(MonitorForms.REPORT.json(report)).object("systems").fields());
     }
 
     private static boolean sees(Inquiry in, Alert alert) {

@@ -5,158 +5,52 @@ import static io.mpreg.engine.session.core.BreakerRule.ALWAYS;
 import static io.mpreg.engine.session.core.BreakerRule.UNLESS_FORCED;
 import static io.mpreg.engine.session.core.Threading.WORKER;
 
-import io.mpreg.api.MpregSystem;
-import io.mpreg.api.monitor.ClusterAnswer;
-import io.mpreg.api.monitor.EventPage;
-import io.mpreg.api.monitor.EventQuery;
+import io.mpreg.api.monitor.MonitorClient;
 import io.mpreg.api.monitor.RecentRequest;
-import io.mpreg.api.monitor.TimelineKey;
+import io.mpreg.engine.session.core.OperationContext;
 import io.mpreg.engine.session.core.OperationRows;
-import io.mpreg.engine.session.core.PendingReply;
-import io.mpreg.engine.session.core.SessionCore;
-import io.mpreg.engine.session.core.WireValues;
-import io.mpreg.wire.Fields;
 import io.mpreg.wire.monitor.MonitorForms;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
-import java.util.function.Function;
-import java.util.stream.Stream;
 
-/** Operations for health, metrics, alerts, timelines and searches. */
+/** The operations for health, metrics, alerts, timelines and searches. */
 public final class MonitorOperations {
 
     private MonitorOperations() {}
 
-    public static void operations(OperationRows<SessionCore> rows) {
-        rows.breaker(UNLESS_FORCED)
-                .addByHand("monitor.health", MONITOR, WORKER, MonitorOperations::health);
-        rows.breaker(UNLESS_FORCED)
-                .addByHand("monitor.metrics", MONITOR, WORKER, MonitorOperations::metrics);
-        rows.breaker(UNLESS_FORCED)
-                .addByHand("monitor.timeline", MONITOR, WORKER, MonitorOperations::timeline);
-        rows.breaker(UNLESS_FORCED)
-                .addByHand("monitor.search", MONITOR, WORKER, MonitorOperations::search);
-        rows.breaker(UNLESS_FORCED)
-                .addByHand("monitor.pairs", MONITOR, WORKER, MonitorOperations::pairs);
-        rows.breaker(UNLESS_FORCED)
-                .addByHand("monitor.active", MONITOR, WORKER, MonitorOperations::active);
-        rows.breaker(UNLESS_FORCED)
-                .addByHand("monitor.alerts", MONITOR, WORKER, MonitorOperations::alerts);
-        rows.breaker(UNLESS_FORCED)
-                .addByHand("monitor.members", MONITOR, WORKER, MonitorOperations::members);
-        rows.breaker(ALWAYS)
-                .addByHand("transport.requests", MONITOR, WORKER, MonitorOperations::requests);
+    public static void operations(OperationRows<OperationContext> all) {
+        OperationRows<MonitorClient> rows =
+                all.breaker(UNLESS_FORCED).on(context -> context.client().monitor());
+        rows.add(MonitorForms.HEALTH, MONITOR, WORKER, (monitor, none) -> monitor.health());
+        rows.add(MonitorForms.METRICS, MONITOR, WORKER, (monitor, none) -> monitor.metrics());
+        rows.add(
+                MonitorForms.TIMELINE,
+                MONITOR,
+                WORKER,
+                (monitor, of) -> monitor.timeline(of.key(), of.id()));
+        rows.add(MonitorForms.SEARCH, MONITOR, WORKER, MonitorClient::search);
+        rows.add(MonitorForms.PAIRS, MONITOR, WORKER, (monitor, none) -> monitor.pairs());
+        rows.add(
+                MonitorForms.ACTIVE,
+                MONITOR,
+                WORKER,
+                (monitor, of) -> monitor.active(of.system(), of.limit()));
+        rows.add(MonitorForms.ALERTS, MONITOR, WORKER, (monitor, none) -> monitor.alerts());
+        rows.add(MonitorForms.MEMBERS, MONITOR, WORKER, (monitor, none) -> monitor.members());
+        all.breaker(ALWAYS)
+                .add(MonitorForms.REQUESTS, MONITOR, WORKER, MonitorOperations::requests);
     }
 
-    private static void health(SessionCore session, Fields fields, PendingReply answer) {
-        answer.ok(
-                WireValues.fields(
-                        new LinkedHashMap<>(MonitorForms.of(session.client().monitor().health()))));
-    }
-
-    private static void metrics(SessionCore session, Fields fields, PendingReply answer) {
-        answer.ok("metrics", new TreeMap<>(session.client().monitor().metrics()));
-    }
-
-    private static void timeline(SessionCore session, Fields fields, PendingReply answer) {
-        List<TimelineKey> given =
-                Stream.of(TimelineKey.values()).filter(key -> fields.has(key.field())).toList();
-        if (given.size() != 1) {
-            throw fields.invalid(
-                    "trackingId",
-                    "one of trackingId, correlationId, messageId is needed, not "
-                            + given.stream().map(TimelineKey::field).toList());
-        }
-        TimelineKey key = given.get(0);
-        String id =
-                key == TimelineKey.MESSAGE
-                        ? fields.optionalUlid("messageId").orElseThrow().toString()
-                        : fields.text(key.field());
-        reply(answer, "events", session.client().monitor().timeline(key, id), MonitorForms::of);
-    }
-
-    private static void search(SessionCore session, Fields fields, PendingReply answer) {
-        EventQuery query =
-                new EventQuery(
-                        system(fields),
-                        fields.optionalText("type"),
-                        fields.optionalText("topic"),
-                        fields.has("success")
-                                ? Optional.of(fields.flag("success", true))
-                                : Optional.empty(),
-                        fields.optionalText("node"),
-                        fields.optionalInstant("since"),
-                        fields.optionalInstant("until"),
-                        limit(fields),
-                        fields.optionalText("cursor"));
-        EventPage page = session.client().monitor().search(query);
-        answer.ok(
-                WireValues.fields(
-                        new LinkedHashMap<>(
-                                WireValues.object(
-                                        "events",
-                                        page.events().stream().map(MonitorForms::of).toList(),
-                                        "cursor",
-                                        page.cursor().orElse(null),
-                                        "unanswered",
-                                        page.unanswered()))));
-    }
-
-    private static void pairs(SessionCore session, Fields fields, PendingReply answer) {
-        reply(answer, "pairs", session.client().monitor().pairs(), MonitorForms::of);
-    }
-
-    private static void active(SessionCore session, Fields fields, PendingReply answer) {
-        reply(
-                answer,
-                "operations",
-                session.client().monitor().active(system(fields), limit(fields)),
-                MonitorForms::of);
-    }
-
-    private static void alerts(SessionCore session, Fields fields, PendingReply answer) {
-        reply(answer, "alerts", session.client().monitor().alerts(), MonitorForms::of);
-    }
-
-    private static void members(SessionCore session, Fields fields, PendingReply answer) {
-        reply(answer, "members", session.client().monitor().members(), MonitorForms::of);
-    }
-
-    private static void requests(SessionCore session, Fields fields, PendingReply answer) {
-        Optional<String> other =
-                fields.optionalText("session")
-                        .map(String::strip)
-                        .filter(id -> !id.isEmpty() && !id.equals(session.id()));
-        List<RecentRequest> requests =
-                other.isEmpty()
-                        ? session.requests().recent()
-                        : session.client().monitor().requests(other, limit(fields));
-        answer.ok(
-                "requests", requests.stream().limit(limit(fields)).map(MonitorForms::of).toList());
-    }
-
-    private static Optional<MpregSystem> system(Fields fields) {
-        return fields.text("system", "").isBlank()
-                ? Optional.empty()
-                : fields.choice("system", MpregSystem.class);
-    }
-
-    private static int limit(Fields fields) {
-        return fields.integer("limit", EventQuery.DEFAULT_LIMIT, 1);
-    }
-
-    private static <T> void reply(
-            PendingReply answer,
-            String name,
-            ClusterAnswer<T> merged,
-            Function<T, Map<String, Object>> form) {
-        answer.ok(
-                name,
-                merged.items().stream().map(form).toList(),
-                "unanswered",
-                merged.unanswered());
+    private static List<RecentRequest> requests(
+            OperationContext context, MonitorForms.Requests of) {
+        Optional<String> named = of.session().map(String::strip).filter(id -> !id.isEmpty());
+        return context
+                .origin()
+                .filter(own -> named.isEmpty() || named.get().equals(own.id()))
+                .map(own -> own.requests().recent())
+                .orElseGet(() -> context.client().monitor().requests(named, of.limit()))
+                .stream()
+                .limit(of.limit())
+                .toList();
     }
 }

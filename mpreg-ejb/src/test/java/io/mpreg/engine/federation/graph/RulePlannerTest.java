@@ -7,9 +7,7 @@ import io.mpreg.api.MpregRequestException;
 import io.mpreg.api.federation.FederationKind;
 import io.mpreg.api.federation.FederationPlan;
 import io.mpreg.api.federation.FederationRule;
-import io.mpreg.wire.Fields;
-import io.mpreg.wire.federation.PlanForm;
-import io.mpreg.wire.json.Json;
+import io.mpreg.wire.federation.FederationForms;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -86,7 +84,10 @@ class RulePlannerTest {
                 warning: rule quakes names cluster z, to which there is no path now
                 """);
         assertThat(plan.dot()).contains("\"b\" -> \"c\" [label=\"20.0 ms\"];");
-        assertThat(PlanForm.read(Fields.of(Json.parse(Json.write(PlanForm.write(plan))))))
+        assertThat(
+                        FederationForms.PLAN
+                                .reply()
+                                .fromBytes(FederationForms.PLAN.reply().toBytes(plan)))
                 .isEqualTo(plan);
     }
 }

@@ -1,0 +1,8 @@
+/**
+ * The operations on routes and routing policies. The node, REST and the remote client share them.
+ * Start at {@link io.mpreg.wire.route.RouteForms}.
+ */
+@NullMarked
+package io.mpreg.wire.route;
+
+import org.jspecify.annotations.NullMarked;
