@@ -6,7 +6,6 @@ import io.mpreg.api.queue.SendReceipt;
 import io.mpreg.engine.cluster.Cluster;
 import io.mpreg.engine.cluster.spi.DefinitionGate;
 import io.mpreg.engine.consensus.spi.ReplicaDisk;
-import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.gate.Gate;
 import io.mpreg.engine.gate.Permissions;
 import io.mpreg.engine.queue.cluster.ClusterQueues;
@@ -30,7 +29,6 @@ import io.mpreg.engine.queue.spi.QueueEngineSettings;
 import io.mpreg.engine.queue.spi.client.ConsumerEnd;
 import io.mpreg.engine.queue.spi.client.NodeConsumer;
 import io.mpreg.engine.registry.spi.SharedRegistry;
-import io.mpreg.wire.bin.BinaryReader;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -83,8 +81,9 @@ final class ClusterPlacement implements QueuePlacement {
                                     served,
                                     definitions,
                                     gate,
-                                    shared.memory.account("queue.cluster")),
-                            this::answer);
+                                    shared.memory.account("queue.cluster")));
+            OwnerOperation.serveAll(
+                    cluster.requests, caller -> new QueueAdministration(this, caller));
             cluster.metrics(metrics);
             cluster.dropWhenCurrent(foreign);
         } catch (RuntimeException | Error e) {
@@ -93,12 +92,6 @@ final class ClusterPlacement implements QueuePlacement {
                 throw e;
             }
         }
-    }
-
-    private CompletableFuture<?> answer(
-            ClientContext caller, String operation, String queue, BinaryReader argument) {
-        return OwnerOperation.named(operation)
-                .answer(new QueueAdministration(this, caller), queue, argument);
     }
 
     @Override
@@ -252,7 +245,7 @@ final class ClusterPlacement implements QueuePlacement {
     }
 
     @Override
-    public <R> CompletableFuture<R> atOwner(OwnerRequests.Call<R> call) {
+    public <R> CompletableFuture<R> atOwner(OwnerRequests.Call<?, R> call) {
         return isShared(call.queue()) ? cluster.requests.run(call) : lone.atOwner(call);
     }
 

@@ -34,6 +34,7 @@ import io.mpreg.engine.queue.spi.client.NodeDelivery;
 import io.mpreg.engine.queue.spi.client.NodeQueueClient;
 import io.mpreg.engine.queue.spi.client.QueuePage;
 import io.mpreg.engine.topic.TopicPattern;
+import io.mpreg.wire.form.Nothing;
 import java.lang.System.Logger;
 import java.lang.reflect.Type;
 import java.util.ArrayList;
@@ -127,7 +128,7 @@ final class LocalQueues implements NodeQueueClient {
 
     @Override
     public long purge(String queue) {
-        return owner.run(OwnerOperation.PURGE, queue, "");
+        return owner.run(OwnerOperation.PURGE, queue, Nothing.VALUE);
     }
 
     @Override
@@ -148,7 +149,7 @@ final class LocalQueues implements NodeQueueClient {
 
     @Override
     public Optional<QueueInfo> info(String queue) {
-        return owner.run(OwnerOperation.INFO, queue, "").queue();
+        return owner.run(OwnerOperation.INFO, queue, Nothing.VALUE).queue();
     }
 
     @Override
@@ -260,8 +261,8 @@ final class LocalQueues implements NodeQueueClient {
 
     @Override
     public CompletionStage<Optional<Ulid>> dropOldest(String queue, List<Ulid> spared) {
-        return owner.begin(OwnerOperation.DROP_OLDEST, queue, new OwnerOperation.Ids(spared))
-                .thenApply(dropped -> dropped.ids().stream().findAny());
+        return owner.begin(OwnerOperation.DROP_OLDEST, queue, spared)
+                .thenApply(dropped -> dropped.stream().findAny());
     }
 
     @Override
@@ -303,7 +304,7 @@ final class LocalQueues implements NodeQueueClient {
 
     @Override
     public long purgeDeadLetters(String queue) {
-        return owner.run(OwnerOperation.PURGE_DEAD, queue, "");
+        return owner.run(OwnerOperation.PURGE_DEAD, queue, Nothing.VALUE);
     }
 
     private void admit(String queue) {

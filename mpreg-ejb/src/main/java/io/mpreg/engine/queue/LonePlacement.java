@@ -195,7 +195,7 @@ record LonePlacement(ServedQueues served) implements QueuePlacement {
     }
 
     @Override
-    public <R> CompletableFuture<R> atOwner(OwnerRequests.Call<R> call) {
+    public <R> CompletableFuture<R> atOwner(OwnerRequests.Call<?, R> call) {
         return call.here().get();
     }
 

@@ -29,7 +29,7 @@ record OwnerCalls(QueuePlacement placement, Permissions permissions, QueueAdmini
 
     /* A caller who may not know of the queue is denied here, and learns nothing of its owner. */
     <A, R> CompletableFuture<R> begin(OwnerOperation<A, R> operation, String queue, A argument) {
-        OwnerRequests.Call<R> call = operation.call(here, queue, argument);
+        OwnerRequests.Call<?, R> call = operation.call(here, queue, argument);
         return permissions.seesQueue(queue) ? placement.atOwner(call) : call.here().get();
     }
 

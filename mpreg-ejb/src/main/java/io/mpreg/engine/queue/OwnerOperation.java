@@ -1,108 +1,103 @@
 package io.mpreg.engine.queue;
 
-import io.mpreg.api.ErrorCode;
+import static io.mpreg.engine.queue.cluster.OwnerRequests.question;
+
 import io.mpreg.api.Headers;
-import io.mpreg.api.MpregException;
 import io.mpreg.api.Payload;
 import io.mpreg.api.Ulid;
 import io.mpreg.api.queue.DeadLetter;
 import io.mpreg.api.queue.QueueInfo;
 import io.mpreg.api.queue.RedriveSpec;
 import io.mpreg.api.queue.WaitingMessage;
+import io.mpreg.engine.cluster.spi.FrameType;
+import io.mpreg.engine.cluster.spi.MemberQuestion;
+import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.queue.cluster.OwnerRequests;
-import io.mpreg.engine.queue.cluster.protocol.ArgumentForm;
+import io.mpreg.engine.queue.cluster.OwnerRequests.Request;
 import io.mpreg.engine.queue.spi.MessageContent;
 import io.mpreg.engine.queue.spi.client.QueuePage;
 import io.mpreg.engine.queue.state.QueueContents;
 import io.mpreg.engine.queue.state.QueueState;
-import io.mpreg.wire.bin.BinaryReader;
+import io.mpreg.wire.form.FieldType;
+import io.mpreg.wire.form.FieldTypes;
+import io.mpreg.wire.form.Form;
+import io.mpreg.wire.form.Nothing;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiPredicate;
+import java.util.function.Function;
 
 /**
- * An operation of the queue API that runs at the queue's owner. Its name and the components of its
- * records are part of the protocol between nodes.
+ * An operation of the queue API that runs at the queue's owner. The components of its records are
+ * part of the protocol between nodes.
  *
  * @param <A> the argument
  * @param <R> the result
  */
-public final class OwnerOperation<A, R> {
+final class OwnerOperation<A, R> {
     /** The size at which a page between nodes ends. */
     private static final int PAGE_BYTES = 1 << 20;
 
-    static final OwnerOperation<String, Long> PURGE =
+    private static final FieldType<List<Ulid>> IDS = FieldTypes.ULID.list();
+
+    static final OwnerOperation<Nothing, Long> PURGE =
             of(
-                    "purge",
-                    String.class,
-                    Long.class,
+                    question(FrameType.QUEUE_PURGE, Nothing.FORM, FieldTypes.WHOLE),
                     Effect.REMOVES,
                     (at, queue, none) -> at.purge(queue, QueueState::purge));
-    static final OwnerOperation<String, Long> PURGE_DEAD =
+    static final OwnerOperation<Nothing, Long> PURGE_DEAD =
             of(
-                    "purge dead",
-                    String.class,
-                    Long.class,
+                    question(FrameType.QUEUE_PURGE_DEAD, Nothing.FORM, FieldTypes.WHOLE),
                     Effect.REMOVES,
                     (at, queue, none) -> at.purge(queue, QueueState::purgeDead));
-    static final OwnerOperation<Ids, Ids> DROP_OLDEST =
-            of("drop oldest", Ids.class, Ids.class, Effect.REMOVES, OwnerOperation::dropOldest);
-    static final OwnerOperation<Boolean, Boolean> PAUSE =
+    static final OwnerOperation<List<Ulid>, List<Ulid>> DROP_OLDEST =
             of(
-                    "pause",
-                    Boolean.class,
-                    Boolean.class,
+                    question(FrameType.QUEUE_DROP_OLDEST, IDS, IDS),
+                    Effect.REMOVES,
+                    OwnerOperation::dropOldest);
+    static final OwnerOperation<Boolean, Nothing> PAUSE =
+            of(
+                    question(FrameType.QUEUE_PAUSE, FieldTypes.FLAG, Nothing.FORM),
                     Effect.REPEATABLE,
                     (at, queue, paused) -> {
                         at.own(queue).pause(paused);
-                        return true;
+                        return Nothing.VALUE;
                     });
-    static final OwnerOperation<String, Info> INFO =
+    static final OwnerOperation<Nothing, Info> INFO =
             of(
-                    "info",
-                    String.class,
-                    Info.class,
+                    question(FrameType.QUEUE_INFO, Nothing.FORM, form(Info.class)),
                     Effect.REPEATABLE,
                     (at, queue, none) -> new Info(at.info(queue)));
-
     static final OwnerOperation<Selection, Listing> LIST =
             of(
-                    "list",
-                    Selection.class,
-                    Listing.class,
+                    question(FrameType.QUEUE_LIST, form(Selection.class), form(Listing.class)),
                     Effect.REPEATABLE,
                     (at, queue, selection) -> list(at, selection));
+
+    /* Only the owner knows how long a redrive takes; its loss ends the wait. */
     static final OwnerOperation<RedriveSpec, Integer> REDRIVE =
             new OwnerOperation<>(
-                    "redrive",
-                    RedriveSpec.class,
-                    Integer.class,
+                    question(FrameType.QUEUE_REDRIVE, form(RedriveSpec.class), FieldTypes.INTEGER)
+                            .within(Duration.ofDays(1)),
                     Effect.REMOVES,
                     (at, queue, spec) -> at.redriving(queue, spec, any -> true).begin());
-    private static final List<OwnerOperation<?, ?>> ALL =
-            List.of(PURGE, PURGE_DEAD, DROP_OLDEST, PAUSE, INFO, LIST, REDRIVE);
 
-    private final String name;
-    private final Class<A> argument;
-    private final Class<R> result;
+    private final MemberQuestion<Request<A>, Optional<R>> question;
     private final Effect effect;
     private final Body<A, CompletableFuture<R>> body;
 
-    /** The ids of messages. */
-    public record Ids(List<Ulid> ids) {}
-
     /** The result of {@code info}. */
-    public record Info(Optional<QueueInfo> queue) {}
+    record Info(Optional<QueueInfo> queue) {}
 
     /** A request for waiting messages, or for the dead letters with some ids. */
-    public record Selection(QueuePage page, boolean dead, List<Ulid> ids) {}
+    record Selection(QueuePage page, boolean dead, List<Ulid> ids) {}
 
     /** A page of one of the two kinds. */
-    public record Listing(
-            List<WaitingMessage> waiting, List<DeadLetter> dead, Optional<String> cursor) {}
+    record Listing(List<WaitingMessage> waiting, List<DeadLetter> dead, Optional<String> cursor) {}
 
     /**
      * The effects of operations. One that removes is not repeated, because its count would be
@@ -118,62 +113,53 @@ public final class OwnerOperation<A, R> {
     }
 
     private OwnerOperation(
-            String name,
-            Class<A> argument,
-            Class<R> result,
+            MemberQuestion<Request<A>, Optional<R>> question,
             Effect effect,
             Body<A, CompletableFuture<R>> body) {
-        this.name = name;
-        this.argument = argument;
-        this.result = result;
+        this.question = question;
         this.effect = effect;
         this.body = body;
     }
 
     private static <A, R> OwnerOperation<A, R> of(
-            String name, Class<A> argument, Class<R> result, Effect effect, Body<A, R> body) {
+            MemberQuestion<Request<A>, Optional<R>> question, Effect effect, Body<A, R> body) {
         return new OwnerOperation<>(
-                name,
-                argument,
-                result,
+                question,
                 effect,
                 (at, queue, given) ->
                         CompletableFuture.completedFuture(body.run(at, queue, given)));
     }
 
-    static OwnerOperation<?, ?> named(String name) {
-        return ALL.stream()
-                .filter(one -> one.name.equals(name))
-                .findAny()
-                .orElseThrow(
-                        () ->
-                                MpregException.of(
-                                        ErrorCode.PROTOCOL,
-                                        "the queue's node does not know the operation '"
-                                                + name
-                                                + "'; upgrade it"));
+    private static <T extends Record> Form<T> form(Class<T> record) {
+        return Form.exact(record).build();
     }
 
-    /** Runs the operation for another node. */
-    CompletableFuture<R> answer(QueueAdministration at, String queue, BinaryReader in) {
-        return body.run(at, queue, ArgumentForm.read(in, argument));
+    /** Runs the operations of other nodes from now on, each with the access of its caller. */
+    static void serveAll(
+            OwnerRequests requests, Function<ClientContext, QueueAdministration> access) {
+        List.of(PURGE, PURGE_DEAD, DROP_OLDEST, PAUSE, INFO, LIST, REDRIVE)
+                .forEach(operation -> operation.serve(requests, access));
     }
 
-    OwnerRequests.Call<R> call(QueueAdministration at, String queue, A given) {
+    private void serve(
+            OwnerRequests requests, Function<ClientContext, QueueAdministration> access) {
+        requests.serve(
+                question,
+                (caller, request) ->
+                        body.run(access.apply(caller), request.queue(), request.argument()));
+    }
+
+    OwnerRequests.Call<A, R> call(QueueAdministration at, String queue, A given) {
         return new OwnerRequests.Call<>(
-                at.caller(),
-                name,
-                queue,
-                given,
-                result,
+                question,
+                new Request<>(at.caller(), queue, given),
                 effect != Effect.REMOVES,
                 () -> body.run(at, queue, given));
     }
 
-    private static Ids dropOldest(QueueAdministration at, String queue, Ids spared) {
-        return new Ids(
-                at.own(queue).call(state -> QueueContents.dropOldest(state, spared.ids)).stream()
-                        .toList());
+    private static List<Ulid> dropOldest(QueueAdministration at, String queue, List<Ulid> spared) {
+        return at.own(queue).call(state -> QueueContents.dropOldest(state, spared)).stream()
+                .toList();
     }
 
     private static Listing list(QueueAdministration at, Selection selection) {

@@ -111,7 +111,7 @@ interface QueuePlacement extends QueueOwnership, AutoCloseable {
     ConsumerScope newConsumerScope();
 
     /** Runs an operation at the owner of its queue. */
-    <R> CompletableFuture<R> atOwner(OwnerRequests.Call<R> call);
+    <R> CompletableFuture<R> atOwner(OwnerRequests.Call<?, R> call);
 
     /**
      * Waits for the outcome of an operation.

@@ -59,12 +59,19 @@ public enum FrameType {
     MONITOR_TIMELINE(112),
 
     // Queues.
-    QUEUE_OPERATION(59),
+
     QUEUE_SENDS(60),
     QUEUE_TO_OWNER(61),
     QUEUE_TO_CONSUMERS(62),
     QUEUE_TRANSFER(63),
     QUEUE_ROLL_CALL(129),
+    QUEUE_PURGE(52),
+    QUEUE_PURGE_DEAD(53),
+    QUEUE_DROP_OLDEST(54),
+    QUEUE_PAUSE(55),
+    QUEUE_INFO(56),
+    QUEUE_LIST(57),
+    QUEUE_REDRIVE(58),
 
     // The replicas of queues.
     REPLICA_RAFT(80),
@@ -120,7 +127,7 @@ public enum FrameType {
         return code;
     }
 
-    /** Returns the name in errors and log lines, such as {@code queue operation}. */
+    /** Returns the name in errors and log lines, such as {@code queue purge}. */
     @Override
     public String toString() {
         return name().toLowerCase(Locale.ROOT).replace('_', ' ');

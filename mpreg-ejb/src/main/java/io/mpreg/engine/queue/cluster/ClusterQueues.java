@@ -46,14 +46,14 @@ public final class ClusterQueues implements AutoCloseable {
     private volatile boolean closed;
 
     /** Registers the handlers; the cluster must not have started. */
-    public ClusterQueues(OwnerContext context, OwnerRequests.Handler operations) {
+    public ClusterQueues(OwnerContext context) {
         this.context = context;
         directory = new QueueDirectory(context);
         creation = new QueueCreation(context, directory);
         loads = new QueueLoads(context.cluster());
         sends = new ForwardedSends(context, directory, creation, loads);
         consumers = new RoamingConsumers(context, directory);
-        requests = new OwnerRequests(context, directory, operations);
+        requests = new OwnerRequests(context, directory);
         keeper = new QueueKeeper(context, directory);
         absentOwners = new AbsentOwners(context, directory.hosts());
         moves = new QueueMoves(context, directory, keeper);

@@ -2,24 +2,24 @@ package io.mpreg.engine.queue.cluster;
 
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
-import io.mpreg.api.codec.Codecs;
-import io.mpreg.api.queue.RedriveSpec;
+import io.mpreg.engine.cluster.spi.BodyCodec;
 import io.mpreg.engine.cluster.spi.ErrorCodec;
 import io.mpreg.engine.cluster.spi.FrameType;
 import io.mpreg.engine.cluster.spi.Lane;
 import io.mpreg.engine.cluster.spi.Member;
+import io.mpreg.engine.cluster.spi.MemberQuestion;
 import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.queue.cluster.directory.OwnerContext;
 import io.mpreg.engine.queue.cluster.directory.QueueDirectory;
 import io.mpreg.engine.queue.cluster.directory.QueueLocation;
-import io.mpreg.engine.queue.cluster.protocol.ArgumentForm;
 import io.mpreg.engine.queue.live.LiveQueue;
-import io.mpreg.wire.bin.BinaryReader;
-import io.mpreg.wire.bin.BinaryWriter;
+import io.mpreg.wire.form.FieldType;
+import io.mpreg.wire.form.Form;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BiFunction;
 import java.util.function.Supplier;
 
 /**
@@ -28,62 +28,70 @@ import java.util.function.Supplier;
  * <p><b>Threads.</b> Thread-safe.
  */
 public final class OwnerRequests {
-    private static final int DONE = 0;
-    private static final int FAILED = 1;
-    private static final int NOT_OWNER = 2;
+
     private final OwnerContext context;
     private final QueueDirectory directory;
-    private final Handler handler;
 
-    /** The operations at their owner. */
-    @FunctionalInterface
-    public interface Handler {
-        /** Runs an operation; it may block. */
-        CompletableFuture<?> run(
-                ClientContext caller, String operation, String queue, BinaryReader argument);
-    }
+    /** A caller's request about a queue. */
+    public record Request<A>(Caller caller, String queue, A argument) {}
 
     /**
-     * A request.
+     * A request with its question.
      *
      * @param repeatable true if a second run does no harm
      * @param here runs the operation on this node
      */
-    public record Call<R>(
-            Caller caller,
-            String operation,
-            String queue,
-            Object argument,
-            Class<R> result,
+    public record Call<A, R>(
+            MemberQuestion<Request<A>, Optional<R>> question,
+            Request<A> request,
             boolean repeatable,
-            Supplier<CompletableFuture<R>> here) {}
+            Supplier<CompletableFuture<R>> here) {
+        public String queue() {
+            return request.queue;
+        }
+    }
 
-    OwnerRequests(OwnerContext context, QueueDirectory directory, Handler handler) {
+    OwnerRequests(OwnerContext context, QueueDirectory directory) {
         this.context = context;
         this.directory = directory;
-        this.handler = handler;
+    }
+
+    /** Declares a question to the owner. A member that does not serve the queue answers empty. */
+    @SuppressWarnings("unchecked") // The field type of the argument decides the record's parameter.
+    public static <A, R> MemberQuestion<Request<A>, Optional<R>> question(
+            FrameType type, FieldType<A> argument, FieldType<R> result) {
+        Form<Request<A>> request =
+                (Form<Request<A>>)
+                        (Form<?>) Form.exact(Request.class).as("argument", argument).build();
+        return MemberQuestion.of(type, BodyCodec.of(request), BodyCodec.of(result.optional()))
+                .in(Lane.MESSAGES)
+                .within(Duration.ofMinutes(1));
+    }
+
+    /** Answers a question of other members with an operation, which may block. */
+    public <A, R> void serve(
+            MemberQuestion<Request<A>, Optional<R>> question,
+            BiFunction<ClientContext, Request<A>, CompletableFuture<R>> operation) {
         context.cluster()
-                .onRequest(
-                        FrameType.QUEUE_OPERATION,
+                .questions()
+                .answerLater(
+                        question,
+                        context.workers(),
                         (from, request) ->
-                                CompletableFuture.completedFuture(request)
-                                        .thenComposeAsync(this::answer, context.workers())
-                                        .exceptionally(
-                                                failure ->
-                                                        BinaryWriter.record(
-                                                                out ->
-                                                                        ErrorCodec.write(
-                                                                                out.octet(FAILED),
-                                                                                failure))));
+                                pinned(
+                                        request.queue,
+                                        () ->
+                                                operation.apply(
+                                                        context.client(request.caller), request)));
     }
 
     /** Runs a request; on the calling thread if this node has the queue, or no node has. */
-    public <R> CompletableFuture<R> run(Call<R> call) {
+    public <A, R> CompletableFuture<R> run(Call<A, R> call) {
         return attempt(call, context.now(), false);
     }
 
-    private <R> CompletableFuture<R> attempt(Call<R> call, long since, boolean uncertain) {
-        QueueLocation location = directory.locate(call.queue);
+    private <A, R> CompletableFuture<R> attempt(Call<A, R> call, long since, boolean uncertain) {
+        QueueLocation location = directory.locate(call.queue());
         Member owner = location.owner();
         if (location.state() == QueueLocation.State.ABSENT) {
             return call.here.get();
@@ -92,7 +100,9 @@ public final class OwnerRequests {
             return again(call, since, uncertain);
         }
         CompletableFuture<Optional<R>> answer =
-                context.isSelf(owner) ? pinned(call.queue, call.here) : ask(owner, call);
+                context.isSelf(owner)
+                        ? pinned(call.queue(), call.here)
+                        : context.cluster().questions().ask(owner, call.question, call.request);
         return answer.handle(
                         (result, failure) -> {
                             if (failure == null) {
@@ -110,19 +120,19 @@ public final class OwnerRequests {
                                 return again(call, since, uncertain);
                             }
                             if (!call.repeatable) {
-                                throw location.refusal(call.queue, true);
+                                throw location.refusal(call.queue(), true);
                             }
                             return again(call, since, true);
                         })
                 .thenCompose(next -> next);
     }
 
-    private <R> CompletableFuture<R> again(Call<R> call, long since, boolean uncertain) {
+    private <A, R> CompletableFuture<R> again(Call<A, R> call, long since, boolean uncertain) {
         return context.later(
                 () -> {
-                    QueueLocation location = directory.locate(call.queue);
+                    QueueLocation location = directory.locate(call.queue());
                     if (location.isOverdue(context.now() - since, context.settings())) {
-                        throw location.refusal(call.queue, uncertain);
+                        throw location.refusal(call.queue(), uncertain);
                     }
                     return attempt(call, since, uncertain);
                 });
@@ -142,57 +152,5 @@ public final class OwnerRequests {
         } finally {
             queue.unpin();
         }
-    }
-
-    /* Only the owner knows how long a redrive takes; its loss ends the wait. */
-    private <R> CompletableFuture<Optional<R>> ask(Member owner, Call<R> call) {
-        byte[] request =
-                BinaryWriter.record(
-                        out ->
-                                ArgumentForm.put(
-                                        ArgumentForm.put(
-                                                out.text(call.operation).text(call.queue),
-                                                call.caller),
-                                        call.argument));
-        Duration limit =
-                call.argument instanceof RedriveSpec ? Duration.ofDays(1) : Duration.ofMinutes(1);
-        return context.cluster()
-                .ask(owner, Lane.MESSAGES, FrameType.QUEUE_OPERATION, request, limit)
-                .thenApply(
-                        reply -> {
-                            BinaryReader in = BinaryReader.record(reply);
-                            return switch (in.octet()) {
-                                case DONE -> Optional.of(ArgumentForm.read(in, call.result));
-                                case FAILED -> throw ErrorCodec.read(in);
-                                default -> Optional.empty();
-                            };
-                        });
-    }
-
-    private CompletableFuture<byte[]> answer(byte[] request) {
-        BinaryReader in = BinaryReader.record(request);
-        String operation = in.text();
-        String queue = in.text();
-        ClientContext caller =
-                new ClientContext(
-                        ArgumentForm.read(in, Caller.class),
-                        Codecs.plain(),
-                        context.gate(),
-                        context.workers());
-        return pinned(
-                        queue,
-                        () ->
-                                handler.run(caller, operation, queue, in)
-                                        .thenApply(
-                                                result ->
-                                                        BinaryWriter.record(
-                                                                out ->
-                                                                        ArgumentForm.put(
-                                                                                out.octet(DONE),
-                                                                                result))))
-                .thenApply(
-                        reply ->
-                                reply.orElseGet(
-                                        () -> BinaryWriter.record(out -> out.octet(NOT_OWNER))));
     }
 }

@@ -5,7 +5,6 @@ import io.mpreg.concurrent.CooperativeTask;
 import io.mpreg.engine.cluster.spi.ErrorCodec;
 import io.mpreg.engine.cluster.spi.Member;
 import io.mpreg.engine.queue.cluster.directory.OwnerContext;
-import io.mpreg.engine.queue.cluster.protocol.ArgumentForm;
 import io.mpreg.engine.queue.spi.client.ConsumerEnd;
 import io.mpreg.engine.queue.state.ConsumerState.Seat;
 import io.mpreg.engine.time.Timers;
@@ -73,15 +72,17 @@ final class RemoteAttachment implements OwnerAttachment, CooperativeTask {
     /** Asks the owner, and returns a future of its answer. */
     CompletableFuture<Boolean> attach(Seat seat) {
         link.attachments.put(number, this);
+        AttachRequest attach =
+                new AttachRequest(
+                        request.id(),
+                        request.spec().autoAck(false),
+                        request.client().context().caller(),
+                        seat);
         CompletableFuture<Boolean> answer =
                 link.ask(
                         ConsumerChannel.ATTACH,
                         number,
-                        out -> {
-                            ArgumentForm.put(out.text(request.id()), request.spec().autoAck(false));
-                            ArgumentForm.put(out, request.client().context().caller());
-                            out.text(seat.key()).number(seat.rank()).number(seat.heldMillis());
-                        });
+                        out -> out.sized(AttachRequest.FORM.toBytes(attach)));
         Timers.Timer timer =
                 context.workers()
                         .after(context.settings().ownerWait(), () -> answer.complete(false));

@@ -1,9 +1,11 @@
 package io.mpreg.engine.queue.cluster.consume;
 
 import io.mpreg.engine.cluster.Cluster;
+import io.mpreg.engine.cluster.spi.BodyCodec;
 import io.mpreg.engine.cluster.spi.FrameType;
 import io.mpreg.engine.cluster.spi.Lane;
 import io.mpreg.engine.cluster.spi.Member;
+import io.mpreg.engine.cluster.spi.MemberQuestion;
 import io.mpreg.engine.queue.cluster.directory.OwnerContext;
 import io.mpreg.engine.queue.cluster.directory.QueueDirectory;
 import io.mpreg.engine.queue.live.LiveQueue;
@@ -12,8 +14,7 @@ import io.mpreg.engine.queue.state.QueueState;
 import io.mpreg.engine.time.Deadlines;
 import io.mpreg.engine.time.Scheduler;
 import io.mpreg.engine.time.SerialLoop;
-import io.mpreg.wire.bin.BinaryReader;
-import io.mpreg.wire.bin.BinaryWriter;
+import io.mpreg.wire.form.FieldTypes;
 import io.mpreg.wire.text.LogText;
 import java.lang.System.Logger;
 import java.time.Duration;
@@ -47,6 +48,14 @@ final class RollCalls {
     private static final long REPEAT_MILLIS = 250;
 
     private static final int QUEUES_PER_QUESTION = 1024;
+
+    /** The keys of a member's consumers, for each of some queues. */
+    private static final MemberQuestion<List<String>, List<List<String>>> CONSUMERS =
+            MemberQuestion.of(
+                            FrameType.QUEUE_ROLL_CALL,
+                            BodyCodec.of(FieldTypes.TEXT.list()),
+                            BodyCodec.of(FieldTypes.TEXT.list().list()))
+                    .in(Lane.MESSAGES);
 
     private final OwnerContext context;
     private final Cluster cluster;
@@ -91,7 +100,7 @@ final class RollCalls {
         this.loop = context.workers().loop().step(this::step);
         this.recovered = new ConcurrentLinkedQueue<>(context.host().allOwn());
         met.add(cluster.self().node());
-        cluster.onRequest(FrameType.QUEUE_ROLL_CALL, this::answer);
+        cluster.questions().answerLater(CONSUMERS, this::answer);
         cluster.onFirstPeers(this::meet);
         cluster.onJoined(member -> meet());
         context.shared().watchTakeOvers(this::begin);
@@ -194,42 +203,23 @@ final class RollCalls {
     }
 
     private void ask(Member member, List<Call> calls) {
-        byte[] question =
-                BinaryWriter.record(
-                        out -> {
-                            out.number(calls.size());
-                            calls.forEach(call -> out.text(call.queue.name()));
-                        });
+        List<String> queues = calls.stream().map(call -> call.queue.name()).toList();
         Duration limit = context.settings().ownerWait();
         // A failure needs no handling, because the question is repeated.
         var unused =
-                cluster.ask(member, Lane.MESSAGES, FrameType.QUEUE_ROLL_CALL, question, limit)
+                cluster.questions()
+                        .ask(member, CONSUMERS.within(limit), queues)
                         .thenAccept(
                                 answer -> {
-                                    BinaryReader in = BinaryReader.record(answer);
-                                    calls.forEach(call -> call.named.put(member, texts(in)));
+                                    for (int i = 0; i < calls.size(); i++) {
+                                        calls.get(i).named.put(member, answer.get(i));
+                                    }
                                     loop.wake();
                                 });
     }
 
-    private CompletableFuture<byte[]> answer(Member owner, byte[] question) {
-        List<String> queues = texts(BinaryReader.record(question));
+    private CompletableFuture<List<List<String>>> answer(Member owner, List<String> queues) {
         return CompletableFuture.completedFuture(
-                BinaryWriter.record(
-                        out -> {
-                            for (String queue : queues) {
-                                List<String> keys = seats.apply(queue, owner);
-                                out.number(keys.size());
-                                keys.forEach(out::text);
-                            }
-                        }));
-    }
-
-    private static List<String> texts(BinaryReader in) {
-        List<String> all = new ArrayList<>();
-        for (long i = in.number(); i > 0; i--) {
-            all.add(in.text());
-        }
-        return all;
+                queues.stream().map(queue -> seats.apply(queue, owner)).toList());
     }
 }

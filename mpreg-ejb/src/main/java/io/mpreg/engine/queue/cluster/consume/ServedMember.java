@@ -1,21 +1,17 @@
 package io.mpreg.engine.queue.cluster.consume;
 
-import io.mpreg.api.codec.Codecs;
 import io.mpreg.api.queue.ConsumerSpec;
 import io.mpreg.api.queue.Refusal;
 import io.mpreg.engine.cluster.spi.ErrorCodec;
 import io.mpreg.engine.cluster.spi.FrameType;
 import io.mpreg.engine.cluster.spi.Member;
 import io.mpreg.engine.gate.Action;
-import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.queue.cluster.directory.OwnerContext;
 import io.mpreg.engine.queue.cluster.directory.QueueDirectory;
-import io.mpreg.engine.queue.cluster.protocol.ArgumentForm;
 import io.mpreg.engine.queue.live.LiveQueue;
 import io.mpreg.engine.queue.live.LocalDelivery;
 import io.mpreg.engine.queue.spi.client.ConsumerEnd;
-import io.mpreg.engine.queue.state.ConsumerState.Seat;
 import io.mpreg.engine.time.SerialLoop;
 import io.mpreg.wire.bin.BinaryReader;
 import java.time.Duration;
@@ -104,15 +100,9 @@ final class ServedMember {
     }
 
     private CompletionStage<Boolean> attach(long attachment, BinaryReader in) {
-        String id = in.text();
-        ConsumerSpec spec = ArgumentForm.read(in, ConsumerSpec.class);
-        ClientContext client =
-                new ClientContext(
-                        ArgumentForm.read(in, Caller.class),
-                        Codecs.plain(),
-                        context.gate(),
-                        context.workers());
-        Seat seat = new Seat(in.text(), in.number(), in.number());
+        AttachRequest request = AttachRequest.FORM.fromBytes(in.sized());
+        ConsumerSpec spec = request.spec();
+        ClientContext client = context.client(request.caller());
         client.permissions().authorizeRead(Action.CONSUME, spec.queue());
         LiveQueue queue = directory.pin(spec.queue());
         if (queue == null) {
@@ -121,7 +111,7 @@ final class ServedMember {
         return queue.unpinAfter(
                 () -> {
                     ServedConsumer served = new ServedConsumer(channel, attachment, dropped);
-                    served.attach(queue, spec, id, client, seat);
+                    served.attach(queue, spec, request.id(), client, request.seat());
                     consumers.put(attachment, served);
                     return YES;
                 });

@@ -2,11 +2,13 @@ package io.mpreg.engine.queue.cluster.directory;
 
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
+import io.mpreg.api.codec.Codecs;
 import io.mpreg.engine.cluster.Cluster;
 import io.mpreg.engine.cluster.spi.Member;
+import io.mpreg.engine.gate.Caller;
+import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.gate.Gate;
 import io.mpreg.engine.memory.MemoryAccount;
-import io.mpreg.engine.queue.cluster.protocol.OwnerFrames;
 import io.mpreg.engine.queue.definition.QueueDefinitions;
 import io.mpreg.engine.queue.definition.QueueHome;
 import io.mpreg.engine.queue.live.QueueContext;
@@ -54,6 +56,11 @@ public record OwnerContext(
         return cluster.self().equals(member);
     }
 
+    /** Returns the context of a caller on another node. */
+    public ClientContext client(Caller caller) {
+        return new ClientContext(caller, Codecs.plain(), gate, workers());
+    }
+
     /** Runs a task on a worker. */
     public void execute(Runnable task) {
         workers().execute(task);
@@ -90,16 +97,7 @@ public record OwnerContext(
      * stack trace.
      */
     public <T> T await(CompletableFuture<T> future) {
-        cluster.await(future.handle((value, failure) -> true));
-        MpregException failure = future.isDone() ? OwnerFrames.failureOf(future) : stopping();
-        if (failure != null) {
-            throw MpregException.of(
-                    failure.code(),
-                    String.valueOf(failure.getMessage()),
-                    failure.details(),
-                    failure);
-        }
-        return future.join();
+        return cluster.questions().await(future);
     }
 
     public static MpregException stopping() {

@@ -3,8 +3,10 @@ package io.mpreg.engine.queue.cluster.move;
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.Ulid;
+import io.mpreg.engine.cluster.spi.BodyCodec;
 import io.mpreg.engine.cluster.spi.FrameType;
 import io.mpreg.engine.cluster.spi.Member;
+import io.mpreg.engine.cluster.spi.MemberQuestion;
 import io.mpreg.engine.queue.cluster.directory.OwnerContext;
 import io.mpreg.engine.queue.cluster.directory.QueueDirectory;
 import io.mpreg.engine.queue.cluster.directory.QueueKeeper;
@@ -12,6 +14,8 @@ import io.mpreg.engine.queue.definition.KnownQueue;
 import io.mpreg.engine.queue.definition.QueueHome;
 import io.mpreg.engine.queue.live.LiveQueue;
 import io.mpreg.engine.queue.spi.StoredQueue;
+import io.mpreg.wire.form.Nothing;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -28,6 +32,11 @@ import org.jspecify.annotations.Nullable;
  * <p><b>Threads.</b> Thread-safe.
  */
 final class QueueArrivals {
+    /** The request to store a {@link TransferBatch}. */
+    static final MemberQuestion<byte[], Nothing> TRANSFER =
+            MemberQuestion.of(FrameType.QUEUE_TRANSFER, BodyCodec.BYTES, BodyCodec.NOTHING)
+                    .within(Duration.ofSeconds(20));
+
     private static final long SILENCE_MILLIS = 30_000;
     private final OwnerContext context;
     private final QueueDirectory directory;
@@ -45,11 +54,11 @@ final class QueueArrivals {
         this.keeper = keeper;
         this.context = context;
         this.directory = directory;
-        context.cluster().onRequest(FrameType.QUEUE_TRANSFER, this::receive);
+        context.cluster().questions().answerLater(TRANSFER, this::receive);
         context.cluster().onLost(member -> context.workers().execute(this::tidy));
     }
 
-    CompletableFuture<byte[]> receive(Member from, byte[] request) {
+    private CompletableFuture<Nothing> receive(Member from, byte[] request) {
         long millis = context.shared().millis();
         // A node that has just started may not know the queue yet.
         return context.cluster()
@@ -58,7 +67,7 @@ final class QueueArrivals {
                 .thenApply(current -> request)
                 .thenComposeAsync(
                         bytes -> store(from, TransferBatch.of(bytes, millis)), context.workers())
-                .thenApply(done -> new byte[0]);
+                .thenApply(done -> Nothing.VALUE);
     }
 
     /** Serves the queues whose hand-over has broken off. */

@@ -12,6 +12,7 @@ import io.mpreg.engine.queue.spi.QueueStore;
 import io.mpreg.engine.queue.spi.StoredMessage;
 import io.mpreg.engine.queue.state.QueueContents;
 import io.mpreg.engine.queue.state.QueueState;
+import io.mpreg.wire.form.Nothing;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -44,7 +45,7 @@ final class QueueDeparture {
     /** The time before which messages are deleted instead of moved. */
     private final long since;
 
-    private final Function<byte[], CompletableFuture<byte[]>> carrier;
+    private final Function<byte[], CompletableFuture<Nothing>> carrier;
     private final CompletableFuture<Integer> outcome = new CompletableFuture<>();
     private QueueContents contents = new QueueContents(List.of(), List.of());
     private int messagesMoved;
@@ -60,7 +61,7 @@ final class QueueDeparture {
             OwnerContext context,
             HeldQueue source,
             Optional<QueueKeeper.Merge> merge,
-            Function<byte[], CompletableFuture<byte[]>> carrier) {
+            Function<byte[], CompletableFuture<Nothing>> carrier) {
         this.context = context;
         this.source = source;
         this.queue = source.queue();

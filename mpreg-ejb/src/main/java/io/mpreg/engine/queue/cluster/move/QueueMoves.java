@@ -3,8 +3,6 @@ package io.mpreg.engine.queue.cluster.move;
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.engine.cluster.spi.ErrorCodec;
-import io.mpreg.engine.cluster.spi.FrameType;
-import io.mpreg.engine.cluster.spi.Lane;
 import io.mpreg.engine.cluster.spi.Member;
 import io.mpreg.engine.queue.cluster.directory.HeldQueue;
 import io.mpreg.engine.queue.cluster.directory.OwnerContext;
@@ -14,6 +12,7 @@ import io.mpreg.engine.queue.cluster.protocol.OwnerFrames;
 import io.mpreg.engine.queue.live.LiveQueue;
 import io.mpreg.engine.time.SerialLoop;
 import io.mpreg.engine.topic.TopicName;
+import io.mpreg.wire.form.Nothing;
 import io.mpreg.wire.text.LogText;
 import java.lang.System.Logger;
 import java.time.Duration;
@@ -41,7 +40,6 @@ public final class QueueMoves {
     /** The number of queues that move at a time. */
     private static final int PARALLEL = 8;
 
-    private static final Duration ANSWER = Duration.ofSeconds(20);
     private static final Duration ROLL_CALL = Duration.ofMillis(500);
     private static final Duration ELECTION = Duration.ofSeconds(5);
     private static final Duration AFTER_FAILURE = Duration.ofSeconds(5);
@@ -212,17 +210,15 @@ public final class QueueMoves {
     }
 
     /* The leader of a replicated queue of that name may be this node. */
-    private CompletableFuture<byte[]> carry(Member to, byte[] batch, long since) {
-        if (context.isSelf(to)) {
-            return arrivals.receive(to, batch);
-        }
-        CompletableFuture<byte[]> answer =
-                context.cluster().ask(to, Lane.BULK, FrameType.QUEUE_TRANSFER, batch, ANSWER);
+    private CompletableFuture<Nothing> carry(Member to, byte[] batch, long since) {
+
+        CompletableFuture<Nothing> answer =
+                context.cluster().questions().ask(to, QueueArrivals.TRANSFER, batch);
         MpregException unsent = OwnerFrames.failureOf(answer);
         boolean full =
                 unsent != null
                         && unsent.code() == ErrorCode.LIMIT_REACHED
-                        && context.now() - since < ANSWER.toMillis();
+                        && context.now() - since < QueueArrivals.TRANSFER.timeout().toMillis();
         return full ? context.later(() -> carry(to, batch, since)) : answer;
     }
 }
