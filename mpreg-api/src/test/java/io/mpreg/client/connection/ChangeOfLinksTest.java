@@ -120,4 +120,35 @@ class ChangeOfLinksTest implements Connector, Link {
         assertThat(open).isCompleted();
         assertThat(sent.keySet()).containsExactly("hello", "second", "third", "fourth");
     }
+
+    @Test
+    void aLinkThatDrainsBeforeItIsReadyTakesNoRequest() {
+        connection.start(PushHandler.NONE);
+        ask("first");
+        connection.drainLink();
+        answer("hello");
+        ask("third");
+        assertThat(sent.keySet()).containsExactly("hello");
+
+        threads.pass(Duration.ofSeconds(1));
+        answer("hello");
+        assertThat(sent.keySet()).containsExactly("hello", "first", "third");
+    }
+
+    @Test
+    void aLinkIsReplacedOnceAndNotAfterTheClose() {
+        connection.start(PushHandler.NONE);
+        answer("hello");
+        links.get(0).closed("reset");
+        assertThat(connection.state()).isEqualTo(ConnectionState.CONNECTING);
+        threads.pass(Duration.ofSeconds(1));
+        answer("hello");
+        links.get(0).closed("reset again");
+        assertThat(connection.state()).isEqualTo(ConnectionState.CONNECTED);
+
+        connection.close();
+        threads.pass(Duration.ofMinutes(1));
+        assertThat(connection.state()).isEqualTo(ConnectionState.CLOSED);
+        assertThat(links).hasSize(2);
+    }
 }
