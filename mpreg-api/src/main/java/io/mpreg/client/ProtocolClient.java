@@ -39,6 +39,7 @@ import io.mpreg.client.transaction.RemoteTransactions;
 import io.mpreg.wire.Fields;
 import io.mpreg.wire.bin.InvokeForm;
 import io.mpreg.wire.bin.QueueForm;
+import io.mpreg.wire.form.ErrorForms;
 import io.mpreg.wire.text.LogText;
 import java.util.List;
 import java.util.Optional;
@@ -116,7 +117,7 @@ final class ProtocolClient implements RemoteMpregClient {
                     LOG.log(
                             System.Logger.Level.WARNING,
                             "the node refuses a frame: {0}",
-                            LogText.of(ClientFailures.of(frame)).toString());
+                            LogText.of(ErrorForms.ERROR.read(frame)).toString());
             default -> LOG.log(System.Logger.Level.DEBUG, "ignoring a push of op {0}", op);
         }
     }

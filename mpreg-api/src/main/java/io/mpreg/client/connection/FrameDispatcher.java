@@ -14,6 +14,7 @@ import io.mpreg.wire.bin.PartForm;
 import io.mpreg.wire.bin.PublishForm;
 import io.mpreg.wire.bin.QueueForm;
 import io.mpreg.wire.bin.StringCache;
+import io.mpreg.wire.form.ErrorForms;
 import io.mpreg.wire.json.BatchSplitter;
 import io.mpreg.wire.json.Json;
 import io.mpreg.wire.json.JsonException;
@@ -314,7 +315,7 @@ final class FrameDispatcher {
                 if (entry != null) {
                     collect(entry.answered(frame));
                 } else if (UnconfirmedRequests.owns(id) && frame.text("op").equals("error")) {
-                    unconfirmed.refused(ClientFailures.of(frame));
+                    unconfirmed.refused(ErrorForms.ERROR.read(frame));
                 }
             } else if (isOpen.getAsBoolean()) {
                 pushes.push(frame.text("op"), frame);

@@ -5,11 +5,11 @@ import io.mpreg.api.MpregException;
 import io.mpreg.api.MpregLimitException;
 import io.mpreg.client.ClientThreads;
 import io.mpreg.client.link.Link;
-import io.mpreg.client.request.ClientFailures;
 import io.mpreg.client.request.LinkTerms;
 import io.mpreg.client.request.Request;
 import io.mpreg.wire.Fields;
 import io.mpreg.wire.Millis;
+import io.mpreg.wire.form.ErrorForms;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
@@ -280,7 +280,7 @@ final class PendingRequests {
             if (!frame.text("op").equals("error")) {
                 return arrived(frame);
             }
-            MpregException failure = ClientFailures.of(frame);
+            MpregException failure = ErrorForms.ERROR.read(frame);
             request.refused(failure);
             return arrived(failure);
         }

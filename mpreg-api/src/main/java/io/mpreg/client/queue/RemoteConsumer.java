@@ -16,6 +16,7 @@ import io.mpreg.client.request.ClientFailures;
 import io.mpreg.client.request.Request;
 import io.mpreg.concurrent.SerialExecutor;
 import io.mpreg.wire.bin.QueueForm;
+import io.mpreg.wire.queue.ConsumerForms;
 import io.mpreg.wire.text.LogText;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -68,14 +69,10 @@ final class RemoteConsumer<T> implements Consumer, Restorable {
     }
 
     Request request() {
-        Request request =
-                Request.op("queue.consume")
-                        .with("consumer", id)
-                        .with("queue", spec.queue())
-                        .with("group", spec.group())
-                        .with("autoAck", false)
-                        .flag("exclusive", spec.exclusive());
-        return spec.prefetch() > 0 ? request.with("prefetch", spec.prefetch()) : request;
+        // The client acknowledges for its listener, so that a crash loses no message.
+        return Request.of(
+                ConsumerForms.CONSUME,
+                spec.id(id).autoAck(false).prefetch(Math.max(0, spec.prefetch())));
     }
 
     @Override
@@ -290,7 +287,7 @@ final class RemoteConsumer<T> implements Consumer, Restorable {
     public void close() {
         if (quit()) {
             ended.accept(id, this);
-            Deregistration.send(connection, Request.op("queue.cancel").with("consumer", id));
+            Deregistration.send(connection, Request.of(ConsumerForms.CANCEL, id));
             finished.complete(null);
         }
     }

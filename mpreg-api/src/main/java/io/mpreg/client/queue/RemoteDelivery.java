@@ -1,7 +1,5 @@
 package io.mpreg.client.queue;
 
-import static java.util.function.Function.identity;
-
 import io.mpreg.api.Headers;
 import io.mpreg.api.Payload;
 import io.mpreg.api.Ulid;
@@ -11,8 +9,8 @@ import io.mpreg.client.connection.Connection;
 import io.mpreg.client.request.BinaryReplies;
 import io.mpreg.client.request.Request;
 import io.mpreg.wire.Fields;
-import io.mpreg.wire.Millis;
 import io.mpreg.wire.bin.QueueForm;
+import io.mpreg.wire.queue.ConsumerForms;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -115,13 +113,9 @@ final class RemoteDelivery<T> implements Delivery<T> {
 
     @Override
     public CompletionStage<Boolean> nack(Refusal refusal) {
-        Request request =
-                Request.op("queue.nack")
-                        .with("delivery", id())
-                        .with("action", refusal.action().name())
-                        .millis("delayMs", refusal.delay())
-                        .unlessEmpty("reason", refusal.reason());
-        return settle(request, reply -> !reply.has("settled") || reply.flag("settled"));
+        return settle(
+                Request.of(ConsumerForms.NACK, new ConsumerForms.Nack(id(), refusal)),
+                ConsumerForms.NACK.reply()::read);
     }
 
     private CompletionStage<Boolean> settle(Request request, Function<Fields, Boolean> outcome) {
@@ -151,14 +145,8 @@ final class RemoteDelivery<T> implements Delivery<T> {
         if (isStale() || settled.get()) {
             return CompletableFuture.completedFuture(false);
         }
-        return connection
-                .ask(
-                        Request.op("queue.extend")
-                                .with("delivery", id())
-                                .with("ms", Millis.of(time))
-                                .flag("atLeast", atLeast)
-                                .onLink(epoch),
-                        identity())
-                .thenApply(reply -> true);
+        var extension = new ConsumerForms.Extension(id(), time, atLeast);
+        return connection.ask(
+                Request.of(ConsumerForms.EXTEND, extension).onLink(epoch), reply -> true);
     }
 }

@@ -1,8 +1,7 @@
 package io.mpreg.client.queue;
 
-import static java.util.function.Function.identity;
-
 import io.mpreg.api.ErrorCode;
+import io.mpreg.api.Guarantee;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.MpregRequestException;
 import io.mpreg.api.Payload;
@@ -34,13 +33,18 @@ import io.mpreg.client.request.Request;
 import io.mpreg.wire.Fields;
 import io.mpreg.wire.Payloads;
 import io.mpreg.wire.bin.QueueForm;
+import io.mpreg.wire.form.ErrorForms;
 import io.mpreg.wire.form.Nothing;
+import io.mpreg.wire.form.Operation;
+import io.mpreg.wire.queue.ConsumerForms;
+import io.mpreg.wire.queue.MessageForms;
+import io.mpreg.wire.queue.MessageForms.Listing;
+import io.mpreg.wire.queue.MessageForms.Page;
 import io.mpreg.wire.queue.QueueForms;
 import java.lang.reflect.Type;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -67,14 +71,6 @@ public final class RemoteQueues implements QueueClient {
         this.ids = ids;
     }
 
-    private Fields ask(Request request) {
-        return ClientFailures.await(connection.request(request));
-    }
-
-    private static Request on(String op, String queue) {
-        return Request.op(op).with("queue", queue);
-    }
-
     @Override
     public QueueSettings configure(QueueSpec spec) {
         return connection.call(QueueForms.CONFIGURE, spec);
@@ -82,23 +78,23 @@ public final class RemoteQueues implements QueueClient {
 
     @Override
     public boolean create(QueueSpec spec) {
-        Fields reply = ask(Request.op("queue.create").all(QueueForms.SPEC.json(spec)));
-        if (spec.replicas().orElse(1) != 1 && !reply.has("replicas")) {
+        QueueForms.Creation reply = connection.call(QueueForms.CREATE, spec);
+        if (spec.replicas().orElse(1) != 1 && reply.replicas().isEmpty()) {
             throw MpregRequestException.field(
                     "replicas",
                     "the node is too old for it, so queue '"
                             + spec.name()
                             + "' exists without replicas; delete the queue and upgrade the node");
         }
-        Map<?, ?> differs = reply.object("differs").fields();
-        if (!differs.isEmpty()) {
+
+        if (!reply.differs().isEmpty()) {
             LOG.log(
                     System.Logger.Level.WARNING,
                     "queue ''{0}'' exists, with other settings than asked for: {1}; QueueClient.configure changes them",
                     spec.name(),
-                    differs);
+                    reply.differs());
         }
-        return reply.flag("created");
+        return reply.created();
     }
 
     @Override
@@ -140,15 +136,8 @@ public final class RemoteQueues implements QueueClient {
 
     @Override
     public void bind(QueueBinding binding) {
-        Fields reply =
-                ask(
-                        on("queue.bind", binding.queue())
-                                .with("patterns", binding.patterns())
-                                .with("priority", binding.priority())
-                                .with("weight", binding.weight())
-                                .with("enabled", binding.enabled())
-                                .with("guarantee", binding.guarantee()));
-        if (binding.guarantee().isPresent() && !reply.has("guarantee")) {
+        Optional<Guarantee> confirmed = connection.call(QueueForms.BIND, binding);
+        if (binding.guarantee().isPresent() && confirmed.isEmpty()) {
             throw MpregRequestException.field(
                     "guarantee",
                     "the node is too old for it, so queue '"
@@ -159,7 +148,7 @@ public final class RemoteQueues implements QueueClient {
 
     @Override
     public int unbind(String queue, List<String> patterns) {
-        return ask(on("queue.unbind", queue).unlessEmpty("patterns", patterns)).integer("removed");
+        return connection.call(QueueForms.UNBIND, new QueueForms.Unbinding(queue, patterns));
     }
 
     @Override
@@ -168,7 +157,8 @@ public final class RemoteQueues implements QueueClient {
         if (refusal != null) {
             throw ClientFailures.withCallSite(refusal.refusal());
         }
-        SendReceipt receipt = sent(ask(sending(queue, message)));
+        SendReceipt receipt =
+                sent(ClientFailures.await(connection.request(sending(queue, message))));
         advice.accepted(queue);
         return receipt;
     }
@@ -220,20 +210,18 @@ public final class RemoteQueues implements QueueClient {
 
     @Override
     public RoutedReceipt sendVia(String topic, @Nullable Object payload) {
-        return routed(ask(via(topic, QueueMessage.of(payload))), SendStrategy.FANOUT_ALL);
+        return routed(via(topic, QueueMessage.of(payload)));
     }
 
     @Override
     public RoutedReceipt sendVia(String topic, QueueMessage message, SendStrategy strategy) {
-        return routed(ask(via(topic, message, strategy)), strategy);
+        return routed(via(topic, message, strategy));
     }
 
     @Override
     public CompletionStage<RoutedReceipt> sendViaAsync(
             String topic, QueueMessage message, SendStrategy strategy) {
-        return connection
-                .ask(via(topic, message, strategy), identity())
-                .thenApply(reply -> routed(reply, strategy));
+        return connection.ask(via(topic, message, strategy), MessageForms.ROUTED::read);
     }
 
     private Request via(String topic, QueueMessage message, SendStrategy strategy) {
@@ -245,15 +233,8 @@ public final class RemoteQueues implements QueueClient {
                 .with("topic", topic);
     }
 
-    private static RoutedReceipt routed(Fields reply, SendStrategy strategy) {
-        return new RoutedReceipt(
-                reply.ulid("messageId"),
-                reply.text("correlationId", ""),
-                reply.texts("queues"),
-                reply.texts("matchedPatterns"),
-                reply.choice("strategy", SendStrategy.class, strategy),
-                false,
-                Duration.ofNanos(reply.whole("routingNs")));
+    private RoutedReceipt routed(Request request) {
+        return MessageForms.ROUTED.read(ClientFailures.await(connection.request(request)));
     }
 
     private Request message(Request request, QueueMessage message) {
@@ -320,11 +301,11 @@ public final class RemoteQueues implements QueueClient {
             consumer.delivery(push);
         } else {
             // The consumer was closed while the delivery was in flight.
-            connection.request(
-                    Request.op("queue.nack")
-                            .with("delivery", push.delivery())
-                            .with("action", Refusal.Action.RELEASE.name())
-                            .onLink(connection.epoch()));
+            var release =
+                    new ConsumerForms.Nack(
+                            push.delivery(),
+                            new Refusal(Refusal.Action.RELEASE, Duration.ZERO, ""));
+            connection.request(Request.of(ConsumerForms.NACK, release).onLink(connection.epoch()));
         }
     }
 
@@ -332,7 +313,7 @@ public final class RemoteQueues implements QueueClient {
     public void ended(Fields push) {
         RemoteConsumer<?> consumer = live.get(push.text("consumer"));
         if (consumer != null) {
-            consumer.endedBy(ClientFailures.of(push));
+            consumer.endedBy(ErrorForms.ERROR.read(push));
         }
     }
 
@@ -343,75 +324,54 @@ public final class RemoteQueues implements QueueClient {
 
     @Override
     public List<WaitingMessage> browse(String queue, int limit) {
-        return pages("queue.browse", queue, limit).stream().map(QueueFrames::waiting).toList();
+        return pages(MessageForms.BROWSE, queue, limit);
     }
 
     @Override
     public List<DeadLetter> deadLetters(String queue, int limit) {
-        return pages("queue.dlq.list", queue, limit).stream()
-                .map(letter -> QueueFrames.dead(queue, letter))
-                .toList();
+        return pages(MessageForms.LIST_DEAD, queue, limit);
     }
 
     /*
      * Fetches page by page, because a reply must fit into one frame.
      */
-    private List<Fields> pages(String op, String queue, int limit) {
-        List<Fields> messages = new ArrayList<>();
+    private <M> List<M> pages(Operation<Listing, Page<M>> operation, String queue, int limit) {
+        List<M> messages = new ArrayList<>();
         Optional<String> cursor = Optional.empty();
         do {
-            Fields page =
-                    ask(
-                            on(op, queue)
-                                    .with("limit", limit - messages.size())
-                                    .with("cursor", cursor));
-            messages.addAll(page.objects("messages"));
-            cursor = page.optionalText("cursor");
+            Page<M> page =
+                    connection.call(
+                            operation,
+                            new Listing(queue, Optional.empty(), limit - messages.size(), cursor));
+            messages.addAll(page.messages());
+            cursor = page.cursor();
         } while (cursor.isPresent() && messages.size() < limit);
-        return messages;
+        return List.copyOf(messages);
     }
 
     @Override
     public Optional<DeadLetter> deadLetter(String queue, Ulid messageId) {
-        return ask(
-                        on("queue.dlq.list", queue)
-                                .with("messageIds", List.of(messageId.toString()))
-                                .with("limit", 1))
-                .objects("messages")
-                .stream()
-                .map(letter -> QueueFrames.dead(queue, letter))
-                .findFirst();
+        Listing one = new Listing(queue, Optional.of(List.of(messageId)), 1, Optional.empty());
+        return connection.call(MessageForms.LIST_DEAD, one).messages().stream().findFirst();
     }
 
     @Override
     public int redrive(String queue, RedriveSpec spec) {
-        return ClientFailures.await(connection.request(redriving(queue, spec), timeout(spec)))
-                .integer("redriven");
+        return MessageForms.REDRIVE
+                .reply()
+                .read(
+                        ClientFailures.await(
+                                connection.request(redriving(queue, spec), timeout(spec))));
     }
 
     @Override
     public CompletionStage<Integer> redriveAsync(String queue, RedriveSpec spec) {
-        return connection
-                .ask(redriving(queue, spec), timeout(spec), identity())
-                .thenApply(reply -> reply.integer("redriven"));
+        return connection.ask(
+                redriving(queue, spec), timeout(spec), MessageForms.REDRIVE.reply()::read);
     }
 
     private static Request redriving(String queue, RedriveSpec spec) {
-        Request request =
-                on("queue.dlq.redrive", queue)
-                        .unlessEmpty(
-                                "messageIds",
-                                spec.messageIds().stream().map(Ulid::toString).toList())
-                        .with("to", spec.to());
-        Map<String, Object> filter = new HashMap<>();
-        spec.reason().ifPresent(reason -> filter.put("reason", reason));
-        spec.topic().ifPresent(pattern -> filter.put("topic", pattern));
-        if (!spec.headers().isEmpty()) {
-            filter.put("headers", spec.headers());
-        }
-        request.unlessEmpty("filter", filter);
-        spec.ratePerSecond().ifPresent(rate -> request.with("ratePerSecond", rate));
-        return request;
+        return Request.of(MessageForms.REDRIVE, new MessageForms.Redrive(queue, spec));
     }
 
     /* Only the node knows how long a redrive takes at a limited rate. */

@@ -2,12 +2,9 @@ package io.mpreg.client.request;
 
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
-import io.mpreg.api.MpregLimitException;
 import io.mpreg.api.MpregRequestException;
 import io.mpreg.concurrent.Futures;
-import io.mpreg.wire.Fields;
 import java.net.URI;
-import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
@@ -16,28 +13,6 @@ import java.util.concurrent.ExecutionException;
 public final class ClientFailures {
 
     private ClientFailures() {}
-
-    /** Decodes an {@code error} frame. */
-    public static MpregException of(Fields error) {
-        String id = error.text("code", "");
-        Map<String, Object> details = new HashMap<>();
-        error.object("details")
-                .fields()
-                .forEach(
-                        (name, value) -> {
-                            if (value != null) {
-                                details.put((String) name, value);
-                            }
-                        });
-        String message = error.text("message", "the node gives no reason");
-        ErrorCode code = ErrorCode.of(id).orElse(ErrorCode.INTERNAL);
-        if (code == ErrorCode.LIMIT_REACHED && details.containsKey("retryAfterMs")) {
-            return MpregLimitException.refusal(message, details);
-        }
-        return code.id().equals(id)
-                ? MpregException.of(code, message, details)
-                : MpregException.of(code, id + ": " + message, details);
-    }
 
     /** Returns the failure for missing or wrong credentials. */
     public static MpregException notAuthenticated(URI url, boolean hasCredentials, String cause) {

@@ -17,6 +17,7 @@ import io.mpreg.client.request.BinaryReplies;
 import io.mpreg.client.request.ClientFailures;
 import io.mpreg.client.request.Request;
 import io.mpreg.wire.Fields;
+import io.mpreg.wire.form.ErrorForms;
 import java.lang.reflect.Type;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -145,7 +146,7 @@ public final class RemoteTopics implements TopicClient {
             of = of.former();
         }
         if (of != null) {
-            of.endedBy(ClientFailures.of(push));
+            of.endedBy(ErrorForms.ERROR.read(push));
         }
     }
 

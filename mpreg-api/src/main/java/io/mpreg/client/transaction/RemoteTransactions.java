@@ -7,19 +7,17 @@ import io.mpreg.api.transaction.DeferredOperation;
 import io.mpreg.api.transaction.TransactionClient;
 import io.mpreg.api.transaction.UndecidedTransaction;
 import io.mpreg.client.connection.Connection;
-import io.mpreg.client.request.ClientFailures;
-import io.mpreg.client.request.Request;
-import io.mpreg.wire.Fields;
-import io.mpreg.wire.json.Json;
-import io.mpreg.wire.json.RawJson;
-import io.mpreg.wire.transaction.DeferredForm;
+import io.mpreg.wire.transaction.TransactionForms;
+import io.mpreg.wire.transaction.TransactionForms.Contents;
+import io.mpreg.wire.transaction.TransactionForms.Lookup;
+import io.mpreg.wire.transaction.TransactionForms.Preparation;
 import io.mpreg.wire.transaction.TransientRefusals;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /** Transactions over a connection. A long list of operations takes several requests. */
@@ -33,17 +31,9 @@ public final class RemoteTransactions implements TransactionClient {
         this.connection = connection;
     }
 
-    private Fields ask(Request request) {
-        return ClientFailures.awaitNewOperation(request.op(), connection.request(request));
-    }
-
-    private static Request on(String op, Ulid transaction) {
-        return Request.op(op).with("transaction", transaction.toString());
-    }
-
     @Override
     public void check(DeferredOperation operation) {
-        ask(Request.op("transaction.check").with("operations", List.of(encoded(operation))));
+        connection.call(TransactionForms.CHECK, List.of(operation));
     }
 
     @Override
@@ -51,18 +41,19 @@ public final class RemoteTransactions implements TransactionClient {
         inRequests(
                 operations,
                 any -> false,
-                (part, forms) ->
-                        ask(on("transaction.prepare", transaction).with("operations", forms)));
+                part ->
+                        connection.call(
+                                TransactionForms.PREPARE, new Preparation(transaction, part)));
     }
 
     @Override
     public boolean commit(Ulid transaction) {
-        return ask(on("transaction.commit", transaction)).flag("found");
+        return connection.call(TransactionForms.COMMIT, transaction);
     }
 
     @Override
     public boolean rollback(Ulid transaction) {
-        return ask(on("transaction.rollback", transaction)).flag("found");
+        return connection.call(TransactionForms.ROLLBACK, transaction);
     }
 
     @Override
@@ -80,8 +71,8 @@ public final class RemoteTransactions implements TransactionClient {
         inRequests(
                 operations,
                 waits,
-                (part, forms) -> {
-                    deliver(part, forms, refused);
+                part -> {
+                    deliver(part, refused);
                     for (DeferredOperation one : part) {
                         MpregException refusal = refused.get(one.id());
                         if (refusal != null && TransientRefusals.includes(refusal)) {
@@ -92,14 +83,11 @@ public final class RemoteTransactions implements TransactionClient {
         return refused;
     }
 
-    private void deliver(
-            List<DeferredOperation> part, List<RawJson> forms, Map<Ulid, MpregException> refused) {
+    private void deliver(List<DeferredOperation> part, Map<Ulid, MpregException> refused) {
         try {
-            for (Fields one :
-                    ask(Request.op("transaction.deliver").with("operations", forms))
-                            .objects("refused")) {
-                refused.put(one.ulid("operation"), ClientFailures.of(one));
-            }
+            connection
+                    .call(TransactionForms.DELIVER, part)
+                    .forEach(one -> refused.put(one.operation(), one.error()));
         } catch (MpregRequestException e) {
             if ("op".equals(e.details().get("field"))) {
                 throw e;
@@ -109,9 +97,7 @@ public final class RemoteTransactions implements TransactionClient {
                 refused.put(part.get(0).id(), e);
                 return;
             }
-            for (int i = 0; i < part.size(); i++) {
-                deliver(part.subList(i, i + 1), forms.subList(i, i + 1), refused);
-            }
+            part.forEach(one -> deliver(List.of(one), refused));
         }
     }
 
@@ -119,64 +105,45 @@ public final class RemoteTransactions implements TransactionClient {
         return operation.kind() + " " + operation.target();
     }
 
-    private static RawJson encoded(DeferredOperation operation) {
-        return new RawJson(Json.write(DeferredForm.toFrame(operation)));
-    }
-
     private static void inRequests(
             List<? extends DeferredOperation> operations,
             Predicate<DeferredOperation> skipped,
-            BiConsumer<List<DeferredOperation>, List<RawJson>> request) {
+            Consumer<List<DeferredOperation>> request) {
         List<DeferredOperation> part = new ArrayList<>();
-        List<RawJson> forms = new ArrayList<>();
+
         long bytes = 0;
         for (DeferredOperation operation : operations) {
-            RawJson form = encoded(operation);
-            if (!part.isEmpty() && bytes + form.utf8().length > REQUEST_BYTES) {
-                request.accept(part, forms);
+            int size = TransactionForms.DEFERRED.toBytes(operation).length;
+            if (!part.isEmpty() && bytes + size > REQUEST_BYTES) {
+                request.accept(part);
                 part = new ArrayList<>();
-                forms = new ArrayList<>();
+
                 bytes = 0;
             }
             if (!skipped.test(operation)) {
                 part.add(operation);
-                forms.add(form);
-                bytes += form.utf8().length;
+
+                bytes += size;
             }
         }
         if (!part.isEmpty()) {
-            request.accept(part, forms);
+            request.accept(part);
         }
     }
 
     @Override
     public List<UndecidedTransaction> undecided(int limit) {
-        return ask(Request.op("transaction.list").with("limit", limit))
-                .objects("transactions")
-                .stream()
-                .map(RemoteTransactions::listed)
-                .toList();
-    }
-
-    private static UndecidedTransaction listed(Fields one) {
-        return new UndecidedTransaction(
-                one.ulid("transaction"),
-                one.text("application"),
-                one.text("principal"),
-                one.instant("preparedAt"),
-                one.text("reason"),
-                one.integer("count"),
-                one.texts("targets"));
+        return connection.call(TransactionForms.LIST, limit);
     }
 
     @Override
     public List<DeferredOperation> operations(Ulid transaction) {
         List<DeferredOperation> all = new ArrayList<>();
-        Fields page;
+        Contents page;
         do {
-            page = ask(on("transaction.get", transaction).with("offset", all.size()));
-            page.objects("operations").forEach(one -> all.add(DeferredForm.fromFrame(one)));
-        } while (all.size() < page.integer("count"));
+            page = connection.call(TransactionForms.GET, new Lookup(transaction, all.size()));
+            all.addAll(page.operations());
+        } while (all.size() < page.count());
         return all;
     }
 }

@@ -167,6 +167,19 @@ public final class FieldTypes {
                 strict::json);
     }
 
+    /** Returns the type of a list that must not be empty in requests. */
+    public static <V> FieldType<List<V>> notEmpty(FieldType<List<V>> list) {
+        return FieldType.of(
+                (in, name) -> {
+                    List<V> all = list.read(in, name);
+                    if (all.isEmpty() && in.isRequest()) {
+                        throw in.invalid(name, "at least one is needed");
+                    }
+                    return all;
+                },
+                list::json);
+    }
+
     private static Fields needed(Fields in, String name) {
         return in.isRequest() ? in.requiring(name) : in;
     }

@@ -1,23 +1,42 @@
 package io.mpreg.wire.queue;
 
 import static io.mpreg.wire.form.FieldTypes.FLAG;
+import static io.mpreg.wire.form.FieldTypes.INTEGER;
+import static io.mpreg.wire.form.FieldTypes.PATTERNS;
 import static io.mpreg.wire.form.FieldTypes.TEXT;
 import static io.mpreg.wire.form.FieldTypes.WHOLE;
 
+import io.mpreg.api.Guarantee;
 import io.mpreg.api.queue.Dedupe;
 import io.mpreg.api.queue.Durability;
+import io.mpreg.api.queue.QueueBinding;
 import io.mpreg.api.queue.QueueInfo;
 import io.mpreg.api.queue.QueueSettings;
 import io.mpreg.api.queue.QueueSpec;
 import io.mpreg.api.queue.QueueStats;
 import io.mpreg.api.queue.QueueType;
+import io.mpreg.wire.form.FieldTypes;
 import io.mpreg.wire.form.Form;
 import io.mpreg.wire.form.Nothing;
 import io.mpreg.wire.form.Operation;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
 
-/** The operations that define, show and empty queues. */
+/** The operations that define, bind, show and empty queues. */
 public final class QueueForms {
+
+    /**
+     * The reply to {@code queue.create}.
+     *
+     * @param differs the settings that an existing queue does not have, by their fields
+     * @param replicas present if the request named them; a node of version 0.1 ignores the field
+     */
+    public record Creation(boolean created, Map<String, Object> differs, OptionalInt replicas) {}
+
+    /** The patterns to remove from the bindings of a queue; none stands for all. */
+    public record Unbinding(String queue, List<String> patterns) {}
 
     private static final Form<String> QUEUE = TEXT.in("queue");
 
@@ -53,6 +72,12 @@ public final class QueueForms {
                     .rename("processingP99Ms", "processing.p99")
                     .build();
 
+    public static final Operation<QueueSpec, Creation> CREATE =
+            Operation.of(
+                    "queue.create",
+                    SPEC,
+                    Form.builder(Creation.class).omitPreset("differs").build());
+
     public static final Operation<QueueSpec, QueueSettings> CONFIGURE =
             Operation.of("queue.configure", SPEC, SETTINGS.in("config"));
 
@@ -85,6 +110,28 @@ public final class QueueForms {
                             .as("stats", STATS)
                             .nullable("leader")
                             .build());
+
+    /** The reply repeats the guarantee, because an older node ignores that field. */
+    public static final Operation<QueueBinding, Optional<Guarantee>> BIND =
+            Operation.of(
+                    "queue.bind",
+                    Form.builder(QueueBinding.class)
+                            .as("patterns", FieldTypes.notEmpty(PATTERNS))
+                            .preset("priority", 0)
+                            .preset("weight", 1)
+                            .atLeast("weight", 1)
+                            .preset("enabled", true)
+                            .build(),
+                    FieldTypes.choice(Guarantee.class).optional().in("guarantee"));
+
+    public static final Operation<Unbinding, Integer> UNBIND =
+            Operation.of(
+                    "queue.unbind",
+                    Form.builder(Unbinding.class)
+                            .as("patterns", PATTERNS)
+                            .omitPreset("patterns")
+                            .build(),
+                    INTEGER.in("removed"));
 
     private QueueForms() {}
 }

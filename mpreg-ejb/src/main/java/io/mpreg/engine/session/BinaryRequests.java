@@ -6,7 +6,7 @@ import io.mpreg.api.topic.Publication;
 import io.mpreg.engine.session.core.BreakerRule;
 import io.mpreg.engine.session.core.PendingReply;
 import io.mpreg.engine.session.core.SessionCore;
-import io.mpreg.engine.session.queue.QueueOperations;
+import io.mpreg.engine.session.queue.SendOperations;
 import io.mpreg.engine.session.rpc.CallOperations;
 import io.mpreg.engine.session.spi.SessionSettings;
 import io.mpreg.engine.session.topic.PublishRun;
@@ -144,7 +144,7 @@ final class BinaryRequests {
                 long number = in.number();
                 QueueForm.Addressed addressed = QueueForm.addressed(in);
                 if (passesBreaker(number, "queue.send", BreakerRule.IF_ALLOWED)) {
-                    QueueOperations.send(session, number, addressed);
+                    SendOperations.send(session, number, addressed);
                 }
                 session.wellFormed();
             }

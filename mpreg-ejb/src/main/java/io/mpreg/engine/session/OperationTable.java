@@ -16,7 +16,9 @@ import io.mpreg.engine.session.core.OperationRows;
 import io.mpreg.engine.session.core.SessionCore;
 import io.mpreg.engine.session.core.TypedHandler;
 import io.mpreg.engine.session.queue.ConsumerOperations;
+import io.mpreg.engine.session.queue.MessageOperations;
 import io.mpreg.engine.session.queue.QueueOperations;
+import io.mpreg.engine.session.queue.SendOperations;
 import io.mpreg.engine.session.queue.TransactionOperations;
 import io.mpreg.engine.session.rpc.CallOperations;
 import io.mpreg.engine.session.rpc.ProviderOperations;
@@ -52,9 +54,11 @@ public final class OperationTable {
         SessionOperations.operations(handlers);
         TopicOperations.operations(handlers.on(SessionHandlers::topics));
 
-        QueueOperations.operations(all);
+        QueueOperations.operations(client.on(SessionClient::queues));
+        SendOperations.operations(session);
+        MessageOperations.operations(all);
         ConsumerOperations.operations(handlers.on(SessionHandlers::consumers));
-        TransactionOperations.operations(handlers.on(SessionHandlers::transactions));
+        TransactionOperations.operations(client.on(SessionClient::transactions));
         CacheOperations.operations(handlers.on(SessionHandlers::cache));
 
         CallOperations.operations(client.on(SessionClient::rpc));

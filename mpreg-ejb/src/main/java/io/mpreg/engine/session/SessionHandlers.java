@@ -5,7 +5,6 @@ import io.mpreg.engine.session.core.OperationContext;
 import io.mpreg.engine.session.core.SessionCore;
 import io.mpreg.engine.session.core.SessionHost;
 import io.mpreg.engine.session.queue.ConsumerOperations;
-import io.mpreg.engine.session.queue.TransactionOperations;
 import io.mpreg.engine.session.rpc.ProviderOperations;
 import io.mpreg.engine.session.spi.SessionClient;
 import io.mpreg.engine.session.topic.TopicOperations;
@@ -25,7 +24,6 @@ final class SessionHandlers implements OperationContext {
     private volatile @Nullable ConsumerOperations consumers;
     private volatile @Nullable ProviderOperations providers;
     private volatile @Nullable CacheOperations cache;
-    private @Nullable TransactionOperations transactions;
 
     SessionHandlers(SessionCore session) {
         this.session = session;
@@ -111,13 +109,6 @@ final class SessionHandlers implements OperationContext {
             }
             return cache;
         }
-    }
-
-    synchronized TransactionOperations transactions() {
-        if (transactions == null) {
-            transactions = new TransactionOperations(session);
-        }
-        return transactions;
     }
 
     /** Ends everything that was registered through the session. */

@@ -218,7 +218,7 @@ public final class SessionCore {
      * Runs an admitted request that may block, beside the session's other requests and after the
      * earlier ones of its key. It runs even after the session has ended.
      */
-    public void runOnLane(Object key, PendingReply answer, Runnable action) {
+    void runOnLane(Object key, PendingReply answer, Runnable action) {
         SerialExecutor<RequestTask> lane =
                 lanes.computeIfAbsent(
                         Math.floorMod(key.hashCode(), LANES),

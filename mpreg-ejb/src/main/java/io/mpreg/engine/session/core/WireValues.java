@@ -62,6 +62,19 @@ public final class WireValues {
         return frames;
     }
 
+    /** Adds a setting that differs from the one asked for, with the protocol's name and unit. */
+    public static void differ(Map<String, Object> all, String setting, Object has, Object asked) {
+        if (has instanceof Duration own && asked instanceof Duration wanted) {
+            differ(
+                    all,
+                    setting.equals("timeToLive") ? "ttlMs" : setting + "Ms",
+                    own.toMillis(),
+                    wanted.toMillis());
+        } else {
+            all.put(setting, object("has", has, "asked", asked));
+        }
+    }
+
     public static long millis(Duration time) {
         return time.toMillis();
     }

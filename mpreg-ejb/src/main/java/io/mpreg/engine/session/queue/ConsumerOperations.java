@@ -7,21 +7,21 @@ import static io.mpreg.engine.session.core.Threading.WORKER;
 
 import io.mpreg.api.MpregRequestException;
 import io.mpreg.api.queue.ConsumerSpec;
-import io.mpreg.api.queue.Refusal;
 import io.mpreg.engine.queue.spi.client.NodeConsumer;
 import io.mpreg.engine.queue.spi.client.NodeDelivery;
 import io.mpreg.engine.session.core.OperationRows;
 import io.mpreg.engine.session.core.PendingReply;
 import io.mpreg.engine.session.core.SessionCore;
+import io.mpreg.engine.session.core.WireValues;
 import io.mpreg.wire.Fields;
 import io.mpreg.wire.bin.Feature;
-import java.time.Duration;
+import io.mpreg.wire.form.Nothing;
+import io.mpreg.wire.queue.ConsumerForms;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
@@ -42,34 +42,24 @@ public final class ConsumerOperations {
     }
 
     public static void operations(OperationRows<ConsumerOperations> rows) {
-        rows.addByHand("queue.consume", CONSUME, WORKER, ConsumerOperations::consume);
-        rows.breaker(UNLESS_FORCED)
-                .addByHand("queue.cancel", CONSUME, WORKER, ConsumerOperations::cancel);
-        rows.breaker(UNLESS_FORCED)
-                .addByHand("queue.ack", CONSUME, READER, ConsumerOperations::ack);
-        rows.breaker(UNLESS_FORCED)
-                .addByHand("queue.nack", CONSUME, READER, ConsumerOperations::nack);
-        rows.breaker(UNLESS_FORCED)
-                .addByHand("queue.extend", CONSUME, READER, ConsumerOperations::extend);
+        // By hand, because the reply must precede the first delivery.
+        rows.addByHand(ConsumerForms.CONSUME.name(), CONSUME, WORKER, ConsumerOperations::consume);
+
+        OperationRows<ConsumerOperations> finishing = rows.breaker(UNLESS_FORCED);
+        finishing.addVoid(ConsumerForms.CANCEL, CONSUME, WORKER, ConsumerOperations::cancel);
+        finishing.addByHand("queue.ack", CONSUME, READER, ConsumerOperations::ack);
+        finishing.addAsync(ConsumerForms.NACK, CONSUME, READER, ConsumerOperations::nack);
+        finishing.addAsync(ConsumerForms.EXTEND, CONSUME, READER, ConsumerOperations::extend);
     }
 
     private void consume(Fields fields, PendingReply answer) {
-        String id =
-                fields.optionalText("consumer")
-                        .orElseGet(() -> session.host().ulids().next().toString());
+        ConsumerSpec asked = ConsumerForms.CONSUME.request().read(fields);
+        String id = asked.id().orElseGet(() -> session.host().ulids().next().toString());
         session.admission()
                 .checkRegistrationLimit("consumers", consumers.size(), consumers.containsKey(id));
-        int prefetch = Math.min(fields.integer("prefetch", 0, 1), ConsumerSpec.MAX_PREFETCH);
-        ConsumerFeed feed =
-                new ConsumerFeed(session, id, fields.flag("autoAck", false), consumers, deliveries);
-        ConsumerSpec spec =
-                new ConsumerSpec(
-                        fields.text("queue"),
-                        Optional.of(id),
-                        fields.optionalText("group"),
-                        prefetch,
-                        false,
-                        fields.flag("exclusive", false));
+        int prefetch = Math.min(asked.prefetch(), ConsumerSpec.MAX_PREFETCH);
+        ConsumerFeed feed = new ConsumerFeed(session, id, asked.autoAck(), consumers, deliveries);
+        ConsumerSpec spec = asked.id(id).prefetch(prefetch).autoAck(false);
         NodeConsumer consumer = session.client().queues().attach(spec, feed);
         feed.attach(consumer, prefetch);
         // Replace only now, so that a refused request leaves the existing consumer intact.
@@ -77,19 +67,18 @@ public final class ConsumerOperations {
         if (before != null) {
             before.abort();
         }
-        if (prefetch > 0) {
-            answer.ok(QueueOperations.about(session, fields, "consumer", id, "prefetch", prefetch));
-        } else {
-            answer.ok(QueueOperations.about(session, fields, "consumer", id));
-        }
+        var reply = ConsumerForms.CONSUME.reply().json(new ConsumerForms.Started(id, prefetch));
+        answer.ok(
+                PendingReply.marked(
+                        session.client().isProvisionalQueue(spec.queue()),
+                        WireValues.fields(reply)));
         feed.open();
         if (session.isClosed()) {
             close();
         }
     }
 
-    private void cancel(Fields fields, PendingReply answer) {
-        String id = fields.text("consumer");
+    private void cancel(String id) {
         ConsumerFeed feed = consumers.remove(id);
         if (feed == null) {
             throw MpregRequestException.notFound("consumer", id);
@@ -102,7 +91,6 @@ public final class ConsumerOperations {
             feed.close();
             drain(feed);
         }
-        answer.ok();
     }
 
     private void drain(ConsumerFeed feed) {
@@ -208,32 +196,23 @@ public final class ConsumerOperations {
                         });
     }
 
-    private void nack(Fields fields, PendingReply answer) {
-        Refusal refusal =
-                new Refusal(
-                        fields.choice("action", Refusal.Action.class, Refusal.Action.REQUEUE),
-                        fields.millis("delayMs"),
-                        fields.text("reason", ""));
-        String id = fields.text("delivery");
+    private CompletionStage<Boolean> nack(ConsumerForms.Nack nack) {
         // If the nack is refused, the delivery must remain unsettled.
-        CompletionStage<Boolean> outcome = find(id).nack(refusal);
-        take(id);
-        answer.okWhenDone(outcome, settled -> new Object[] {"settled", settled});
+        CompletionStage<Boolean> outcome = find(nack.delivery()).nack(nack.refusal());
+        take(nack.delivery());
+        return outcome;
     }
 
-    private void extend(Fields fields, PendingReply answer) {
-        String id = fields.text("delivery");
-        Duration time =
-                fields.optionalMillis("ms")
-                        .orElseThrow(() -> fields.invalid("ms", "it is missing"));
-        answer.okWhenDone(
-                fields.flag("atLeast", false) ? find(id).keepAlive(time) : find(id).extend(time),
-                extended -> {
-                    if (!extended) {
-                        throw MpregRequestException.notFound("delivery", id);
-                    }
-                    return new Object[0];
-                });
+    private CompletionStage<Nothing> extend(ConsumerForms.Extension more) {
+        NodeDelivery delivery = find(more.delivery());
+        return (more.atLeast() ? delivery.keepAlive(more.time()) : delivery.extend(more.time()))
+                .thenApply(
+                        extended -> {
+                            if (!extended) {
+                                throw MpregRequestException.notFound("delivery", more.delivery());
+                            }
+                            return Nothing.VALUE;
+                        });
     }
 
     private NodeDelivery find(String id) {

@@ -1,0 +1,69 @@
+package io.mpreg.wire.queue;
+
+import static io.mpreg.wire.form.FieldTypes.FLAG;
+import static io.mpreg.wire.form.FieldTypes.TEXT;
+
+import io.mpreg.api.queue.ConsumerSpec;
+import io.mpreg.api.queue.Refusal;
+import io.mpreg.wire.form.Form;
+import io.mpreg.wire.form.Nothing;
+import io.mpreg.wire.form.Operation;
+import java.time.Duration;
+
+/** The operations of consumers and their deliveries, except the acknowledgement. */
+public final class ConsumerForms {
+
+    /**
+     * The reply to {@code queue.consume}.
+     *
+     * @param prefetch 0 if the request named none
+     */
+    public record Started(String consumer, int prefetch) {}
+
+    /** The refusal of a delivery. */
+    public record Nack(String delivery, Refusal refusal) {}
+
+    /**
+     * More time for a delivery.
+     *
+     * @param atLeast whether the time that is left must not get shorter
+     */
+    public record Extension(String delivery, Duration time, boolean atLeast) {}
+
+    private static final Form<Refusal> REFUSAL =
+            Form.builder(Refusal.class)
+                    .preset("action", Refusal.Action.REQUEUE)
+                    .omitPreset("delay", "reason")
+                    .build();
+
+    public static final Operation<ConsumerSpec, Started> CONSUME =
+            Operation.of(
+                    "queue.consume",
+                    Form.builder(ConsumerSpec.class)
+                            .rename("id", "consumer")
+                            .atLeast("prefetch", 1)
+                            .omitPreset("prefetch", "exclusive")
+                            .order("consumer queue group autoAck exclusive")
+                            .build(),
+                    Form.builder(Started.class).omitPreset("prefetch").build());
+
+    public static final Operation<String, Nothing> CANCEL =
+            Operation.of("queue.cancel", TEXT.in("consumer"), Nothing.FORM);
+
+    public static final Operation<Nack, Boolean> NACK =
+            Operation.of(
+                    "queue.nack",
+                    Form.builder(Nack.class).inline("refusal", REFUSAL).build(),
+                    FLAG.orElse(true).in("settled"));
+
+    public static final Operation<Extension, Nothing> EXTEND =
+            Operation.of(
+                    "queue.extend",
+                    Form.builder(Extension.class)
+                            .rename("time", "ms")
+                            .omitPreset("atLeast")
+                            .build(),
+                    Nothing.FORM);
+
+    private ConsumerForms() {}
+}
