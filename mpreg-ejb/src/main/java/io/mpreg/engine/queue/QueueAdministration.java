@@ -18,6 +18,7 @@ import io.mpreg.engine.queue.spi.DeadLetterCause;
 import io.mpreg.engine.queue.spi.DeadLetterJob;
 import io.mpreg.engine.queue.spi.QueueGauges;
 import io.mpreg.engine.queue.spi.client.QueuePage;
+import io.mpreg.engine.queue.state.QueueReadings;
 import io.mpreg.engine.queue.state.QueueState;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -106,7 +107,7 @@ public final class QueueAdministration {
     }
 
     public QueueGauges gauges(String queue) {
-        return served.get(queue).call(QueueState::gauges);
+        return served.get(queue).call(QueueReadings::gauges);
     }
 
     /** Returns the user or application that made a queue; empty if there is none. */

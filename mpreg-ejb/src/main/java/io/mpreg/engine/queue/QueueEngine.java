@@ -17,7 +17,7 @@ import io.mpreg.engine.queue.spi.QueueEngineSettings;
 import io.mpreg.engine.queue.spi.QueueGauges;
 import io.mpreg.engine.queue.spi.QueueStore;
 import io.mpreg.engine.queue.spi.client.NodeQueueClient;
-import io.mpreg.engine.queue.state.QueueState;
+import io.mpreg.engine.queue.state.QueueReadings;
 import io.mpreg.engine.registry.spi.SharedRegistry;
 import io.mpreg.engine.route.Router;
 import io.mpreg.engine.time.Platform;
@@ -182,7 +182,7 @@ public final class QueueEngine implements AutoCloseable {
     /** Returns the figures of the queues that this node owns or leads, by name. */
     public Map<String, QueueGauges> gauges() {
         Map<String, QueueGauges> all = new TreeMap<>();
-        served.all().forEach(queue -> all.put(queue.name(), queue.call(QueueState::gauges)));
+        served.all().forEach(queue -> all.put(queue.name(), queue.call(QueueReadings::gauges)));
         return all;
     }
 

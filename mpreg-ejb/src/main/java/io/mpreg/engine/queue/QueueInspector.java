@@ -5,8 +5,8 @@ import io.mpreg.api.queue.WaitingMessage;
 import io.mpreg.engine.queue.live.LiveQueue;
 import io.mpreg.engine.queue.spi.BrowsePosition;
 import io.mpreg.engine.queue.spi.MessageContent;
-import io.mpreg.engine.queue.state.BrowseSelection;
 import io.mpreg.engine.queue.state.Copy;
+import io.mpreg.engine.queue.state.QueueReadings;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -32,7 +32,7 @@ final class QueueInspector {
                         new QueueInfo(
                                 queue.name(),
                                 queue.settings(),
-                                state.stats(),
+                                QueueReadings.stats(state),
                                 state.groups().isPaused(),
                                 node,
                                 replicas.stream().sorted().toList()));
@@ -51,7 +51,8 @@ final class QueueInspector {
         for (int left = limit; left > 0; left -= TOGETHER) {
             int count = Math.min(left, TOGETHER);
             BrowsePosition from = last;
-            BrowseSelection next = queue.call(state -> state.browse(count, from));
+            QueueReadings.Selection next =
+                    queue.call(state -> QueueReadings.browse(state, count, from));
             for (Map.Entry<BrowsePosition, Copy> found : next.entries().entrySet()) {
                 Copy copy = found.getValue();
                 MessageContent content = copy.cached();

@@ -8,7 +8,6 @@ import io.mpreg.engine.queue.spi.DeadLetterCause;
 import io.mpreg.engine.queue.spi.DedupeKey;
 import io.mpreg.engine.queue.spi.StoredMessage;
 import io.mpreg.engine.queue.state.Deduplication;
-import io.mpreg.engine.queue.state.QueueState;
 import io.mpreg.wire.text.LogText;
 import java.lang.System.Logger;
 import java.util.ArrayList;
@@ -126,7 +125,7 @@ public final class AtomicSends {
             own.add(send.first());
         }
         if (message.head().terms().isDirected()) {
-            send.address(queue.call(QueueState::address));
+            send.address(queue.call(s -> s.intake().address()));
         }
         return send;
     }
@@ -152,7 +151,7 @@ public final class AtomicSends {
             if (deadReason != null) {
                 long ref = refs[next++];
                 DeadLetterCause cause = new DeadLetterCause(deadReason, 0, "", shared.millis());
-                queue.run(s -> s.acceptDead(ref, message, cause));
+                queue.run(s -> s.intake().acceptDead(ref, message, cause));
                 shared.events.deadLettered(
                         queue.topics(),
                         message.head().id(),

@@ -175,7 +175,7 @@ public final class LiveQueue {
 
     /** Returns whether a job or a delivery is unfinished. */
     public boolean isAtWork() {
-        return jobs.get() > 0 || call(QueueState::unsettled) > 0;
+        return jobs.get() > 0 || call(s -> s.deliveries().unsettled()) > 0;
     }
 
     /** Returns the refusal of a request that has had no effect, because the queue is moving. */
@@ -336,7 +336,8 @@ public final class LiveQueue {
         try {
             for (int i = 0; i < sends.size(); i++) {
                 PendingSend send = sends.get(i);
-                state.accept(send.ref, send.message, send.size, send.since, send.addressees);
+                state.intake()
+                        .accept(send.ref, send.message, send.size, send.since, send.addressees);
             }
         } finally {
             endStep(QueueStore.Progress.IGNORED);
@@ -470,7 +471,7 @@ public final class LiveQueue {
         }
         beginStep();
         try {
-            return state.take(consumer, into);
+            return state.deliveries().take(consumer, into);
         } finally {
             endStep(QueueStore.Progress.IGNORED);
         }
@@ -558,7 +559,8 @@ public final class LiveQueue {
 
     /** Reports the deliveries that listeners have and have not settled. */
     public void activities(Consumer<Activity> sink) {
-        call(QueueState::handedOver).forEach(state -> sink.accept(local(state).activity()));
+        call(s -> s.deliveries().handedOver())
+                .forEach(state -> sink.accept(local(state).activity()));
     }
 
     /* The state machine holds only the deliveries that this queue's consumers have made for it. */

@@ -310,7 +310,7 @@ public final class LocalConsumer extends ConsumerState implements NodeConsumer, 
             if (e.code() == ErrorCode.STORAGE_CORRUPT) {
                 live.settlements().unreadable(delivery, reason(e));
             } else {
-                live.run(s -> s.postpone(delivery, POSTPONE_MS));
+                live.run(s -> s.deliveries().postpone(delivery, POSTPONE_MS));
             }
             return;
         }
@@ -318,7 +318,7 @@ public final class LocalConsumer extends ConsumerState implements NodeConsumer, 
         if (isGone() || !live.shared().store.mayDeliver()) {
             // The thread that ended the consumer may have assumed that the listener has this
             // delivery.
-            live.run(s -> s.giveBack(delivery));
+            live.run(s -> s.deliveries().giveBack(delivery));
             return;
         }
         long waited =
@@ -361,7 +361,7 @@ public final class LocalConsumer extends ConsumerState implements NodeConsumer, 
                     "consumer '" + LogText.of(id) + "' rejected a message",
                     LogText.of(e));
             if (live.shared().stopping.get()) {
-                live.run(s -> s.postpone(delivery, POSTPONE_MS));
+                live.run(s -> s.deliveries().postpone(delivery, POSTPONE_MS));
             } else {
                 live.settlements().reject(delivery, Refusal.requeue(reason(e)));
             }

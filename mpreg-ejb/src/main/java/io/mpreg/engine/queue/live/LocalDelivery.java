@@ -260,6 +260,7 @@ public final class LocalDelivery extends DeliveryState implements NodeDelivery {
     @Override
     public CompletionStage<Boolean> keepAlive(Duration time) {
         QueueArguments.notNegative("ms", time);
-        return CompletableFuture.completedFuture(consumer.live.call(s -> s.keepAlive(this, time)));
+        return CompletableFuture.completedFuture(
+                consumer.live.call(s -> s.deliveries().keepAlive(this, time)));
     }
 }

@@ -87,7 +87,7 @@ public final class QueueRecovery implements QueueStore.Recovery {
                     long since = state.now() - age;
                     state.deduplication().add(pinned, pinned, first, state.now());
                     state.deduplication().add(recent, List.of(), first, since);
-                    state.recover(ref, head, size, since, states);
+                    state.intake().recover(ref, head, size, since, states);
                 });
     }
 

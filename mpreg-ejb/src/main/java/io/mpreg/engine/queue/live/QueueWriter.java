@@ -19,7 +19,6 @@ import io.mpreg.engine.queue.spi.StoredMark;
 import io.mpreg.engine.queue.spi.StoredMessage;
 import io.mpreg.engine.queue.state.Deduplication.FirstSend;
 import io.mpreg.engine.queue.state.PendingAddressees;
-import io.mpreg.engine.queue.state.QueueState;
 import io.mpreg.engine.time.Deadlines;
 import java.lang.System.Logger;
 import java.util.ArrayList;
@@ -141,7 +140,7 @@ public final class QueueWriter {
             throw e;
         }
         if (head.terms().isDirected()) {
-            pending.address(queue.call(QueueState::address));
+            pending.address(queue.call(s -> s.intake().address()));
         }
         try {
             if (drive) {
@@ -168,7 +167,7 @@ public final class QueueWriter {
         unclaim(pending);
         PendingAddressees addressees = pending.addressees;
         if (addressees != null) {
-            queue.run(s -> s.abandon(addressees));
+            queue.run(s -> s.intake().abandon(addressees));
         }
     }
 
@@ -185,7 +184,7 @@ public final class QueueWriter {
                 new QueueStore.Progress() {
                     @Override
                     public void reached(long ref, Durability level) {
-                        queue.run(s -> s.acceptDead(ref, message, cause));
+                        queue.run(s -> s.intake().acceptDead(ref, message, cause));
                         shared.events.deadLettered(
                                 queue.topics(), id, content, cause, QueueEvents.NO_SEQUENCE);
                         outcome.complete(true);
@@ -224,7 +223,7 @@ public final class QueueWriter {
             throw shared.memory.refusal("the message");
         }
         shared.events.enqueued(queue.topics(), message);
-        queue.run(s -> s.acceptUrgent(message));
+        queue.run(s -> s.deliveries().deliverUrgent(message));
         return outcome;
     }
 

@@ -5,7 +5,7 @@ import io.mpreg.api.MpregRequestException;
 import io.mpreg.api.queue.Durability;
 import io.mpreg.api.queue.Refusal;
 import io.mpreg.engine.queue.spi.QueueStore;
-import io.mpreg.engine.queue.state.QueueState;
+import io.mpreg.engine.queue.state.Deliveries;
 import io.mpreg.engine.time.Deadlines;
 import io.mpreg.wire.rpc.CallDenial;
 import java.time.Duration;
@@ -34,7 +34,8 @@ public final class Settlements {
         PendingSettlement settling = new PendingSettlement();
         long now = shared.platform.clock().nanos();
         long millis = shared.millis();
-        boolean done = queue.callAt(now, millis, settling, s -> s.acknowledge(delivery, now));
+        boolean done =
+                queue.callAt(now, millis, settling, s -> s.deliveries().acknowledge(delivery, now));
         if (!done) {
             return CompletableFuture.completedFuture(false);
         }
@@ -76,7 +77,7 @@ public final class Settlements {
                 state -> {
                     for (int i = 0; i < deliveries.size(); i++) {
                         LocalDelivery delivery = deliveries.get(i);
-                        if (state.acknowledge(delivery, now)) {
+                        if (state.deliveries().acknowledge(delivery, now)) {
                             done.set(first + i);
                         }
                     }
@@ -114,11 +115,12 @@ public final class Settlements {
         boolean release = refusal.action() == Refusal.Action.RELEASE;
 
         if (release) {
-            return CompletableFuture.completedFuture(queue.call(s -> s.giveBack(delivery)));
+            return CompletableFuture.completedFuture(
+                    queue.call(s -> s.deliveries().giveBack(delivery)));
         }
         // A delay also applies without the action DELAY.
         boolean delayed = refusal.action() == Refusal.Action.DELAY || delay > 0;
-        long wait = delayed ? delay : QueueState.DEFAULT_PAUSE;
+        long wait = delayed ? delay : Deliveries.DEFAULT_PAUSE;
         String reason = error.isEmpty() ? "refused" : error;
         if (last && error.startsWith(CallDenial.REASON) && !delivery.isSettled()) {
             delivery.consumer().recordDenial(delivery, error);
@@ -128,13 +130,14 @@ public final class Settlements {
 
     /** Makes an unreadable message a dead letter, since every redelivery would fail too. */
     void unreadable(LocalDelivery delivery, String error) {
-        fail(delivery, error, QueueState.DEFAULT_PAUSE, "not readable: " + error);
+        fail(delivery, error, Deliveries.DEFAULT_PAUSE, "not readable: " + error);
     }
 
     private CompletableFuture<Boolean> fail(
             LocalDelivery delivery, String error, long wait, @Nullable String deadReason) {
         PendingSettlement settling = new PendingSettlement();
-        boolean done = queue.call(settling, s -> s.fail(delivery, error, wait, deadReason));
+        boolean done =
+                queue.call(settling, s -> s.deliveries().fail(delivery, error, wait, deadReason));
         return done ? settling.outcome : CompletableFuture.completedFuture(false);
     }
 
@@ -142,7 +145,8 @@ public final class Settlements {
         if (time.isNegative()) {
             throw MpregRequestException.field("ms", "it must not be negative, was " + time);
         }
-        return CompletableFuture.completedFuture(queue.call(s -> s.extend(delivery, time)));
+        return CompletableFuture.completedFuture(
+                queue.call(s -> s.deliveries().extend(delivery, time)));
     }
 
     /** Completes when a settlement is durable. */

@@ -28,7 +28,7 @@ public final class ConsumerGroups {
 
     private final String queue;
     private final QueueStep step;
-    private final boolean byPriority;
+    final boolean byPriority;
     private final boolean singleActive;
     private final @Nullable ConsumerGroup[] byBit = new @Nullable ConsumerGroup[MAX_GROUPS];
     private final List<ConsumerGroup> all = new ArrayList<>(1);

@@ -103,7 +103,7 @@ public abstract class ConsumerState {
     protected abstract DeliveryState newUrgentDelivery(
             StoredMessage message, long number, long now);
 
-    /** Arranges for {@link QueueState#take} to be called soon. Called after the lock. */
+    /** Arranges for {@link Deliveries#take} to be called soon. Called after the lock. */
     protected abstract void wake();
 
     /** Returns the key of the consumer's {@link Seat}. */

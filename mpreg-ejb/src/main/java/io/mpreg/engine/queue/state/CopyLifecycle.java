@@ -46,13 +46,17 @@ import static io.mpreg.engine.queue.state.CopyLifecycle.Action.WATCH_EXPIRY;
 import io.mpreg.api.Guarantee;
 import io.mpreg.api.queue.QueueSettings;
 import io.mpreg.engine.queue.capacity.QueueCapacity;
+import io.mpreg.engine.queue.spi.ConsumerName;
 import io.mpreg.engine.queue.spi.DeadLetterCause;
 import io.mpreg.engine.queue.spi.Failures;
 import io.mpreg.engine.queue.spi.MessageContent;
 import io.mpreg.engine.queue.state.Copy.Event;
 import io.mpreg.engine.queue.state.Copy.State;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -208,6 +212,16 @@ final class CopyLifecycle {
 
     private static int cell(State state, Event event) {
         return state.ordinal() * EVENTS + event.ordinal();
+    }
+
+    /** Returns a new list of the copies that are neither in flight nor dead. */
+    List<Copy> waiting() {
+        List<Copy> all = new ArrayList<>();
+        groups.forEachReady(ready -> all.addAll(ready.all()));
+        all.addAll(unclaimed);
+        all.addAll(away.all());
+        all.addAll(schedule.allDelayed());
+        return all;
     }
 
     /** Returns the number of waiting copies that are not delayed. */
@@ -441,6 +455,35 @@ final class CopyLifecycle {
                     .finish(copy.ref, deduplication.marks(queue, copy, step.now(), step.millis()));
         } else if (!(copy instanceof Copy.Personal)) {
             step.effects().finish(copy.ref, copy.group);
+        }
+    }
+
+    /** Copies that wait for consumers that are away. */
+    static final class AwayCopies {
+
+        private final Map<ConsumerName, Set<Copy.Awaited>> byName = new LinkedHashMap<>(0);
+
+        void add(Copy.Awaited copy) {
+            byName.computeIfAbsent(copy.name(), name -> new LinkedHashSet<>()).add(copy);
+        }
+
+        void remove(Copy.Awaited copy) {
+            ConsumerName name = copy.name();
+            Set<Copy.Awaited> copies = byName.get(name);
+            if (copies != null && copies.remove(copy) && copies.isEmpty()) {
+                byName.remove(name);
+            }
+        }
+
+        /** Returns the copies for a consumer in the order in which they began to wait. */
+        List<Copy.Awaited> of(ConsumerName name) {
+            return List.copyOf(byName.getOrDefault(name, Set.of()));
+        }
+
+        List<Copy> all() {
+            List<Copy> all = new ArrayList<>();
+            byName.values().forEach(all::addAll);
+            return all;
         }
     }
 }

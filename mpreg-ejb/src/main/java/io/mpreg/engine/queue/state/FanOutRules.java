@@ -262,9 +262,13 @@ final class FanOutRules {
         conclude(copy.fanOut());
     }
 
-    /** Ends an expired or purged copy. The message is discarded with its last copy. */
-    void discard(Copy.Personal copy, Event event) {
-        end(copy, event);
+    /** Ends any expired or purged copy. A BROADCAST or QUORUM is discarded with its last copy. */
+    void discard(Copy copy, Event event) {
+        if (!(copy instanceof Copy.Personal personal)) {
+            copies.fire(copy, event);
+            return;
+        }
+        end(personal, event);
         FanOutState message = copy.fanOut();
         if (message.active() == 0 && !message.hasEnded()) {
             copies.fire(message.original, Event.DISCARD);

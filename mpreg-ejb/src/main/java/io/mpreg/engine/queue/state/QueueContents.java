@@ -35,10 +35,10 @@ public record QueueContents(List<Held> messages, List<StoredMark> marks) {
 
     /** Takes back all deliveries of a closed queue, and returns its contents. */
     public static QueueContents of(QueueState state, int queue, long millis) {
-        state.inFlight.select(any -> true).forEach(state::giveBack);
+        state.deliveries().inFlight.select(any -> true).forEach(state.deliveries()::giveBack);
         Map<Copy, DeadLetterCause> causes = new HashMap<>();
         dead(state).forEach(dead -> causes.put(dead.copy(), dead.cause()));
-        Map<Copy, Long> retryAges = state.retryAges();
+        Map<Copy, Long> retryAges = retryAges(state);
         Map<Long, List<Copy>> byMessage =
                 all(state)
                         .sorted(Comparator.comparingLong(copy -> copy.order))
@@ -60,6 +60,18 @@ public record QueueContents(List<Held> messages, List<StoredMark> marks) {
         return keys.openMarks(queue, state.now(), millis).stream()
                 .filter(mark -> !derived.getOrDefault(mark.id(), List.of()).contains(mark.key()))
                 .toList();
+    }
+
+    /** Returns the age of its message at which each copy's backoff ends. */
+    private static Map<Copy, Long> retryAges(QueueState state) {
+        Map<Copy, Long> ages = new HashMap<>();
+        state.copies.schedule.forEachDelay(
+                due -> {
+                    if (due.copy.state == Copy.State.BACKOFF) {
+                        ages.put(due.copy, state.step.ageAt(due.copy, due.at));
+                    }
+                });
+        return ages;
     }
 
     private static Held describe(
@@ -109,8 +121,9 @@ public record QueueContents(List<Held> messages, List<StoredMark> marks) {
 
     private static Stream<Copy> all(QueueState state) {
         return Stream.of(
-                        state.waiting().stream(),
-                        state.inFlight.select(any -> true).stream().map(DeliveryState::copy),
+                        state.copies.waiting().stream(),
+                        state.deliveries().inFlight.select(any -> true).stream()
+                                .map(DeliveryState::copy),
                         dead(state).stream().map(DeadLetters.Dead::copy))
                 .flatMap(copies -> copies);
     }
@@ -142,8 +155,9 @@ public record QueueContents(List<Held> messages, List<StoredMark> marks) {
                         .collect(Collectors.toSet());
         Set<Long> listed = new HashSet<>();
         return Stream.concat(
-                        state.waiting().stream(),
-                        state.inFlight.select(any -> true).stream().map(DeliveryState::copy))
+                        state.copies.waiting().stream(),
+                        state.deliveries().inFlight.select(any -> true).stream()
+                                .map(DeliveryState::copy))
                 .filter(
                         copy ->
                                 !copy.terms.isDirected()

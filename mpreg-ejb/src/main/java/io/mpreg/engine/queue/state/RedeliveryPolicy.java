@@ -4,7 +4,7 @@ import io.mpreg.api.queue.QueueSettings;
 import io.mpreg.engine.time.Deadlines;
 import java.time.Duration;
 
-/** The limit of attempts and the backoff between them. Immutable. */
+/** The time for an attempt, the limit of attempts and the backoff between them. Immutable. */
 final class RedeliveryPolicy {
 
     private static final double JITTER = 0.2;
@@ -12,12 +12,19 @@ final class RedeliveryPolicy {
     /** Enough doublings to exceed any permitted pause. */
     private static final int MAX_DOUBLINGS = 40;
 
+    final long ackTimeoutMs;
+
     private final long maxBackoff;
     private final QueueSettings settings;
 
     RedeliveryPolicy(QueueSettings settings, Duration maxBackoff) {
         this.settings = settings;
         this.maxBackoff = Deadlines.millis(maxBackoff);
+        this.ackTimeoutMs = Deadlines.millis(settings.ackTimeout());
+    }
+
+    Duration ackTimeout() {
+        return settings.ackTimeout();
     }
 
     /** Returns whether this number of failures uses up the attempts. */

@@ -41,18 +41,22 @@ public final class QueueValidator {
         absent(state);
         waiting.addAll(held);
         int[] inFlight = {0};
-        state.inFlight.forEach(
-                delivery -> {
-                    inFlight[0]++;
-                    assertThat(delivery.settled).isFalse();
-                    Copy copy = delivery.copy();
-                    assertThat(copy.state).isEqualTo(Copy.State.DELIVERED);
-                    assertThat(places.put(copy, "in flight")).isNull();
-                    if (!copy.terms.isDirected() || !copy.fanOut().hasEnded()) {
-                        held.add(copy.ref);
-                    }
-                });
-        assertThat(state.inFlight.size()).as("in flight of %s", name).isEqualTo(inFlight[0]);
+        state.deliveries()
+                .inFlight
+                .forEach(
+                        delivery -> {
+                            inFlight[0]++;
+                            assertThat(delivery.settled).isFalse();
+                            Copy copy = delivery.copy();
+                            assertThat(copy.state).isEqualTo(Copy.State.DELIVERED);
+                            assertThat(places.put(copy, "in flight")).isNull();
+                            if (!copy.terms.isDirected() || !copy.fanOut().hasEnded()) {
+                                held.add(copy.ref);
+                            }
+                        });
+        assertThat(state.deliveries().inFlight.size())
+                .as("in flight of %s", name)
+                .isEqualTo(inFlight[0]);
         assertThat(state.copies.depth()).as("waiting in %s", name).isEqualTo(waiting.size());
         assertThat(load).as("held by %s", name).isEqualTo(held.size());
         state.copies
@@ -66,7 +70,9 @@ public final class QueueValidator {
         for (ConsumerGroup group : state.groups.all()) {
             for (ConsumerState consumer : group.consumers) {
                 int[] unsettled = {0};
-                state.inFlight.forEach(d -> unsettled[0] += d.consumer() == consumer ? 1 : 0);
+                state.deliveries()
+                        .inFlight
+                        .forEach(d -> unsettled[0] += d.consumer() == consumer ? 1 : 0);
                 assertThat(consumer.unsettled).isEqualTo(unsettled[0]);
                 if (consumer.activity == ConsumerState.Activity.IDLE && !state.groups.isPaused()) {
                     assertThat(consumer.ready.deliverable())
@@ -108,15 +114,17 @@ public final class QueueValidator {
             }
         }
         // A closed consumer keeps its deliveries until they are settled.
-        state.inFlight.forEach(
-                delivery -> {
-                    if (delivery.copy() instanceof Copy.Directed copy
-                            && copy.target.gone
-                            && copy.addressee != null) {
-                        copies.computeIfAbsent(copy.fanOut(), s -> new ArrayList<>())
-                                .add(copy.addressee.name());
-                    }
-                });
+        state.deliveries()
+                .inFlight
+                .forEach(
+                        delivery -> {
+                            if (delivery.copy() instanceof Copy.Directed copy
+                                    && copy.target.gone
+                                    && copy.addressee != null) {
+                                copies.computeIfAbsent(copy.fanOut(), s -> new ArrayList<>())
+                                        .add(copy.addressee.name());
+                            }
+                        });
         for (Copy away : state.copies.away.all()) {
             Copy.Awaited copy = (Copy.Awaited) away;
             place(copy, "absence");

@@ -112,7 +112,7 @@ final class RandomHistory {
             }
             step(this::command);
         }
-        outputs.add(state.stats().toString());
+        outputs.add(QueueReadings.stats(state).toString());
         return outputs.stream().map(line -> line.replace(salt, "")).toList();
     }
 
@@ -130,7 +130,8 @@ final class RandomHistory {
         outputs.add("tick by " + nextTick + ", save " + effects.savesQueue());
         QueueValidator.check("q", state, capacity.messages().taken());
         assertThat(nextTick)
-                .isLessThanOrEqualTo(Math.min(state.inFlight.next(), state.copies.schedule.next()));
+                .isLessThanOrEqualTo(
+                        Math.min(state.deliveries().inFlight.next(), state.copies.schedule.next()));
     }
 
     private void command() {
@@ -145,19 +146,23 @@ final class RandomHistory {
                                                     member, ENDS.get(random.nextInt(ENDS.size()))));
             case 5, 6 ->
                     removeAny(open)
-                            .ifPresent(delivery -> state.acknowledge(delivery, now * 1_000_000));
+                            .ifPresent(
+                                    delivery ->
+                                            state.deliveries()
+                                                    .acknowledge(delivery, now * 1_000_000));
             case 7, 8 ->
                     removeAny(open)
                             .ifPresent(
                                     delivery ->
-                                            state.fail(
-                                                    delivery,
-                                                    "no",
-                                                    random.nextBoolean()
-                                                            ? 0
-                                                            : QueueState.DEFAULT_PAUSE,
-                                                    null));
-            case 9 -> removeAny(open).ifPresent(state::giveBack);
+                                            state.deliveries()
+                                                    .fail(
+                                                            delivery,
+                                                            "no",
+                                                            random.nextBoolean()
+                                                                    ? 0
+                                                                    : Deliveries.DEFAULT_PAUSE,
+                                                            null));
+            case 9 -> removeAny(open).ifPresent(state.deliveries()::giveBack);
             case 10 -> {
                 if (random.nextInt(8) == 0) {
                     outputs.add("purged " + state.purge());
@@ -199,7 +204,7 @@ final class RandomHistory {
                                 : Optional.empty(),
                         Optional.empty(),
                         2);
-        PendingAddressees addressees = terms.isDirected() ? state.address() : null;
+        PendingAddressees addressees = terms.isDirected() ? state.intake().address() : null;
         refs++;
         StoredHead head =
                 new StoredHead(
@@ -210,14 +215,16 @@ final class RandomHistory {
                         state.groups().mask(),
                         addressees == null ? List.of() : addressees.all());
         capacity.force(100);
-        state.accept(
-                refs,
-                new StoredMessage(
-                        head,
-                        new MessageContent(Optional.empty(), Headers.NONE, Payload.json("1"))),
-                100,
-                now,
-                addressees);
+        state.intake()
+                .accept(
+                        refs,
+                        new StoredMessage(
+                                head,
+                                new MessageContent(
+                                        Optional.empty(), Headers.NONE, Payload.json("1"))),
+                        100,
+                        now,
+                        addressees);
     }
 
     private void attach() {
@@ -231,7 +238,7 @@ final class RandomHistory {
 
     private void take(Member member) {
         DeliveryState[] batch = new DeliveryState[3];
-        int count = state.take(member, batch);
+        int count = state.deliveries().take(member, batch);
         for (int i = 0; i < count; i++) {
             batch[i].handed(now * 1_000_000);
             open.add(batch[i]);

@@ -138,7 +138,7 @@ final class ServedConsumer {
                             .map(Map.Entry::getValue)
                             .toList();
         }
-        consumer().live.run(state -> unseen.forEach(state::giveBack));
+        consumer().live.run(state -> unseen.forEach(state.deliveries()::giveBack));
     }
 
     private synchronized boolean holdsAny(long lastHanded) {

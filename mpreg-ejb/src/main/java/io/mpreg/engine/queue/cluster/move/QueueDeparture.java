@@ -11,7 +11,6 @@ import io.mpreg.engine.queue.live.WriteResult;
 import io.mpreg.engine.queue.spi.QueueStore;
 import io.mpreg.engine.queue.spi.StoredMessage;
 import io.mpreg.engine.queue.state.QueueContents;
-import io.mpreg.engine.queue.state.QueueState;
 import io.mpreg.wire.form.Nothing;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
@@ -85,7 +84,9 @@ final class QueueDeparture {
                         unused -> {
                             queue.freeze();
                             return context.workers()
-                                    .until(() -> queue.call(QueueState::unsettled) == 0, SETTLING);
+                                    .until(
+                                            () -> queue.call(s -> s.deliveries().unsettled()) == 0,
+                                            SETTLING);
                         })
                 .thenRun(this::close)
                 .exceptionally(

@@ -1,0 +1,349 @@
+package io.mpreg.engine.queue.state;
+
+import io.mpreg.api.queue.QueueSettings;
+import io.mpreg.engine.queue.capacity.QueueMemory;
+import io.mpreg.engine.queue.spi.DeadLetterCause;
+import io.mpreg.engine.queue.spi.StoredMessage;
+import io.mpreg.engine.queue.state.Copy.Event;
+import io.mpreg.engine.time.Deadlines;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The deliveries of a queue, from a consumer's take to their settlement or timeout. Guarded by the
+ * queue's lock.
+ */
+public final class Deliveries {
+
+    /** The pause that stands for the queue's own backoff. */
+    public static final long DEFAULT_PAUSE = -1;
+
+    final AckTimeouts inFlight = new AckTimeouts();
+
+    private final CopyLifecycle copies;
+    private final ConsumerGroups groups;
+    private final FanOutRules fanOut;
+    private final QueueStep step;
+    private final QueueCounters counters;
+    private final QueueMemory memory;
+
+    private RedeliveryPolicy redelivery;
+    private long nextNumber;
+
+    Deliveries(
+            CopyLifecycle copies,
+            ConsumerGroups groups,
+            FanOutRules fanOut,
+            QueueStep step,
+            QueueCounters counters,
+            QueueMemory memory,
+            RedeliveryPolicy redelivery,
+            long firstNumber) {
+        this.copies = copies;
+        this.groups = groups;
+        this.fanOut = fanOut;
+        this.step = step;
+        this.counters = counters;
+        this.memory = memory;
+        this.redelivery = redelivery;
+        this.nextNumber = firstNumber;
+    }
+
+    /** Changes the settings. A delivery in flight keeps at least the time that it was given. */
+    void configure(QueueSettings changed, Duration maxBackoff) {
+        if (changed.ackTimeout().compareTo(redelivery.ackTimeout()) < 0) {
+            // Later deliveries will be due before these, so these must be sorted.
+            inFlight.select(any -> true).forEach(d -> inFlight.extend(d, d.deadline));
+        }
+        redelivery = new RedeliveryPolicy(changed, maxBackoff);
+    }
+
+    /** Gives a FIRE_AND_FORGET message to one consumer in each group that can take it now. */
+    public void deliverUrgent(StoredMessage message) {
+        counters.sent(step.now());
+        for (ConsumerGroup group : groups.all()) {
+            ConsumerState consumer = groups.nextForUrgent(group);
+            if (consumer != null) {
+                DeliveryState delivery =
+                        consumer.newUrgentDelivery(message, nextNumber++, step.now());
+                consumer.urgent.addLast(delivery);
+                memory.addUrgent(delivery.heapBytes());
+                groups.wake(consumer);
+                groups.wakeStalled(consumer);
+            }
+        }
+    }
+
+    /**
+     * Fills a consumer's batch, within its credit and its fair share of the group's copies.
+     *
+     * @return the number of deliveries; after 0 the consumer waits until it is woken
+     */
+    public int take(ConsumerState consumer, DeliveryState[] into) {
+        int count = 0;
+        DeliveryState urgent;
+        while (count < into.length && (urgent = pollUrgent(consumer)) != null) {
+            counters.delivered(step.now());
+            into[count++] = urgent;
+        }
+        ConsumerGroup group = consumer.group;
+        if (!groups.isPaused() && !consumer.gone) {
+            boolean active = groups.isActive(consumer);
+            int members = group.consumers.size();
+            int max = Math.min(into.length, count + consumer.credit());
+            int fair = members == 1 ? max : count + group.ready.deliverable() / (2 * members) + 1;
+            while (count < max && consumer.bytesLeft > 0) {
+                Copy copy = consumer.ready.take();
+                if (copy == null && active && count < fair) {
+                    copy = group.ready.take();
+                }
+                if (copy == null) {
+                    break;
+                }
+                if (step.hasExpired(copy)) {
+                    expire(copy, Event.SKIP);
+                } else {
+                    into[count++] = deliver(copy, consumer);
+                }
+            }
+        }
+        if (count == 0) {
+            groups.suspend(consumer);
+        } else if (group.ready.deliverable() > 0) {
+            groups.wakeOne(group);
+        }
+        return count;
+    }
+
+    private @Nullable DeliveryState pollUrgent(ConsumerState consumer) {
+        DeliveryState next = consumer.urgent.pollFirst();
+        if (next != null) {
+            memory.releaseUrgent(next.heapBytes());
+        }
+        return next;
+    }
+
+    private DeliveryState deliver(Copy copy, ConsumerState consumer) {
+        copies.fire(copy, Event.DELIVER);
+        consumer.unsettled++;
+        consumer.bytesLeft -= copy.size;
+        counters.delivered(step.now());
+        DeliveryState delivery = consumer.newDelivery(copy, nextNumber++);
+        delivery.deadline = Deadlines.after(step.now(), redelivery.ackTimeoutMs);
+        inFlight.add(delivery);
+        step.tickBy(delivery.deadline);
+        return delivery;
+    }
+
+    // Settling. Each command returns false if the delivery is already settled or has no copy.
+
+    /**
+     * Acknowledges a delivery.
+     *
+     * @param nanos the monotonic time in nanoseconds, for the statistics
+     */
+    public boolean acknowledge(DeliveryState delivery, long nanos) {
+        if (!settle(delivery)) {
+            return false;
+        }
+        counters.acknowledged(step.now(), nanos, delivery.handedAt());
+        delivery.consumer().countAcknowledgement(step.now());
+        if (delivery.copy() instanceof Copy.Directed copy) {
+            fanOut.acknowledge(copy);
+        } else {
+            copies.fire(delivery.copy(), Event.ACK);
+        }
+        return true;
+    }
+
+    /**
+     * Fails a delivery. The copy is redelivered unless its attempts are used up or it has expired.
+     *
+     * @param pause the milliseconds until the redelivery, or {@link #DEFAULT_PAUSE}
+     * @param deadReason if not null, the copy becomes a dead letter at once, for this reason
+     */
+    public boolean fail(
+            DeliveryState delivery, String error, long pause, @Nullable String deadReason) {
+        if (!settle(delivery)) {
+            return false;
+        }
+        Copy copy = delivery.copy();
+        counters.failed++;
+        if (copy instanceof Copy.Directed directed && copy.fanOut().hasEnded()) {
+            fanOut.cancel(directed);
+            return true;
+        }
+        if (copy.failed < Short.MAX_VALUE) {
+            copy.failed++;
+        }
+        if (deadReason != null || redelivery.isExhausted(copy.failed)) {
+            String reason = deadReason != null ? deadReason : redelivery.exhausted(error);
+            DeadLetterCause cause = new DeadLetterCause(reason, copy.failed, error, step.millis());
+            step.effects().report(delivery, Optional.of(error), Optional.of(cause));
+            if (copy instanceof Copy.Directed directed) {
+                fanOut.giveUp(directed, cause);
+            } else {
+                copies.giveUp(copy, cause);
+            }
+            return true;
+        }
+        counters.requeued++;
+        step.effects().report(delivery, Optional.of(error), Optional.empty());
+        long wait = pause >= 0 ? pause : redelivery.pause(copy.failed, delivery.number);
+        if (step.hasExpired(copy)) {
+            expire(copy, Event.DISCARD);
+        } else if (wait > 0) {
+            copies.fire(copy, Event.BACK_OFF, Deadlines.after(step.now(), wait));
+        } else {
+            requeue(copy, Event.RETRY);
+        }
+        return true;
+    }
+
+    /** Takes a delivery back without counting an attempt. */
+    public boolean giveBack(DeliveryState delivery) {
+        if (!settle(delivery)) {
+            return false;
+        }
+        if (delivery.copy() instanceof Copy.Directed copy && copy.isOrphan()) {
+            fanOut.reassign(copy);
+        } else {
+            counters.requeued++;
+            step.effects().report(delivery, Optional.empty(), Optional.empty());
+            copies.fire(delivery.copy(), Event.RETURN);
+        }
+        return true;
+    }
+
+    /**
+     * Takes a delivery back without counting an attempt, and lets later copies pass it for a pause
+     * in milliseconds.
+     */
+    public void postpone(DeliveryState delivery, long pause) {
+        if (!settle(delivery)) {
+            return;
+        }
+        if (delivery.copy() instanceof Copy.Directed copy && copy.fanOut().hasEnded()) {
+            fanOut.cancel(copy);
+        } else {
+            copies.fire(delivery.copy(), Event.POSTPONE, Deadlines.after(step.now(), pause));
+        }
+    }
+
+    /** Sets the acknowledgement timeout of a delivery, counted from now. */
+    public boolean extend(DeliveryState delivery, Duration time) {
+        if (!delivery.hasCopy() || delivery.settled) {
+            return false;
+        }
+        inFlight.extend(delivery, Deadlines.after(step.now(), time));
+        step.tickBy(delivery.deadline);
+        return true;
+    }
+
+    /**
+     * Keeps a delivery from timing out for a time, counted from now. Its timeout never gets
+     * shorter.
+     */
+    public boolean keepAlive(DeliveryState delivery, Duration time) {
+        if (!delivery.hasCopy() || delivery.settled) {
+            return false;
+        }
+        delivery.aliveUntil = Math.max(delivery.aliveUntil, Deadlines.after(step.now(), time));
+        return true;
+    }
+
+    private boolean settle(DeliveryState delivery) {
+        if (!delivery.hasCopy() || delivery.settled) {
+            return false;
+        }
+        delivery.settled = true;
+        inFlight.remove(delivery);
+        delivery.consumer().unsettled--;
+        delivery.consumer().bytesLeft += delivery.copy().size;
+        groups.credited(delivery.consumer());
+        return true;
+    }
+
+    void requeue(Copy copy, Event event) {
+        copies.fire(copy, event);
+        if (copy instanceof Copy.Directed directed && directed.isOrphan()) {
+            fanOut.reassign(directed);
+        }
+    }
+
+    /** Takes back the deliveries that a consumer which has ended will not settle. */
+    void takeBack(ConsumerState consumer, Predicate<DeliveryState> filter) {
+        if (consumer.unsettled > 0) {
+            inFlight.select(d -> d.consumer() == consumer && filter.test(d))
+                    .forEach(this::giveBack);
+        }
+    }
+
+    void dropUrgent(ConsumerState consumer) {
+        while (!consumer.urgent.isEmpty()) {
+            pollUrgent(consumer);
+        }
+    }
+
+    /* The later deliveries may only have been prefetched, and would die with the culprit. */
+    void blameOldest(ConsumerState consumer) {
+        Optional<DeliveryState> oldest =
+                inFlight.select(d -> d.consumer() == consumer && d.handedAt() >= 0).stream()
+                        .min(Comparator.comparingLong(d -> d.number));
+        if (oldest.isPresent()) {
+            fail(
+                    oldest.get(),
+                    "consumer '" + consumer.name.plainId() + "' was lost while it held the message",
+                    0,
+                    null);
+            if (oldest.get().copy() instanceof Copy.Directed copy) {
+                copy.fanOut().crashed(copy);
+            }
+        }
+    }
+
+    void timeOutDue() {
+        inFlight.due(step.now()).forEach(this::timeOut);
+    }
+
+    /* The timeout counts from the hand-over to the listener, which may be later than the take. */
+    private void timeOut(DeliveryState delivery) {
+        long handed = delivery.handedAt();
+        long start = handed < 0 ? step.now() : handed / QueueStep.NANOS_PER_MILLI;
+        long end = Deadlines.after(start, redelivery.ackTimeoutMs);
+        if (!delivery.extended && end > step.now()) {
+            inFlight.extend(delivery, end);
+        } else if (delivery.aliveUntil > step.now()) {
+            inFlight.extend(delivery, delivery.aliveUntil);
+        } else if (delivery.consumer().gone) {
+            // The listener of a closed consumer may never have looked at it.
+            giveBack(delivery);
+        } else {
+            String more = delivery.aliveUntil == Long.MIN_VALUE ? "" : " and its extension";
+            fail(
+                    delivery,
+                    "not acknowledged within " + redelivery.ackTimeout() + more,
+                    DEFAULT_PAUSE,
+                    null);
+        }
+    }
+
+    void expire(Copy copy, Event event) {
+        counters.expired++;
+        fanOut.discard(copy, event);
+    }
+
+    /** Returns the number of deliveries in flight. */
+    public int unsettled() {
+        return inFlight.size();
+    }
+
+    /** Returns the unsettled deliveries that have reached their listeners. */
+    public List<DeliveryState> handedOver() {
+        return inFlight.select(delivery -> delivery.handedAt() >= 0);
+    }
+}

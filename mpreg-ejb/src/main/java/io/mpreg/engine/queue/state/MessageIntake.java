@@ -1,0 +1,168 @@
+package io.mpreg.engine.queue.state;
+
+import io.mpreg.engine.queue.capacity.QueueCapacity;
+import io.mpreg.engine.queue.spi.DeadLetterCause;
+import io.mpreg.engine.queue.spi.Failures;
+import io.mpreg.engine.queue.spi.MessageContent;
+import io.mpreg.engine.queue.spi.QueueStore;
+import io.mpreg.engine.queue.spi.StoredCopies;
+import io.mpreg.engine.queue.spi.StoredHead;
+import io.mpreg.engine.queue.spi.StoredMessage;
+import io.mpreg.engine.queue.state.Copy.Event;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The entry of stored messages into a queue: their copies, and the order of these. Guarded by the
+ * queue's lock.
+ */
+public final class MessageIntake {
+
+    private final CopyLifecycle copies;
+    private final ConsumerGroups groups;
+    private final FanOutRules fanOut;
+    private final QueueStep step;
+    private final QueueCounters counters;
+    private final QueueCapacity capacity;
+
+    private boolean deleted;
+    private long nextOrder;
+
+    MessageIntake(
+            CopyLifecycle copies,
+            ConsumerGroups groups,
+            FanOutRules fanOut,
+            QueueStep step,
+            QueueCounters counters,
+            QueueCapacity capacity) {
+        this.copies = copies;
+        this.groups = groups;
+        this.fanOut = fanOut;
+        this.step = step;
+        this.counters = counters;
+        this.capacity = capacity;
+    }
+
+    /** Chooses the addressees of a BROADCAST or QUORUM that is about to be stored. */
+    public PendingAddressees address() {
+        return fanOut.address();
+    }
+
+    /** Forgets the addressees of a message that could not be stored. */
+    public void abandon(PendingAddressees addressees) {
+        fanOut.abandon(addressees);
+    }
+
+    /**
+     * Adds a stored message whose capacity the sender has taken.
+     *
+     * @param since the monotonic time of the send
+     */
+    public void accept(
+            long ref,
+            StoredMessage message,
+            int size,
+            long since,
+            @Nullable PendingAddressees addressees) {
+        if (deleted) {
+            step.effects().finish(ref, QueueStore.ALL);
+            return;
+        }
+        counters.sent(step.now());
+        StoredCopies stored =
+                addressees == null ? StoredCopies.FRESH : fanOut.stored(addressees, ref);
+        add(ref, message.head(), size, since, message.content(), stored);
+    }
+
+    /** Adds a message that recovery has found, even beyond the capacity. */
+    public void recover(long ref, StoredHead head, int size, long since, StoredCopies stored) {
+        capacity.force(size);
+        add(ref, head, size, since, null, stored);
+    }
+
+    /** Adds a stored message directly to the dead letters. */
+    public void acceptDead(long ref, StoredMessage message, DeadLetterCause cause) {
+        Copy copy = new Copy(ref, message.head(), message.content().size(), step.now(), 0);
+        copies.fire(copy, Event.GIVE_UP, cause);
+    }
+
+    private void add(
+            long ref,
+            StoredHead head,
+            int size,
+            long since,
+            @Nullable MessageContent content,
+            StoredCopies stored) {
+        long order = nextOrder++;
+        if (head.terms().isDirected()) {
+            Copy original = new Copy(ref, head, size, since, QueueStore.ALL);
+            original.order = order;
+            original.siblings = new FanOutState(original, head.addressees(), stored);
+            DeadLetterCause cause = stored.dead().get(QueueStore.ALL);
+            if (cause == null) {
+                start(original, content, Failures.NONE);
+            } else {
+                copies.releaseMessage(original, false);
+                copies.fire(original, Event.FOUND_DEAD, cause);
+            }
+            return;
+        }
+        long dead = stored.deadGroups();
+        long alive = groups.receivers(head.groups(), stored.finished()) & ~dead;
+        Copy.Siblings siblings = Long.bitCount(alive | dead) > 1 ? new Copy.Siblings() : null;
+        for (long rest = alive | dead; rest != 0; rest &= rest - 1) {
+            int group = Long.numberOfTrailingZeros(rest);
+            Copy copy = new Copy(ref, head, size, since, group);
+            copy.order = order;
+            copy.siblings = siblings;
+            DeadLetterCause cause = stored.dead().get(group);
+            if (cause == null) {
+                start(copy, content, stored.failed().getOrDefault(group, Failures.NONE));
+            } else {
+                copies.fire(copy, Event.FOUND_DEAD, cause);
+            }
+        }
+        if (alive == 0) {
+            Copy message = new Copy(ref, head, size, since, QueueStore.ALL);
+            copies.releaseMessage(message, stored.finished() != 0);
+            if (dead == 0) {
+                copies.fire(message, Event.DISCARD);
+            }
+        }
+    }
+
+    private void start(Copy copy, @Nullable MessageContent content, Failures failures) {
+        copies.load(copy, content);
+        if (failures.count() > 0) {
+            copy.failed = (short) failures.count();
+            copies.offer(copy, failures);
+            return;
+        }
+        boolean delayed = copy.terms.notBefore() != 0;
+        long due = delayed ? step.toMonotonic(copy, copy.terms.notBefore()) : step.now();
+        if (due > step.now()) {
+            copies.fire(copy, Event.DELAY, due);
+        } else {
+            enqueue(copy);
+        }
+    }
+
+    private void enqueue(Copy copy) {
+        if (copy.terms.isDirected()) {
+            fanOut.fanOut(copy);
+        } else {
+            copies.fire(copy, Event.OFFER);
+        }
+    }
+
+    /** Ends the delay of a copy, which takes its place behind all earlier ones. */
+    void due(Copy copy) {
+        copy.order = nextOrder++;
+        enqueue(copy);
+    }
+
+    /** Finishes all later messages at once, because the queue is deleted. */
+    void close() {
+        deleted = true;
+        capacity.close();
+    }
+}

@@ -1,0 +1,141 @@
+package io.mpreg.engine.queue.state;
+
+import io.mpreg.api.queue.QueueStats;
+import io.mpreg.engine.queue.spi.BrowsePosition;
+import io.mpreg.engine.queue.spi.QueueGauges;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+
+/**
+ * The figures and the waiting messages of a queue, as operators see them. Its methods change
+ * nothing, and run within a step.
+ */
+public final class QueueReadings {
+
+    private QueueReadings() {}
+
+    /** Selects the waiting messages that follow a position. */
+    public static Selection browse(QueueState state, int limit, BrowsePosition after) {
+        Selection next = new Selection(limit, after, state.groups.byPriority);
+        if (!after.delayed()) {
+            state.groups.forEachReady(ready -> ready.after(after, next::offer, next::offer));
+            state.copies.unclaimed.forEach(next::offer);
+            state.copies.away.all().forEach(next::offer);
+        }
+        if (next.isComplete()) {
+            state.copies.schedule.forEachDelay(
+                    due -> next.offer(new BrowsePosition(true, due.at, due.number), due.copy));
+        }
+        return next;
+    }
+
+    public static QueueGauges gauges(QueueState state) {
+        List<Copy> next = new ArrayList<>();
+        state.groups.forEachReady(ready -> ready.forEach(first -> !next.add(first)));
+        if (!state.copies.unclaimed.isEmpty()) {
+            next.add(state.copies.unclaimed.iterator().next());
+        }
+        long oldest = 0;
+        for (Copy copy : next) {
+            oldest = Math.max(oldest, copy.age(state.step.now(), state.step.millis()));
+        }
+        return new QueueGauges(
+                state.groups.isPaused(),
+                state.copies.readyCopies(),
+                state.deliveries().unsettled(),
+                state.copies.schedule.delayed(),
+                state.copies.dead.size(),
+                oldest,
+                state.groups.consumers().size(),
+                state.counters.counts(state.step.now()),
+                state.counters.work);
+    }
+
+    public static QueueStats stats(QueueState state) {
+        long[] oldest = {0};
+        Consumer<Copy> measure =
+                copy ->
+                        oldest[0] =
+                                Math.max(
+                                        oldest[0], copy.age(state.step.now(), state.step.millis()));
+        // Ready copies are in the order of sending, apart from delayed ones, so the first one will
+        // do.
+        state.groups.forEachReady(
+                ready ->
+                        ready.forEach(
+                                copy -> {
+                                    measure.accept(copy);
+                                    return false;
+                                }));
+        state.copies.schedule.forEachDelayed(measure);
+        state.copies.unclaimed.forEach(measure);
+        state.copies.away.all().forEach(measure);
+        return state.counters.stats(
+                state.step.now(), state.copies.depth(), state.deliveries().unsettled(), oldest[0]);
+    }
+
+    /**
+     * Collects the first copies after a browse position, one per message. Filled under the queue's
+     * lock and read after it.
+     */
+    public static final class Selection {
+
+        private final int limit;
+        private final BrowsePosition after;
+        private final boolean byPriority;
+        private final TreeMap<BrowsePosition, Copy> entries = new TreeMap<>();
+        private final Map<Long, BrowsePosition> places = new HashMap<>();
+        private boolean all = true;
+
+        Selection(int limit, BrowsePosition after, boolean byPriority) {
+            this.limit = limit;
+            this.after = after;
+            this.byPriority = byPriority;
+        }
+
+        /** Returns the copies in browse order. */
+        public Map<BrowsePosition, Copy> entries() {
+            return entries;
+        }
+
+        /** Returns whether no further message follows. */
+        public boolean isComplete() {
+            return all;
+        }
+
+        /** Offers a copy that is not delayed; returns false if later ones cannot fit either. */
+        boolean offer(Copy copy) {
+            return offer(
+                    new BrowsePosition(false, byPriority ? copy.terms.priority() : 0, copy.order),
+                    copy);
+        }
+
+        boolean offer(BrowsePosition place, Copy copy) {
+            if (place.compareTo(after) <= 0) {
+                return true;
+            }
+            if (entries.size() >= limit && place.compareTo(entries.lastKey()) > 0) {
+                all = false;
+                return false;
+            }
+            BrowsePosition known = places.get(copy.ref);
+            if (known != null && known.compareTo(place) <= 0) {
+                return true;
+            }
+            if (known != null) {
+                entries.remove(known);
+            }
+            entries.put(place, copy);
+            places.put(copy.ref, place);
+            if (entries.size() > limit) {
+                places.remove(entries.pollLastEntry().getValue().ref);
+                all = false;
+            }
+            return true;
+        }
+    }
+}
