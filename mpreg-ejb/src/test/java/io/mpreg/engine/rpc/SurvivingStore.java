@@ -21,6 +21,7 @@ public final class SurvivingStore implements QueueStore {
     private final Map<Long, StoredCopies> failed = new HashMap<>();
     private long refs;
     private boolean dead;
+    private int reads;
 
     /** Returns the store for the next start, and ignores further writes to this one. */
     public SurvivingStore crash() {
@@ -31,6 +32,11 @@ public final class SurvivingStore implements QueueStore {
         next.failed.putAll(failed);
         next.refs = refs;
         return next;
+    }
+
+    /** Returns the number of messages that were read since the start. */
+    public int reads() {
+        return reads;
     }
 
     public int messages() {
@@ -73,6 +79,7 @@ public final class SurvivingStore implements QueueStore {
 
     @Override
     public MessageContent read(long ref) {
+        reads++;
         return messages.get(ref).content();
     }
 

@@ -7,6 +7,7 @@ import io.mpreg.api.Payload;
 import io.mpreg.api.Ulid;
 import io.mpreg.api.queue.QueueMessage;
 import io.mpreg.api.queue.SendReceipt;
+import io.mpreg.api.queue.WaitingMessage;
 import io.mpreg.api.rpc.Command;
 import io.mpreg.engine.gate.CallRights;
 import io.mpreg.engine.gate.Permissions;
@@ -17,6 +18,7 @@ import io.mpreg.engine.rpc.run.OpenRequest;
 import io.mpreg.engine.rpc.spi.DurableSettings;
 import io.mpreg.engine.time.Clock;
 import io.mpreg.engine.time.Deadlines;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
@@ -26,14 +28,14 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BiPredicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The results of durable requests. They stay in a durable queue without consumers until they
- * expire, or until the queue is full and they are the oldest. Memory holds an index of all ids and
- * the most recently used results.
+ * expire, or until the queue is full and they are the oldest. Memory holds the most recently used
+ * results, and an index of all ids with the page of the queue on which each result is.
  *
  * <p>A result is <em>pinned</em> until its request has left its own queue. Without the result, the
  * next delivery would run the request again.
@@ -49,6 +51,12 @@ final class ResultStore {
     private static final int MAX_FUNCTIONS_LENGTH = 1024;
     private static final long MAX_BYTES = 16 << 20;
 
+    /** The number of results on a page, which one lookup reads at most. */
+    private static final int PAGE = 16;
+
+    /** The approximate heap size of an index entry without its texts. */
+    private static final int ENTRY_BYTES = 320;
+
     private final CallServices services;
     private final String queue;
     private final NodeQueueClient queues;
@@ -63,12 +71,40 @@ final class ResultStore {
     private final MemoryAccount account;
     private long bytes;
 
+    /** The last page that was read. The index knows the page of every result before it. */
+    private QueuePage lastPage;
+
+    /**
+     * A stored result.
+     *
+     * @param page the request for its page; null until a read has passed it, because a receipt
+     *     names no position
+     */
     private record IndexEntry(
-            Ulid messageId, String digest, String owner, String functions, long since) {}
+            Ulid messageId,
+            String digest,
+            String owner,
+            String functions,
+            long since,
+            @Nullable QueuePage page) {
+
+        IndexEntry on(QueuePage found) {
+            return new IndexEntry(messageId, digest, owner, functions, since, found);
+        }
+
+        long bytes(String requestId) {
+            return (long) ENTRY_BYTES
+                    + requestId.length()
+                    + digest.length()
+                    + owner.length()
+                    + functions.length();
+        }
+    }
 
     ResultStore(CallServices services, String queue, String account) {
         this.services = services;
         this.queue = queue;
+        this.lastPage = QueuePage.first(queue, PAGE);
         this.queues = services.queues();
 
         this.settings = services.host().settings().durable();
@@ -79,35 +115,43 @@ final class ResultStore {
     /** Indexes the results in the queue, which another node may have changed. */
     void open() {
         synchronized (this) {
-            index.clear();
+            List.copyOf(index.keySet()).forEach(this::remove);
             pinned.clear();
-            shrink(0);
+            lastPage = QueuePage.first(queue, PAGE);
         }
-        queues.browse(
-                QueuePage.first(queue, Integer.MAX_VALUE),
-                result -> {
-                    Headers headers = result.headers();
-                    headers.get(REQUEST)
-                            .ifPresent(
-                                    id ->
-                                            note(
-                                                    id,
-                                                    result.messageId(),
-                                                    headers,
-                                                    result.timestamp().toEpochMilli()));
-                    return true;
+        readPages(
+                QueuePage.first(queue, PAGE),
+                true,
+                (id, result) -> {
+                    note(
+                            id,
+                            result.messageId(),
+                            result.headers(),
+                            result.timestamp().toEpochMilli());
+                    return false;
                 });
     }
 
     private synchronized void note(String requestId, Ulid messageId, Headers headers, long since) {
-        index.put(
-                requestId,
+        IndexEntry entry =
                 new IndexEntry(
                         messageId,
                         headers.get(DIGEST).orElse(""),
                         headers.get(OWNER).orElse(""),
                         headers.get(FUNCTIONS).orElse(""),
-                        since));
+                        since,
+                        null);
+        IndexEntry replaced = index.put(requestId, entry);
+        account.add(entry.bytes(requestId));
+        if (replaced != null) {
+            account.release(replaced.bytes(requestId));
+        }
+    }
+
+    /* Guarded by this. */
+    private void remove(String requestId) {
+        account.release(Objects.requireNonNull(index.remove(requestId)).bytes(requestId));
+        uncache(requestId);
     }
 
     /** Returns the owner of a result; empty if it has none. */
@@ -135,15 +179,13 @@ final class ResultStore {
     /** Returns the request's digest if its result is stored. */
     synchronized Optional<String> digest(String requestId) {
         long oldest = clock.millis() - Deadlines.millis(settings.resultTime());
-        Iterator<Map.Entry<String, IndexEntry>> entries = index.entrySet().iterator();
-        while (entries.hasNext()) {
-            Map.Entry<String, IndexEntry> entry = entries.next();
-            if (entry.getValue().since() > oldest) {
+        while (!index.isEmpty()) {
+            Map.Entry<String, IndexEntry> first = index.entrySet().iterator().next();
+            if (first.getValue().since() > oldest) {
                 break;
             }
-            entries.remove();
-            uncache(entry.getKey());
-            unpin(entry.getKey());
+            unpin(first.getKey());
+            remove(first.getKey());
         }
         return Optional.ofNullable(index.get(requestId)).map(IndexEntry::digest);
     }
@@ -255,11 +297,7 @@ final class ResultStore {
                 .filter(entry -> entry.getValue().messageId().equals(messageId))
                 .map(Map.Entry::getKey)
                 .findFirst()
-                .ifPresent(
-                        requestId -> {
-                            index.remove(requestId);
-                            uncache(requestId);
-                        });
+                .ifPresent(this::remove);
     }
 
     /** Finds the result of a request in memory or in the queue. */
@@ -281,16 +319,55 @@ final class ResultStore {
     }
 
     private Optional<Payload> read(String requestId) {
-        AtomicReference<@Nullable Payload> found = new AtomicReference<>();
-        queues.browse(
-                QueuePage.first(queue, Integer.MAX_VALUE),
-                message -> {
-                    if (message.headers().get(REQUEST).equals(Optional.of(requestId))) {
-                        found.set(message.payload());
-                    }
-                    return found.get() == null;
-                });
-        return Optional.ofNullable(found.get());
+        QueuePage known;
+        QueuePage from;
+        synchronized (this) {
+            known = Optional.ofNullable(index.get(requestId)).map(IndexEntry::page).orElse(null);
+            from = known == null ? lastPage : known;
+        }
+        BiPredicate<String, WaitingMessage> wanted = (id, result) -> id.equals(requestId);
+        // Positions change when a queue is rebuilt, so only a search from the start proves a loss.
+        return readPages(from, known == null, wanted)
+                .or(
+                        () ->
+                                from.after().isEmpty()
+                                        ? Optional.empty()
+                                        : readPages(QueuePage.first(queue, PAGE), true, wanted));
+    }
+
+    /**
+     * Reads results until one is wanted, and notes the page of each.
+     *
+     * @param advances true if the pages of all earlier results are known
+     */
+    private Optional<Payload> readPages(
+            QueuePage first, boolean advances, BiPredicate<String, WaitingMessage> wanted) {
+        List<Payload> found = new ArrayList<>(1);
+        Optional<String> cursor = first.after();
+        do {
+            QueuePage page = new QueuePage(queue, PAGE, cursor);
+            cursor =
+                    queues.browse(
+                            page,
+                            result -> {
+                                String id = result.headers().get(REQUEST).orElse(null);
+                                if (id != null) {
+                                    if (wanted.test(id, result)) {
+                                        found.add(result.payload());
+                                    }
+                                    located(id, page, advances);
+                                }
+                                return found.isEmpty();
+                            });
+        } while (found.isEmpty() && cursor.isPresent());
+        return found.stream().findFirst();
+    }
+
+    private synchronized void located(String requestId, QueuePage page, boolean advances) {
+        index.computeIfPresent(requestId, (id, entry) -> entry.on(page));
+        if (advances) {
+            lastPage = page;
+        }
     }
 
     /* Guarded by this. */

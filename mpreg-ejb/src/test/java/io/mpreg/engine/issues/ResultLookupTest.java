@@ -1,0 +1,141 @@
+package io.mpreg.engine.issues;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.mpreg.api.NodeInfo;
+import io.mpreg.api.codec.Codecs;
+import io.mpreg.api.rpc.Command;
+import io.mpreg.api.rpc.RpcClient;
+import io.mpreg.api.rpc.RpcRequest;
+import io.mpreg.engine.RecordCopy;
+import io.mpreg.engine.gate.Caller;
+import io.mpreg.engine.gate.ClientContext;
+import io.mpreg.engine.gate.Gate;
+import io.mpreg.engine.gate.GateSettings;
+import io.mpreg.engine.memory.MemoryAccount;
+import io.mpreg.engine.memory.MemoryBudget;
+import io.mpreg.engine.monitor.Monitor;
+import io.mpreg.engine.queue.QueueEngine;
+import io.mpreg.engine.queue.spi.QueueEngineSettings;
+import io.mpreg.engine.route.UnifiedRouter;
+import io.mpreg.engine.rpc.RpcEngine;
+import io.mpreg.engine.rpc.SurvivingStore;
+import io.mpreg.engine.rpc.spi.RpcSettings;
+import io.mpreg.engine.time.Platform;
+import io.mpreg.engine.time.UlidSource;
+import io.mpreg.engine.time.VirtualTime;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Random;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** A durable result that is not in memory is read from its place in the queue. */
+class ResultLookupTest {
+
+    private static final NodeInfo NODE = new NodeInfo("n", "c", "test");
+    private static final int RESULTS = 200;
+    private static final int PAGE = 16;
+
+    private final ArrayDeque<Runnable> tasks = new ArrayDeque<>();
+    private final VirtualTime time = new VirtualTime();
+    private final UlidSource ulids = new UlidSource(time, new Random(1));
+    private SurvivingStore store = new SurvivingStore();
+    private MemoryBudget memory;
+    private RpcClient client;
+
+    @BeforeEach
+    void storeResults() {
+        start();
+        IntStream.range(0, RESULTS).forEach(this::submit);
+    }
+
+    private void start() {
+        Platform platform = new Platform(time, time, tasks::add, Thread::new);
+        UnifiedRouter router = new UnifiedRouter(NODE);
+        memory = new MemoryBudget(10_000_000, Runnable::run);
+        // Without a cache of messages, each one that a lookup passes is a read of the store.
+        QueueEngineSettings settings =
+                RecordCopy.of(QueueEngineSettings.defaults()).with("cacheBytes", 0L).build();
+        QueueEngine queues =
+                new QueueEngine(
+                        settings,
+                        NODE,
+                        platform,
+                        ulids,
+                        router,
+                        Monitor.OFF,
+                        store,
+                        MemoryBudget.unlimited());
+        RpcEngine rpc =
+                new RpcEngine(
+                        RpcSettings.defaults(), NODE, platform, ulids, router, Monitor.OFF, memory);
+        rpc.keepRequestsIn(queues::client);
+        client =
+                rpc.client(
+                        new ClientContext(
+                                Caller.local("test"),
+                                Codecs.plain(),
+                                new Gate(GateSettings.defaults()),
+                                tasks::add));
+    }
+
+    private void restart() {
+        store = store.crash();
+        start();
+    }
+
+    private void submit(int n) {
+        client.submitAsync(RpcRequest.of(Command.of("a", "mpreg.echo", n)).requestId("r" + n));
+        for (Runnable task = tasks.poll(); task != null; task = tasks.poll()) {
+            task.run();
+        }
+    }
+
+    private void evictResults() {
+        MemoryAccount other = memory.account("other");
+        other.add(memory.limit());
+        other.release(memory.limit());
+    }
+
+    private int readsToFind(int n) {
+        int before = store.reads();
+        assertThat(client.result("r" + n).orElseThrow().result("a")).hasToString(String.valueOf(n));
+        return store.reads() - before;
+    }
+
+    private long booked() {
+        return memory.usedByAccount().get("rpc results");
+    }
+
+    @Test
+    void afterARestartEachResultCostsOnePageAtMost() {
+        restart();
+        for (int n = RESULTS - 1; n >= 0; n--) {
+            assertThat(readsToFind(n)).as("result %d", n).isBetween(1, PAGE);
+        }
+    }
+
+    @Test
+    void newResultsArePassedOnceToLearnTheirPlaces() {
+        evictResults();
+        assertThat(readsToFind(RESULTS - 1)).isBetween(1, RESULTS);
+        for (int n = 0; n < RESULTS - 1; n++) {
+            assertThat(readsToFind(n)).as("result %d", n).isBetween(1, PAGE);
+        }
+        submit(RESULTS);
+        evictResults();
+        assertThat(readsToFind(RESULTS)).isBetween(1, PAGE + 1);
+    }
+
+    @Test
+    void theIndexIsBookedUntilItsResultsExpire() {
+        restart();
+        assertThat(booked()).isGreaterThan(RESULTS * 200L);
+        readsToFind(7);
+        time.advance(Duration.ofDays(2));
+        assertThat(client.result("r7")).isEmpty();
+        assertThat(booked()).isZero();
+    }
+}
