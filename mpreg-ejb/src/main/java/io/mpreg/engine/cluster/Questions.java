@@ -51,6 +51,11 @@ public final class Questions {
                 .orElseGet(() -> new Questions(new Member(node, 0), null));
     }
 
+    /** Answers a question with a function, which runs on the {@link #workers} for other members. */
+    public <Q, A> void answer(MemberQuestion<Q, A> question, Function<Q, A> handler) {
+        answer(question, workers(), handler);
+    }
+
     /** Answers a question with a function, which runs on an executor for other members. */
     public <Q, A> void answer(
             MemberQuestion<Q, A> question, Executor executor, Function<Q, A> handler) {
@@ -83,6 +88,11 @@ public final class Questions {
                                             executor)
                                     .thenApply(question.answer()::write));
         }
+    }
+
+    /** Returns the threads for the work between members. A node that is alone has no such work. */
+    public Executor workers() {
+        return cluster == null ? Runnable::run : cluster.workers();
     }
 
     /** Returns this node. */

@@ -81,7 +81,6 @@ final class HostedReplicas {
         cluster.questions()
                 .answer(
                         host.frames().fetch(),
-                        cluster.workers(),
                         wanted ->
                                 Objects.requireNonNull(
                                                 byToken.get(wanted.token()), "the replica is gone")

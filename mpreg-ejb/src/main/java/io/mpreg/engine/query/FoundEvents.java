@@ -50,7 +50,7 @@ record FoundEvents(NavigableMap<EventPosition, MonitorEvent> events, List<String
                     item.put("position", position.text());
                     items.add(item);
                 });
-        return new Fields(Map.of("items", items, "unanswered", unanswered));
+        return new Fields(new TreeMap<>(Map.of("items", items, "unanswered", unanswered)));
     }
 
     private static FoundEvents read(Fields answer) {

@@ -19,7 +19,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.PriorityQueue;
 import java.util.Set;
-import java.util.concurrent.Executor;
 import java.util.stream.Stream;
 
 /**
@@ -62,15 +61,14 @@ public final class MonitorQueries {
         this.gate = gate;
         this.cluster = cluster;
         this.questions = Questions.of(cluster, node.node());
-        Executor workers = cluster.<Executor>map(Cluster::workers).orElse(Runnable::run);
-        this.timelines = new Timelines(monitor, node, questions, workers, platform.workers());
+        this.timelines = new Timelines(monitor, node, questions, platform.workers());
         cluster.map(Cluster::clock).ifPresent(monitor::orderBy);
-        questions.answer(MonitorQuestions.SEARCH, workers, this::search);
-        questions.answer(MonitorQuestions.ACTIVE, workers, this::active);
-        questions.answer(MonitorQuestions.HISTORY, workers, this::history);
-        questions.answer(MonitorQuestions.PAIRS, workers, nothing -> monitor.pairs());
-        questions.answer(MonitorQuestions.ALERTS, workers, nothing -> monitor.alerts().active());
-        questions.answer(MonitorQuestions.FIGURES, workers, nothing -> figures());
+        questions.answer(MonitorQuestions.SEARCH, this::search);
+        questions.answer(MonitorQuestions.ACTIVE, this::active);
+        questions.answer(MonitorQuestions.HISTORY, this::history);
+        questions.answer(MonitorQuestions.PAIRS, nothing -> monitor.pairs());
+        questions.answer(MonitorQuestions.ALERTS, nothing -> monitor.alerts().active());
+        questions.answer(MonitorQuestions.FIGURES, nothing -> figures());
     }
 
     /** Returns the monitor as a caller sees it. */

@@ -58,14 +58,8 @@ final class MonitorQuestions {
             MemberQuestion.of(
                     FrameType.MONITOR_PAIRS, BodyCodec.NOTHING, BodyCodec.of(PAIR.list()));
 
-    /* JSON has null for a metric that is not a number. */
-    private static final Form<MemberFigures> MEMBER =
-            Form.exact(MemberFigures.class)
-                    .with(Object.class, FieldTypes.ANY.orElse(Double.NaN))
-                    .build();
-
     static final MemberQuestion<Nothing, MemberFigures> FIGURES =
-            MemberQuestion.of(FrameType.MONITOR_FIGURES, BodyCodec.NOTHING, BodyCodec.of(MEMBER));
+            MemberQuestion.of(FrameType.MONITOR_FIGURES, Nothing.class, MemberFigures.class);
 
     private MonitorQuestions() {}
 }

@@ -105,23 +105,13 @@ public final class Timelines {
     private final LongAdder refused = new LongAdder();
     private volatile @Nullable Neighbours neighbours;
 
-    /**
-     * Answers the members from now on.
-     *
-     * @param forMembers runs the questions of other members
-     * @param workers runs those of other clusters
-     */
-    Timelines(
-            NodeMonitor monitor,
-            NodeInfo node,
-            Questions questions,
-            Executor forMembers,
-            Executor workers) {
+    Timelines(NodeMonitor monitor, NodeInfo node, Questions questions, Executor workers) {
         this.reader = monitor.client();
         this.node = node;
         this.questions = questions;
         this.workers = workers;
-        questions.answerLater(TIMELINE, forMembers, (from, question) -> answerHere(question));
+        questions.answerLater(
+                TIMELINE, questions.workers(), (from, question) -> answerHere(question));
         monitor.gauge("monitor.refused", refused::sum);
     }
 

@@ -43,11 +43,7 @@ class TimelinesTest {
                             new UlidSource(time, () -> 1));
             Timelines own =
                     new Timelines(
-                            monitor,
-                            node,
-                            Questions.of(Optional.empty(), "n"),
-                            Runnable::run,
-                            Runnable::run);
+                            monitor, node, Questions.of(Optional.empty(), "n"), Runnable::run);
             own.follow(
                     (to, question, timeout) ->
                             to.equals(broken)

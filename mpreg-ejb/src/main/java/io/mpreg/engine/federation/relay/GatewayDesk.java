@@ -21,7 +21,6 @@ import io.mpreg.wire.form.Nothing;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
-import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -58,11 +57,9 @@ public final class GatewayDesk {
         this.relay = relay;
         this.gateway = relay.gateway;
         this.questions = Questions.of(host.node.cluster(), host.node.info().node());
-        Executor workers =
-                host.node.cluster().<Executor>map(Cluster::workers).orElse(Runnable::run);
-        questions.answer(PLAN, workers, nothing -> gateway.planner().plan());
-        questions.answer(CHECK, workers, this::checkHere);
-        questions.answer(BREAKER, workers, this::breakerHere);
+        questions.answer(PLAN, nothing -> gateway.planner().plan());
+        questions.answer(CHECK, this::checkHere);
+        questions.answer(BREAKER, this::breakerHere);
         host.node.cluster().ifPresent(this::join);
         host.storeLoop.every(
                 host.settings.silence(),

@@ -30,9 +30,7 @@ final class ClusterExplainer {
         this.router = router;
         this.interests = interests;
         peers.questions.answer(
-                TopicQuestions.EXPLAIN,
-                peers.workers,
-                query -> withoutQueues(lines(local(query), peers.self)));
+                TopicQuestions.EXPLAIN, query -> withoutQueues(lines(local(query), peers.self)));
     }
 
     private Explanation local(ExplainQuery query) {

@@ -57,9 +57,7 @@ final class NameOffers {
                 peers.workers,
                 (from, rival) -> offer(rival.name(), rival.claim()));
         peers.questions.answer(
-                TopicQuestions.NAME_PAGE,
-                peers.workers,
-                at -> page(find(at.name(), at.list()), at.position()));
+                TopicQuestions.NAME_PAGE, at -> page(find(at.name(), at.list()), at.position()));
         peers.questions.answerLater(
                 TopicQuestions.NAME_TAKEN,
                 peers.workers,
