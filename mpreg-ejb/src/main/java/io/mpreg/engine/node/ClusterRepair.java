@@ -8,6 +8,7 @@ import io.mpreg.engine.consensus.spi.LostGroup;
 import io.mpreg.engine.queue.QueueEngine;
 import io.mpreg.engine.queue.QueueReplicas;
 import io.mpreg.engine.registry.ClusterRegistry;
+import io.mpreg.engine.session.spi.ClusterAdministration.Forgotten;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -25,16 +26,6 @@ public final class ClusterRepair {
     private final ClusterRegistry registry;
     private final QueueEngine queues;
     private final QueueReplicas replicas;
-
-    /**
-     * The effects of forgetting a node.
-     *
-     * @param emptied the queues that it owned, which start empty on other nodes
-     * @param replaced the groups whose replica on it moves to another node
-     * @param incomplete the groups that keep lacking that replica, for want of a further node or of
-     *     a leader
-     */
-    public record Forgotten(List<String> emptied, List<String> replaced, List<String> incomplete) {}
 
     /**
      * The parts of the cluster that have lost their majority.

@@ -13,7 +13,6 @@ import io.mpreg.wire.text.LogText;
 import java.lang.System.Logger;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -24,35 +23,15 @@ record LocalClusterAdministration(Systems systems, Permissions permissions)
     private static final Logger LOG = System.getLogger(LocalClusterAdministration.class.getName());
 
     @Override
-    public Map<String, ?> registry() {
-        RegistryStatus status = survey();
-        Map<String, Object> reply = new LinkedHashMap<>();
-        reply.put("registry", status.id());
-        status.leader().ifPresent(leader -> reply.put("leader", leader));
-        reply.put("voters", status.voters());
-        reply.put("index", status.index());
-        reply.put("current", status.current());
-        reply.put("provisional", status.provisional());
-        if (!status.obstacle().isEmpty()) {
-            reply.put("obstacle", status.obstacle());
-        }
-        reply.put("nodes", status.nodes().stream().map(LocalClusterAdministration::row).toList());
-        return reply;
-    }
-
-    private static Map<String, ?> row(RegistryStatus.Node node) {
-        return Map.of("node", node.node(), "state", node.state().name(), "index", node.index());
-    }
-
-    private RegistryStatus survey() {
+    public RegistryStatus registry() {
         return systems.sharedRegistry()
                 .map(registry -> registry.await(registry.survey()))
                 .orElseGet(() -> ClusterWatch.status(systems));
     }
 
     @Override
-    public Map<String, ?> forget(String node) {
-        ClusterRepair.Forgotten effects =
+    public Forgotten forget(String node) {
+        Forgotten effects =
                 ClusterRepair.of(systems).orElseThrow(() -> refusalAlone(node)).forget(node);
         LOG.log(
                 Logger.Level.INFO,
@@ -60,13 +39,7 @@ record LocalClusterAdministration(Systems systems, Permissions permissions)
                 user(),
                 LogText.of(node),
                 effects.emptied().size());
-        return Map.of(
-                "emptied",
-                visible(effects.emptied()),
-                "replaced",
-                effects.replaced(),
-                "incomplete",
-                effects.incomplete());
+        return new Forgotten(visible(effects.emptied()), effects.replaced(), effects.incomplete());
     }
 
     private MpregException refusalAlone(String node) {
@@ -79,7 +52,7 @@ record LocalClusterAdministration(Systems systems, Permissions permissions)
     }
 
     @Override
-    public Map<String, ?> recover(boolean dryRun) {
+    public Recovered recover(boolean dryRun) {
         ClusterRepair.Losses losses =
                 ClusterRepair.of(systems)
                         .map(repair -> dryRun ? repair.losses() : repair.recover())
@@ -94,24 +67,15 @@ record LocalClusterAdministration(Systems systems, Permissions permissions)
                     losses.registry().isPresent() ? "the registry and " : "",
                     losses.groups().stream().map(LostGroup::id).toList());
         }
-        Map<String, Object> reply = new LinkedHashMap<>();
-        reply.put("recovered", recovered);
-        losses.registry()
-                .ifPresent(
-                        lost ->
-                                reply.put(
-                                        "registry",
-                                        Map.of("source", lost.source(), "absent", lost.absent())));
-        reply.put("groups", losses.groups().stream().map(this::row).toList());
-        return reply;
+        return new Recovered(
+                recovered,
+                losses.registry().map(lost -> new Recovered.Registry(lost.source(), lost.absent())),
+                losses.groups().stream().map(this::listed).toList());
     }
 
-    private Map<String, ?> row(LostGroup group) {
-        Map<String, Object> row = new LinkedHashMap<>();
-        row.put("group", group.id());
-        group.source().ifPresent(source -> row.put("source", source.node()));
-        row.put("queues", visible(group.queues()));
-        return row;
+    private Recovered.Group listed(LostGroup group) {
+        return new Recovered.Group(
+                group.id(), group.source().map(source -> source.node()), visible(group.queues()));
     }
 
     private List<String> visible(List<String> queues) {
@@ -126,7 +90,7 @@ record LocalClusterAdministration(Systems systems, Permissions permissions)
     /* A voter that stops in order hands over its seat, so the registry's seats are no reason. */
     @Override
     public List<String> reasonsToStay(String node) {
-        RegistryStatus status = survey();
+        RegistryStatus status = registry();
         Map<String, State> states = new HashMap<>();
         status.nodes().forEach(one -> states.put(one.node(), one.state()));
         if (!states.containsKey(node)) {

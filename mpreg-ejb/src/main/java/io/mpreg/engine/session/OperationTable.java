@@ -67,9 +67,9 @@ public final class OperationTable {
         ReplicaOperations.operations(client.on(SessionClient::replicas));
         RouteOperations.operations(client);
         MonitorOperations.operations(all);
-        ClusterOperations.operations(session);
+        ClusterOperations.operations(client);
         FederationOperations.operations(client.on(SessionClient::federation));
-        BreakerOperations.operations(session);
+        BreakerOperations.operations(all);
         SecurityOperations.operations(all);
 
         actions = Collections.unmodifiableMap(all.actions());

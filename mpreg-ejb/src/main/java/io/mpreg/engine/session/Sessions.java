@@ -11,6 +11,7 @@ import io.mpreg.engine.memory.MemoryBudget;
 import io.mpreg.engine.metric.Metric;
 import io.mpreg.engine.metric.MetricSink;
 import io.mpreg.engine.monitor.NodeMonitor;
+import io.mpreg.engine.session.admin.BreakerForms;
 import io.mpreg.engine.session.admin.BreakerOperations;
 import io.mpreg.engine.session.admin.SessionDirectory;
 import io.mpreg.engine.session.core.OperationContext;
@@ -41,6 +42,7 @@ import java.util.function.Consumer;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The sessions of a node.
@@ -204,8 +206,8 @@ public final class Sessions implements AutoCloseable {
     }
 
     /** Describes the breakers of this node's sessions, as {@code transport.breakers} does. */
-    public Stream<Map<String, Object>> breakers() {
-        return open.stream().map(BreakerOperations::describe);
+    public Stream<Map<String, @Nullable Object>> breakers() {
+        return open.stream().map(BreakerOperations::describe).map(BreakerForms.BREAKER::json);
     }
 
     /** Reports the metrics of client connections. */

@@ -7,87 +7,79 @@ import static io.mpreg.engine.session.core.Threading.READER;
 import static io.mpreg.engine.session.core.Threading.WORKER;
 
 import io.mpreg.api.MpregRequestException;
-import io.mpreg.engine.gate.Action;
+import io.mpreg.engine.gate.Permissions;
+import io.mpreg.engine.session.admin.BreakerForms.Change;
+import io.mpreg.engine.session.admin.BreakerForms.Changed;
+import io.mpreg.engine.session.admin.BreakerForms.SessionBreaker;
+import io.mpreg.engine.session.core.OperationContext;
 import io.mpreg.engine.session.core.OperationRows;
-import io.mpreg.engine.session.core.PendingReply;
 import io.mpreg.engine.session.core.SessionCore;
-import io.mpreg.engine.session.core.WireValues;
 import io.mpreg.engine.transport.HealthReading;
-import io.mpreg.wire.Fields;
+import io.mpreg.wire.federation.FederationForms.BreakerAction;
 import java.util.List;
-import java.util.Map;
 
-/** Operations that show connection health, and open or reset circuit breakers. */
+/** The operations that show the health of connections, and open or reset their breakers. */
 public final class BreakerOperations {
-
-    private static final int DEFAULT_LIMIT = 1000;
-
-    private enum Change {
-        OPEN,
-        RESET
-    }
 
     private BreakerOperations() {}
 
-    public static void operations(OperationRows<SessionCore> rows) {
-        rows.breaker(ALWAYS)
-                .addByHand("transport.breakers", MONITOR, WORKER, BreakerOperations::breakers);
-        rows.breaker(ALWAYS)
-                .addByHand("transport.breaker", TRANSPORT, READER, BreakerOperations::breaker);
+    public static void operations(OperationRows<OperationContext> all) {
+        OperationRows<OperationContext> rows = all.breaker(ALWAYS);
+        rows.add(BreakerForms.LIST, MONITOR, WORKER, BreakerOperations::list);
+        rows.add(BreakerForms.CHANGE, TRANSPORT, READER, BreakerOperations::change);
     }
 
-    private static void breakers(SessionCore session, Fields fields, PendingReply answer) {
-
-        List<Map<String, Object>> shown =
-                session.host().sessions().stream()
-                        .limit(fields.integer("limit", DEFAULT_LIMIT, 1))
-                        .map(BreakerOperations::describe)
-                        .toList();
-        answer.ok("breakers", shown);
+    private static List<SessionBreaker> list(OperationContext context, int limit) {
+        return context.host().sessions().stream()
+                .limit(limit)
+                .map(BreakerOperations::describe)
+                .toList();
     }
 
-    public static Map<String, Object> describe(SessionCore session) {
+    public static SessionBreaker describe(SessionCore session) {
         HealthReading health = session.health().read();
-        return WireValues.object(
-                "session", session.id(),
-                "client", session.caller().application(),
-                "user", session.caller().principal(),
-                "breaker", session.health().breaker().mode().name(),
-                "forced", session.health().breaker().isForced(),
-                "status", health.verdict().name(),
-                "score", health.score(),
-                "trend", health.trend().name(),
-                "operations", health.operations(),
-                "successRate", health.successRate(),
-                "p95Ms", health.p95Ms(),
-                "p99Ms", health.p99Ms());
+        return new SessionBreaker(
+                session.id(),
+                session.caller().application(),
+                session.caller().principal(),
+                session.health().breaker().mode().name(),
+                session.health().breaker().isForced(),
+                health.verdict(),
+                health.score(),
+                health.trend(),
+                health.operations(),
+                health.successRate(),
+                health.p95Ms(),
+                health.p99Ms());
     }
 
-    private static void breaker(SessionCore session, Fields fields, PendingReply answer) {
-
-        String id = fields.text("session");
-        Change action = fields.choice("action", Change.class, Change.RESET);
+    /** Opens or resets the breaker of a session on this node. The caller checks the permission. */
+    public static Changed change(OperationContext context, Change change) {
         SessionCore concerned =
-                session.host().sessions().stream()
-                        .filter(open -> open.id().equals(id))
+                context.host().sessions().stream()
+                        .filter(open -> open.id().equals(change.session()))
                         .findFirst()
-                        .orElseThrow(() -> MpregRequestException.notFound("session", id));
-        String operator = holder(session);
-        if (session.isSuspendedByOtherThan(operator)
+                        .orElseThrow(
+                                () -> MpregRequestException.notFound("session", change.session()));
+        Permissions permissions = context.client().permissions();
+        String operator =
+                context.origin()
+                        .map(BreakerOperations::holder)
+                        .orElse(permissions.caller().owner());
+        if (context.origin().filter(own -> own.isSuspendedByOtherThan(operator)).isPresent()
                 || (holder(concerned).equals(operator)
                         && concerned.isSuspendedByOtherThan(operator))) {
-            throw session.permissions()
-                    .deny(
-                            Action.TRANSPORT,
-                            "transport.breaker",
-                            "another operator has opened its breaker, so another must reset it");
+            throw permissions.deny(
+                    TRANSPORT,
+                    BreakerForms.CHANGE.name(),
+                    "another operator has opened its breaker, so another must reset it");
         }
-        if (action == Change.OPEN) {
+        if (change.action() == BreakerAction.OPEN) {
             concerned.openBreaker(operator);
         } else {
             concerned.resetBreaker();
         }
-        answer.ok("session", id, "breaker", concerned.health().breaker().mode().name());
+        return new Changed(change.session(), concerned.health().breaker().mode().name());
     }
 
     /* Without users, a session stands for itself. */

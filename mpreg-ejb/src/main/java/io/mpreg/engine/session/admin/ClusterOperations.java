@@ -4,17 +4,17 @@ import static io.mpreg.engine.gate.Action.MONITOR;
 import static io.mpreg.engine.gate.Action.TRANSPORT;
 import static io.mpreg.engine.session.core.Threading.WORKER;
 
+import io.mpreg.api.MpregRequestException;
 import io.mpreg.api.NodeInfo;
 import io.mpreg.api.rpc.FunctionInfo;
 import io.mpreg.engine.cluster.Cluster;
 import io.mpreg.engine.cluster.spi.Member;
 import io.mpreg.engine.cluster.spi.MemberInfo;
-import io.mpreg.engine.gate.Action;
 import io.mpreg.engine.gate.Permissions;
+import io.mpreg.engine.session.admin.ClusterForms.Holding;
+import io.mpreg.engine.session.admin.ClusterForms.ListedMember;
+import io.mpreg.engine.session.admin.ClusterForms.Members;
 import io.mpreg.engine.session.core.OperationRows;
-import io.mpreg.engine.session.core.PendingReply;
-import io.mpreg.engine.session.core.SessionCore;
-import io.mpreg.engine.session.core.WireValues;
 import io.mpreg.engine.session.spi.ClusterAdministration;
 import io.mpreg.engine.session.spi.SessionClient;
 import io.mpreg.wire.Fields;
@@ -22,11 +22,12 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 
 /** The operations that show the members of the cluster and what each has, and that repair it. */
 public final class ClusterOperations {
@@ -38,146 +39,107 @@ public final class ClusterOperations {
 
     private ClusterOperations() {}
 
-    public static void operations(OperationRows<SessionCore> rows) {
-        rows.addByHand("cluster.members", MONITOR, WORKER, ClusterOperations::members);
-        rows.addByHand("cluster.catalog", MONITOR, WORKER, ClusterOperations::catalog);
-        rows.addByHand(
-                "cluster.registry",
-                MONITOR,
-                WORKER,
-                (session, fields, answer) -> reply(answer, of(session).registry()));
-        rows.addByHand(
-                "cluster.forget",
-                TRANSPORT,
-                WORKER,
-                (session, fields, answer) ->
-                        reply(answer, of(session).forget(fields.text("node").strip())));
-        rows.addByHand(
-                "cluster.recover",
-                TRANSPORT,
-                WORKER,
-                (session, fields, answer) ->
-                        reply(answer, of(session).recover(fields.flag("dryRun", false))));
+    public static void operations(OperationRows<SessionClient> rows) {
+        rows.add(ClusterForms.MEMBERS, MONITOR, WORKER, (client, none) -> members(client));
+        rows.add(ClusterForms.CATALOG, MONITOR, WORKER, ClusterOperations::catalog);
+        OperationRows<ClusterAdministration> repair = rows.on(SessionClient::clusterAdministration);
+        repair.add(ClusterForms.REGISTRY, MONITOR, WORKER, (cluster, none) -> cluster.registry());
+        repair.add(ClusterForms.FORGET, TRANSPORT, WORKER, ClusterAdministration::forget);
+        repair.add(ClusterForms.RECOVER, TRANSPORT, WORKER, ClusterAdministration::recover);
     }
 
-    private static ClusterAdministration of(SessionCore session) {
-        return session.client().clusterAdministration();
-    }
-
-    private static void reply(PendingReply answer, Map<String, ?> fields) {
-        answer.ok(
-                fields.entrySet().stream()
-                        .flatMap(field -> Stream.of(field.getKey(), field.getValue()))
-                        .toArray());
-    }
-
-    private static void members(SessionCore session, Fields fields, PendingReply answer) {
-        NodeInfo node = session.host().node();
-        answer.ok(
-                "cluster",
+    /** Lists the members. The caller checks the permission. */
+    public static Members members(SessionClient client) {
+        NodeInfo node = client.node();
+        return new Members(
                 node.cluster(),
-                "members",
-                session.client()
-                        .cluster()
-                        .map(cluster -> members(node, cluster))
-                        .orElseGet(() -> List.of(member(node, true))));
+                client.cluster()
+                        .map(
+                                cluster ->
+                                        cluster.members().stream()
+                                                .map(member -> listed(node, cluster, member))
+                                                .toList())
+                        .orElseGet(() -> List.of(alone(node))));
     }
 
-    private static List<Map<String, Object>> members(NodeInfo node, Cluster cluster) {
-        List<Map<String, Object>> members = new ArrayList<>();
-        for (Member member : cluster.members()) {
-            MemberInfo info = cluster.describe(member);
-            Map<String, Object> row =
-                    member(
-                            new NodeInfo(member.node(), node.cluster(), info.version()),
-                            member.equals(cluster.self()));
-            row.put("incarnation", Long.toHexString(member.incarnation()));
-            row.put("url", info.url());
-            row.put("catalogVersion", info.catalogVersion());
-            row.put("clockOffset", info.clockOffset());
-            members.add(row);
-        }
-        return members;
+    private static ListedMember listed(NodeInfo own, Cluster cluster, Member member) {
+        MemberInfo info = cluster.describe(member);
+        return new ListedMember(
+                member.node(),
+                own.cluster(),
+                info.version(),
+                info.version().isEmpty() ? "JOINING" : "ALIVE",
+                member.equals(cluster.self()),
+                Optional.of(Long.toHexString(member.incarnation())),
+                Optional.of(info.url()),
+                OptionalLong.of(info.catalogVersion()),
+                OptionalLong.of(info.clockOffset()));
     }
 
-    private static Map<String, Object> member(NodeInfo node, boolean self) {
-        return WireValues.object(
-                "node",
+    private static ListedMember alone(NodeInfo node) {
+        return new ListedMember(
                 node.node(),
-                "cluster",
                 node.cluster(),
-                "version",
                 node.version(),
-                "state",
-                node.version().isEmpty() ? "JOINING" : "ALIVE",
-                "self",
-                self);
+                "ALIVE",
+                true,
+                Optional.empty(),
+                Optional.empty(),
+                OptionalLong.empty(),
+                OptionalLong.empty());
     }
 
-    private static void catalog(SessionCore session, Fields fields, PendingReply answer) {
-        String kind = fields.text("kind", "");
+    private static List<Holding> catalog(SessionClient client, String kind) {
         if (!kind.isEmpty() && !KINDS.contains(kind)) {
-            throw fields.invalid("kind", "'" + Fields.shortened(kind) + "' is not one of " + KINDS);
+            throw MpregRequestException.field(
+                    "kind", "'" + Fields.shortened(kind) + "' is not one of " + KINDS);
         }
-        SessionClient client = session.client();
         Permissions may = client.permissions();
-        List<Map<String, Object>> entries = new ArrayList<>();
+        List<Holding> entries = new ArrayList<>();
         if (kind.isEmpty() || kind.equals(FUNCTION)) {
+            String cluster = client.node().cluster();
             for (FunctionInfo function : client.rpc().functions("#")) {
+                Optional<String> version = Optional.of(function.version());
                 for (String node : new TreeSet<>(function.nodes())) {
-                    Map<String, Object> entry = entry(session, FUNCTION, function.name(), node);
-                    entry.put("version", function.version());
-                    entries.add(entry);
+                    entries.add(new Holding(FUNCTION, function.name(), node, cluster, version));
                 }
             }
         }
         if (kind.isEmpty() || kind.equals(QUEUE)) {
-            entries.addAll(names(session, QUEUE, client.queues()::list, may::seesQueue));
+            entries.addAll(names(client, QUEUE, client.queues()::list, may::seesQueue));
         }
         if (kind.isEmpty() || kind.equals(REGION)) {
-            entries.addAll(names(session, REGION, client::regions, may::seesRegion));
+            entries.addAll(names(client, REGION, client::regions, may::seesRegion));
         }
         if (kind.equals(INTEREST)) {
-            may.authorize(Action.MONITOR, Permissions.OTHERS);
-            entries.addAll(names(session, INTEREST, List::of, pattern -> true));
+            may.authorize(MONITOR, Permissions.OTHERS);
+            entries.addAll(names(client, INTEREST, List::of, pattern -> true));
         }
-        answer.ok("entries", entries);
+        return entries;
     }
 
-    private static List<Map<String, Object>> names(
-            SessionCore session,
+    private static List<Holding> names(
+            SessionClient client,
             String kind,
             Supplier<Collection<String>> withoutCluster,
             Predicate<String> visible) {
+        NodeInfo own = client.node();
         Map<String, Collection<String>> byNode = new TreeMap<>();
-        Cluster cluster = session.client().cluster().orElse(null);
+        Cluster cluster = client.cluster().orElse(null);
         if (cluster == null) {
-            byNode.put(session.host().node().node(), withoutCluster.get());
+            byNode.put(own.node(), withoutCluster.get());
         } else {
             for (Member member : cluster.members()) {
                 byNode.put(member.node(), cluster.catalog().entries(member, kind).keySet());
             }
         }
-        List<Map<String, Object>> entries = new ArrayList<>();
-        byNode.forEach(
-                (node, names) ->
-                        names.stream()
-                                .filter(visible)
-                                .sorted()
-                                .forEach(name -> entries.add(entry(session, kind, name, node))));
+        List<Holding> entries = new ArrayList<>();
+        for (Map.Entry<String, Collection<String>> node : byNode.entrySet()) {
+            for (String name : node.getValue().stream().filter(visible).sorted().toList()) {
+                entries.add(
+                        new Holding(kind, name, node.getKey(), own.cluster(), Optional.empty()));
+            }
+        }
         return entries;
-    }
-
-    private static Map<String, Object> entry(
-            SessionCore session, String kind, String name, String node) {
-        return WireValues.object(
-                "kind",
-                kind,
-                "name",
-                name,
-                "node",
-                node,
-                "cluster",
-                session.host().node().cluster());
     }
 }

@@ -11,77 +11,88 @@ import io.mpreg.engine.gate.PermissionRule;
 import io.mpreg.engine.gate.PublicPage;
 import io.mpreg.engine.session.core.OperationContext;
 import io.mpreg.engine.session.core.OperationRows;
-import io.mpreg.engine.session.core.PendingReply;
-import io.mpreg.engine.session.core.WireValues;
 import io.mpreg.engine.session.spi.RuleReview;
-import io.mpreg.engine.session.spi.SessionClient;
+import io.mpreg.wire.form.FieldTypes;
+import io.mpreg.wire.form.Form;
+import io.mpreg.wire.form.Nothing;
+import io.mpreg.wire.form.Operation;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 
 /** Operations that list and end sessions, and show the rules. */
 public final class SecurityOperations {
+
+    /** The access settings of the node, and the action of each operation. */
+    private record Rules(
+            boolean secured,
+            String byDefault,
+            List<String> roles,
+            List<Rule> rules,
+            Page publicPage,
+            Map<String, Action> operations) {}
+
+    private record Rule(
+            String rule,
+            String effect,
+            List<Action> actions,
+            List<String> patterns,
+            List<String> subjects,
+            List<String> except,
+            List<String> warnings) {}
+
+    private record Page(
+            List<String> members,
+            List<String> subscribe,
+            List<String> call,
+            int rate,
+            int userRate) {}
+
+    private static final Operation<Nothing, Rules> RULES =
+            Operation.of(
+                    "security.rules",
+                    Nothing.FORM,
+                    Form.builder(Rules.class)
+                            .rename("byDefault", "default")
+                            .with(
+                                    Action.class,
+                                    FieldTypes.choice(Action.class).written(Action::word))
+                            .build());
 
     private SecurityOperations() {}
 
     public static void operations(OperationRows<OperationContext> rows) {
         rows.breaker(UNLESS_FORCED).add(SessionForms.LIST, MONITOR, WORKER, SessionDirectory::list);
         rows.breaker(UNLESS_FORCED)
-                .addByHand(
-                        SessionForms.END.name(), TRANSPORT, WORKER, SessionDirectory::endAndReply);
-        rows.addByHand(
-                "security.rules",
-                MONITOR,
-                WORKER,
-                (context, fields, answer) -> rules(context.client(), rows.actions(), answer));
+                .addByHand(SessionForms.END, TRANSPORT, WORKER, SessionDirectory::endAndReply);
+        rows.on(context -> context.client().permissions().settings())
+                .add(RULES, MONITOR, WORKER, (settings, none) -> rules(settings, rows.actions()));
     }
 
-    private static void rules(SessionClient client, Map<String, Action> all, PendingReply answer) {
-        AccessSettings settings = client.permissions().settings();
+    private static Rules rules(AccessSettings settings, Map<String, Action> actions) {
         PublicPage page = settings.page();
-        Map<String, String> actions = new TreeMap<>();
-        all.forEach((op, action) -> actions.put(op, action.word()));
-        answer.ok(
-                "secured",
+        return new Rules(
                 settings.secured(),
-                "default",
                 settings.denyByDefault() ? "deny" : "roles",
-                "roles",
-                settings.roles(),
-                "rules",
-                settings.rules().stream().map(rule -> describeRule(settings, rule, all)).toList(),
-                "publicPage",
-                WireValues.object(
-                        "members",
+                List.copyOf(settings.roles()),
+                settings.rules().stream().map(rule -> rule(settings, rule, actions)).toList(),
+                new Page(
                         texts(page.members()),
-                        "subscribe",
                         texts(page.subscribe()),
-                        "call",
                         texts(page.call()),
-                        "rate",
                         page.rate(),
-                        "userRate",
                         page.userRate()),
-                "operations",
                 actions);
     }
 
-    private static Map<String, Object> describeRule(
+    private static Rule rule(
             AccessSettings settings, PermissionRule rule, Map<String, Action> actions) {
-        return WireValues.object(
-                "rule",
+        return new Rule(
                 rule.name(),
-                "effect",
                 rule.allows() ? "allow" : "deny",
-                "actions",
-                rule.actions().stream().map(Action::word).toList(),
-                "patterns",
+                List.copyOf(rule.actions()),
                 texts(rule.patterns()),
-                "subjects",
                 texts(rule.subjects()),
-                "except",
                 texts(rule.exceptions()),
-                "warnings",
                 RuleReview.warnings(settings, rule, actions));
     }
 

@@ -92,7 +92,7 @@ public final class SessionDirectory {
     /* The operator's own session may be among them, and ends after the reply. */
     static void endAndReply(OperationContext context, Fields fields, PendingReply reply) {
         Ending ending = SessionForms.END.request().read(fields);
-        reply.ok(WireValues.fields(SessionForms.END.reply().json(end(context, ending))));
+        reply.okWith(SessionForms.END, end(context, ending));
         context.origin().filter(own -> ends(ending, own)).ifPresent(own -> close(own, ending));
     }
 

@@ -88,19 +88,42 @@ public final class OperationRows<H> {
                 new TypedHandler<>(
                         operation,
                         (context, request) -> handler.apply(target.apply(context), request));
-        put(new OperationRow(operation.name(), Optional.of(action), threading, breaker, typed));
+        put(operation, action, threading, typed);
         return typed;
     }
 
     /** Adds an operation whose handler reads the request and replies itself. It needs a session. */
     public void addByHand(
             String name, Action action, Threading threading, ProtocolOperation<H> handler) {
-        put(new OperationRow(name, Optional.of(action), threading, breaker, bound(handler)));
+        put(
+                new OperationRow(
+                        name,
+                        Optional.empty(),
+                        Optional.of(action),
+                        threading,
+                        breaker,
+                        bound(handler)));
+    }
+
+    /** Adds an operation that has forms, and whose handler has work to do after its reply. */
+    public void addByHand(
+            Operation<?, ?> operation,
+            Action action,
+            Threading threading,
+            ProtocolOperation<H> handler) {
+        put(operation, action, threading, bound(handler));
     }
 
     /** Adds an operation that touches only the session itself: it needs no permission or worker. */
     public void addOwn(String name, ProtocolOperation<H> handler) {
-        put(new OperationRow(name, Optional.empty(), Threading.READER, breaker, bound(handler)));
+        put(
+                new OperationRow(
+                        name,
+                        Optional.empty(),
+                        Optional.empty(),
+                        Threading.READER,
+                        breaker,
+                        bound(handler)));
     }
 
     /** Returns the action of each operation of the whole table that has one, by name. */
@@ -112,6 +135,21 @@ public final class OperationRows<H> {
 
     private ProtocolOperation<OperationContext> bound(ProtocolOperation<H> handler) {
         return (context, fields, answer) -> handler.run(target.apply(context), fields, answer);
+    }
+
+    private void put(
+            Operation<?, ?> operation,
+            Action action,
+            Threading threading,
+            ProtocolOperation<OperationContext> handler) {
+        put(
+                new OperationRow(
+                        operation.name(),
+                        Optional.of(operation),
+                        Optional.of(action),
+                        threading,
+                        breaker,
+                        handler));
     }
 
     private void put(OperationRow row) {

@@ -8,6 +8,7 @@ import io.mpreg.engine.transport.Outgoing;
 import io.mpreg.engine.transport.SizeEstimate;
 import io.mpreg.wire.bin.BinaryWriter;
 import io.mpreg.wire.bin.CallForm;
+import io.mpreg.wire.form.Operation;
 import io.mpreg.wire.json.JsonWriter;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -90,6 +91,11 @@ public final class PendingReply implements Outgoing {
             size = SizeEstimate.bounded(sum);
             session.answered(this, null, affectsBreaker);
         }
+    }
+
+    /** Replies with success to an operation that has forms. */
+    public <R> void okWith(Operation<?, R> operation, R value) {
+        ok(WireValues.fields(operation.reply().json(value)));
     }
 
     /**

@@ -1,26 +1,52 @@
 package io.mpreg.engine.session.spi;
 
+import io.mpreg.engine.registry.spi.RegistryStatus;
 import java.util.List;
-import java.util.Map;
+import java.util.Optional;
 
 /**
- * One caller's view of the cluster's registry, and its repairs. Results are JSON values by name, as
- * the protocol's reference describes them. The caller of a method checks the permission for it.
+ * One caller's view of the cluster's registry, and its repairs. The caller of a method checks the
+ * permission for it.
  *
  * <p><b>Threads.</b> Thread-safe. Every method blocks.
  */
 public interface ClusterAdministration {
+
+    /**
+     * The effects of forgetting a node.
+     *
+     * @param emptied the queues that it owned, which start empty on other nodes
+     * @param replaced the groups whose replica on it moves to another node
+     * @param incomplete the groups that keep lacking that replica, for want of a further node or of
+     *     a leader
+     */
+    record Forgotten(List<String> emptied, List<String> replaced, List<String> incomplete) {}
+
+    /**
+     * The parts of the cluster that had lost their majority.
+     *
+     * @param recovered false if there are none, or in a dry run
+     */
+    record Recovered(boolean recovered, Optional<Registry> registry, List<Group> groups) {
+
+        /** The node with the best copy of the registry, and the voters that are away. */
+        public record Registry(String source, List<String> absent) {}
+
+        /** A group of replicas. Without a source, its queues start empty. */
+        public record Group(String group, Optional<String> source, List<String> queues) {}
+    }
+
     /** Returns the registry with the states of all nodes. */
-    Map<String, ?> registry();
+    RegistryStatus registry();
 
     /** Removes a node that is gone for good, and returns the effects. */
-    Map<String, ?> forget(String node);
+    Forgotten forget(String node);
 
     /**
      * Continues all that has lost its majority, and returns what that is. A dry run changes
      * nothing.
      */
-    Map<String, ?> recover(boolean dryRun);
+    Recovered recover(boolean dryRun);
 
     /** Returns the reasons why a node should not stop now; none if that is safe. */
     List<String> reasonsToStay(String node);

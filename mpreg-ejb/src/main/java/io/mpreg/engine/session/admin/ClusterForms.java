@@ -1,0 +1,66 @@
+package io.mpreg.engine.session.admin;
+
+import static io.mpreg.wire.form.FieldTypes.FLAG;
+import static io.mpreg.wire.form.FieldTypes.TEXT;
+
+import io.mpreg.engine.registry.spi.RegistryStatus;
+import io.mpreg.engine.session.spi.ClusterAdministration.Forgotten;
+import io.mpreg.engine.session.spi.ClusterAdministration.Recovered;
+import io.mpreg.wire.form.Form;
+import io.mpreg.wire.form.Nothing;
+import io.mpreg.wire.form.Operation;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+
+/** The operations that show and repair the cluster. The Java client has none of them. */
+public final class ClusterForms {
+
+    /** The members in this node's view. */
+    public record Members(String cluster, List<ListedMember> members) {}
+
+    /** A member. A node without a cluster lacks the optional components. */
+    public record ListedMember(
+            String node,
+            String cluster,
+            String version,
+            String state,
+            boolean self,
+            Optional<String> incarnation,
+            Optional<String> url,
+            OptionalLong catalogVersion,
+            OptionalLong clockOffset) {}
+
+    /** A function, queue, region or interest of a member. Only functions have a version. */
+    public record Holding(
+            String kind, String name, String node, String cluster, Optional<String> version) {}
+
+    public static final Operation<Nothing, Members> MEMBERS =
+            Operation.of("cluster.members", Nothing.FORM, Form.of(Members.class));
+
+    public static final Operation<String, List<Holding>> CATALOG =
+            Operation.of(
+                    "cluster.catalog",
+                    TEXT.orElse("").in("kind"),
+                    Form.of(Holding.class).list().in("entries"));
+
+    public static final Operation<Nothing, RegistryStatus> REGISTRY =
+            Operation.of(
+                    "cluster.registry",
+                    Nothing.FORM,
+                    Form.builder(RegistryStatus.class)
+                            .rename("id", "registry")
+                            .omitPreset("obstacle")
+                            .build());
+
+    public static final Operation<String, Forgotten> FORGET =
+            Operation.of(
+                    "cluster.forget",
+                    TEXT.convert(String::strip, node -> node).in("node"),
+                    Form.of(Forgotten.class));
+
+    public static final Operation<Boolean, Recovered> RECOVER =
+            Operation.of("cluster.recover", FLAG.in("dryRun"), Form.of(Recovered.class));
+
+    private ClusterForms() {}
+}
