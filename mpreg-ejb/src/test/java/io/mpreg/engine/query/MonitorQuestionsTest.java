@@ -8,6 +8,7 @@ import io.mpreg.api.monitor.HealthStatus;
 import io.mpreg.api.monitor.MemberFigures;
 import io.mpreg.engine.cluster.spi.MemberQuestion;
 import io.mpreg.engine.monitor.PairReading;
+import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 import java.util.List;
@@ -21,13 +22,16 @@ class MonitorQuestionsTest {
     }
 
     @Test
-    void metricsKeepTheirKindOfNumber() {
+    void theFiguresOfAMemberCrossWithMetricsAsJsonNumbers() {
         HealthReport health =
                 new HealthReport(
                         HealthStatus.HEALTHY, 1, Map.of(), Map.of(HealthStatus.HEALTHY, 4));
         MemberFigures figures = new MemberFigures("a", health, Map.of("rate", 2.5, "count", 7L));
 
-        assertThat(crossed(MonitorQuestions.FIGURES, figures)).isEqualTo(figures);
+        MemberFigures read = crossed(MonitorQuestions.FIGURES, figures);
+
+        assertThat(read.health()).isEqualTo(health);
+        assertThat(read.metrics()).isEqualTo(Map.of("rate", new BigDecimal("2.5"), "count", 7L));
     }
 
     @Test
