@@ -16,9 +16,13 @@ class SignatureTest {
     private final Set<String> current;
 
     SignatureTest() throws Exception {
-        for (String file : List.of("mpreg-api-68b200c.sig", "mpreg-api-404d080-added.sig")) {
-            released.addAll(Files.readAllLines(Path.of("src/test/resources", file)));
+        for (String release : List.of("68b200c", "404d080-added", "8bf1d8dd-added")) {
+            released.addAll(
+                    Files.readAllLines(
+                            Path.of("src/test/resources/mpreg-api-" + release + ".sig")));
         }
+        // True of every class, also of one that has got a superclass.
+        released.removeIf(line -> line.endsWith(" extends java.lang.Object"));
         current = Signatures.of(Path.of("target/classes"));
     }
 

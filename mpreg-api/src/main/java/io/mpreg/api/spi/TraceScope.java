@@ -6,21 +6,28 @@ import io.mpreg.wire.trace.ThreadScope;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The values for {@link io.mpreg.api.Correlation#enter} that hold a correlation id together with a
- * trace context. They are for code that dispatches to listeners and functions; applications use
- * {@link TraceContext}.
+ * A correlation id together with a trace context, as a value for {@link
+ * io.mpreg.api.Correlation#enter}. It is for code that dispatches to listeners and functions;
+ * applications use {@link TraceContext}.
  *
- * <p><b>Threads.</b> The values are immutable.
+ * <p><b>Threads.</b> Immutable.
  *
  * @since 0.1
  */
-public final class TraceScope {
+public final class TraceScope extends ThreadScope.Traced {
 
-    private TraceScope() {}
+    private TraceScope(@Nullable Object correlation, TraceContext trace) {
+        super(correlation, trace);
+    }
+
+    /** Returns the correlation inside a scope, or any other value itself. */
+    public static @Nullable Object withoutTrace(@Nullable Object value) {
+        return ThreadScope.withoutTrace(value);
+    }
 
     /** Returns a scope, or the correlation id itself if there is no context. */
     public static @Nullable Object of(@Nullable Object correlation, @Nullable TraceContext trace) {
-        return trace == null ? correlation : new ThreadScope.Traced(correlation, trace);
+        return trace == null ? correlation : new TraceScope(correlation, trace);
     }
 
     /**
@@ -35,5 +42,24 @@ public final class TraceScope {
     /** Returns the context of OpenTelemetry's current span, or else that of the thread's value. */
     public static @Nullable TraceContext current(@Nullable Object value) {
         return (TraceContext) ThreadScope.trace(value, TraceContext::new);
+    }
+
+    /**
+     * Makes the context OpenTelemetry's current span, and returns the argument for {@link
+     * #deactivate}.
+     */
+    public @Nullable Object activate(@Nullable Object before) {
+        return ThreadScope.replaceSpan(this, before);
+    }
+
+    /** Undoes {@link #activate}, and returns the value that was passed to it. */
+    public static @Nullable Object deactivate(@Nullable Object activated) {
+        return ThreadScope.restoreSpan(activated);
+    }
+
+    /** Returns the correlation id; empty if there is none. */
+    @Override
+    public String toString() {
+        return super.toString();
     }
 }

@@ -18,9 +18,18 @@ public final class ThreadScope {
     private ThreadScope() {}
 
     /** A scope with a trace context, which replaces any that the correlation has. */
-    public record Traced(@Nullable Object correlation, Trace trace) {
-        public Traced {
-            correlation = withoutTrace(correlation);
+    public static class Traced {
+
+        private final @Nullable Object correlation;
+        private final Trace trace;
+
+        public Traced(@Nullable Object correlation, Trace trace) {
+            this.correlation = withoutTrace(correlation);
+            this.trace = trace;
+        }
+
+        public final Trace trace() {
+            return trace;
         }
 
         @Override
@@ -45,7 +54,12 @@ public final class ThreadScope {
         @Nullable Object[] slot = SLOT.get();
         Object before = slot[0];
         slot[0] = scope;
-        AutoCloseable span = scope instanceof Traced traced ? CurrentSpan.set(traced.trace) : null;
+        return scope instanceof Traced traced ? replaceSpan(traced, before) : before;
+    }
+
+    /** Does only the part of {@link #enter} that sets the span. */
+    public static @Nullable Object replaceSpan(Traced scope, @Nullable Object before) {
+        AutoCloseable span = CurrentSpan.set(scope.trace);
         return span == null ? before : new Replaced(before, span);
     }
 
