@@ -20,7 +20,6 @@ import io.mpreg.engine.rpc.spi.ForeignCalls;
 import io.mpreg.engine.topic.NamePatterns;
 import io.mpreg.engine.topic.TopicPattern;
 import io.mpreg.wire.bin.BinaryWriter;
-import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -44,14 +43,6 @@ import java.util.stream.Stream;
  */
 public final class OfferResponder {
 
-    /**
-     * The pause after an update is this multiple of its duration, which bounds the cost of churn.
-     */
-    private static final int PAUSE_FACTOR = 10;
-
-    private static final Duration MIN_PAUSE = Duration.ofMillis(5);
-    private static final Duration MAX_PAUSE = Duration.ofMillis(250);
-
     private record Asked(Envelope envelope, Question question, long at, AtomicLong held) {}
 
     private final FederationHost host;
@@ -71,9 +62,8 @@ public final class OfferResponder {
             new AtomicReference<>(new CompletableFuture<>());
 
     private final Runnable announceLater;
+    private final PacedTask updates;
     private long offers;
-    private boolean pausing;
-    private boolean due;
 
     private OfferResponder(
             FederationHost host,
@@ -88,6 +78,7 @@ public final class OfferResponder {
         this.rpc = rpc;
         permissions = new ForeignIdentity<>(host, ClientContext::permissions);
         announceLater = host.storeLoop.coalescing(this::announceNow);
+        updates = new PacedTask(host.storeLoop, host.clock, this::sendOffers);
     }
 
     public static OfferResponder register(
@@ -162,24 +153,12 @@ public final class OfferResponder {
     }
 
     private void update() {
-        due = pausing;
+
         askers.values()
                 .removeIf(asked -> host.elapsed(asked.at, host.settings.silence().plusMinutes(1)));
-        if (pausing || askers.isEmpty()) {
-            return;
+        if (!askers.isEmpty()) {
+            updates.changed();
         }
-        long begun = host.clock.nanos();
-        sendOffers();
-        pausing = true;
-        host.storeLoop.after(
-                MIN_PAUSE.plusNanos(
-                        Math.min(MAX_PAUSE.toNanos(), PAUSE_FACTOR * (host.clock.nanos() - begun))),
-                () -> {
-                    pausing = false;
-                    if (due) {
-                        update();
-                    }
-                });
     }
 
     private void sendOffers() {

@@ -1,5 +1,6 @@
 package io.mpreg.engine.queue.state;
 
+import static io.mpreg.concurrent.TransitionTable.on;
 import static io.mpreg.engine.queue.state.Copy.Event.ACK;
 import static io.mpreg.engine.queue.state.Copy.Event.AWAIT;
 import static io.mpreg.engine.queue.state.Copy.Event.BACK_OFF;
@@ -45,6 +46,8 @@ import static io.mpreg.engine.queue.state.CopyLifecycle.Action.WATCH_EXPIRY;
 
 import io.mpreg.api.Guarantee;
 import io.mpreg.api.queue.QueueSettings;
+import io.mpreg.concurrent.TransitionTable;
+import io.mpreg.concurrent.TransitionTable.Transition;
 import io.mpreg.engine.queue.capacity.QueueCapacity;
 import io.mpreg.engine.queue.spi.ConsumerName;
 import io.mpreg.engine.queue.spi.DeadLetterCause;
@@ -72,46 +75,63 @@ import org.jspecify.annotations.Nullable;
 final class CopyLifecycle {
 
     /** The columns are: state, event, next state, actions in order. */
-    static final Transition[] TABLE = {
-        on(NEW, DELAY, SCHEDULED, SET_TIMER),
-        on(NEW, OFFER, READY, ENQUEUE),
-        on(NEW, GIVE_UP, DEAD, STORE_DEAD, KEEP_DEAD),
-        on(NEW, FOUND_BACKING_OFF, BACKOFF, CLAIM_KEY, SET_TIMER),
-        on(NEW, FOUND_DEAD, DEAD, KEEP_DEAD),
-        on(NEW, DISCARD, DONE, STORE_DONE),
-        on(SCHEDULED, OFFER, READY, ENQUEUE),
-        on(SCHEDULED, GIVE_UP, DEAD, CANCEL_TIMER, RELEASE, STORE_DEAD, KEEP_DEAD),
-        on(SCHEDULED, DISCARD, DONE, CANCEL_TIMER, RELEASE, STORE_DONE),
-        on(READY, DELIVER, DELIVERED),
-        on(READY, SKIP, DONE, FREE_KEY, RELEASE, STORE_DONE),
-        on(READY, GIVE_UP, DEAD, DEQUEUE, RELEASE, STORE_DEAD, KEEP_DEAD),
-        on(READY, DISCARD, DONE, DEQUEUE, RELEASE, STORE_DONE),
-        on(DELIVERED, ACK, DONE, FREE_KEY, RELEASE, STORE_DONE),
-        on(DELIVERED, RETURN, READY, REQUEUE),
-        on(DELIVERED, POSTPONE, BACKOFF, SET_TIMER),
-        on(DELIVERED, RETRY, READY, STORE_FAILURES, REQUEUE),
-        on(DELIVERED, BACK_OFF, BACKOFF, STORE_FAILURES, SET_TIMER),
-        on(DELIVERED, GIVE_UP, DEAD, FREE_KEY, RELEASE, STORE_DEAD, KEEP_DEAD),
-        on(DELIVERED, DISCARD, DONE, FREE_KEY, RELEASE, STORE_DONE),
-        on(BACKOFF, OFFER, READY, REQUEUE),
-        on(BACKOFF, GIVE_UP, DEAD, CANCEL_TIMER, FREE_KEY, RELEASE, STORE_DEAD, KEEP_DEAD),
-        on(BACKOFF, DISCARD, DONE, CANCEL_TIMER, FREE_KEY, RELEASE, STORE_DONE),
-        on(DEAD, DISCARD, DONE, STORE_DONE),
-        // BROADCAST and QUORUM only: the copy for an addressee that is away, then the original.
-        on(NEW, AWAIT, AWAY, PARK),
-        on(AWAY, DISCARD, DONE, UNPARK, RELEASE),
-        on(NEW, FAN_OUT, FANNED_OUT, UNLOAD),
-        on(NEW, NO_CONSUMER, UNCLAIMED, PARK),
-        on(SCHEDULED, FAN_OUT, FANNED_OUT, UNLOAD),
-        on(SCHEDULED, NO_CONSUMER, UNCLAIMED, PARK),
-        on(UNCLAIMED, FAN_OUT, FANNED_OUT, UNPARK, UNLOAD),
-        on(UNCLAIMED, DISCARD, DONE, UNPARK, RELEASE, STORE_DONE),
-        on(FANNED_OUT, FAN_OUT, FANNED_OUT),
-        on(FANNED_OUT, NO_CONSUMER, UNCLAIMED, PARK, WATCH_EXPIRY),
-        on(FANNED_OUT, ACK, DONE, RELEASE, STORE_DONE),
-        on(FANNED_OUT, GIVE_UP, DEAD, RELEASE, STORE_DEAD, KEEP_DEAD),
-        on(FANNED_OUT, DISCARD, DONE, RELEASE, STORE_DONE)
-    };
+    static final TransitionTable<State, Event, Action> TABLE =
+            new TransitionTable<>(
+                    List.of(
+                            on(NEW, DELAY, SCHEDULED, SET_TIMER),
+                            on(NEW, OFFER, READY, ENQUEUE),
+                            on(NEW, GIVE_UP, DEAD, STORE_DEAD, KEEP_DEAD),
+                            on(NEW, FOUND_BACKING_OFF, BACKOFF, CLAIM_KEY, SET_TIMER),
+                            on(NEW, FOUND_DEAD, DEAD, KEEP_DEAD),
+                            on(NEW, DISCARD, DONE, STORE_DONE),
+                            on(SCHEDULED, OFFER, READY, ENQUEUE),
+                            on(
+                                    SCHEDULED,
+                                    GIVE_UP,
+                                    DEAD,
+                                    CANCEL_TIMER,
+                                    RELEASE,
+                                    STORE_DEAD,
+                                    KEEP_DEAD),
+                            on(SCHEDULED, DISCARD, DONE, CANCEL_TIMER, RELEASE, STORE_DONE),
+                            on(READY, DELIVER, DELIVERED),
+                            on(READY, SKIP, DONE, FREE_KEY, RELEASE, STORE_DONE),
+                            on(READY, GIVE_UP, DEAD, DEQUEUE, RELEASE, STORE_DEAD, KEEP_DEAD),
+                            on(READY, DISCARD, DONE, DEQUEUE, RELEASE, STORE_DONE),
+                            on(DELIVERED, ACK, DONE, FREE_KEY, RELEASE, STORE_DONE),
+                            on(DELIVERED, RETURN, READY, REQUEUE),
+                            on(DELIVERED, POSTPONE, BACKOFF, SET_TIMER),
+                            on(DELIVERED, RETRY, READY, STORE_FAILURES, REQUEUE),
+                            on(DELIVERED, BACK_OFF, BACKOFF, STORE_FAILURES, SET_TIMER),
+                            on(DELIVERED, GIVE_UP, DEAD, FREE_KEY, RELEASE, STORE_DEAD, KEEP_DEAD),
+                            on(DELIVERED, DISCARD, DONE, FREE_KEY, RELEASE, STORE_DONE),
+                            on(BACKOFF, OFFER, READY, REQUEUE),
+                            on(
+                                    BACKOFF,
+                                    GIVE_UP,
+                                    DEAD,
+                                    CANCEL_TIMER,
+                                    FREE_KEY,
+                                    RELEASE,
+                                    STORE_DEAD,
+                                    KEEP_DEAD),
+                            on(BACKOFF, DISCARD, DONE, CANCEL_TIMER, FREE_KEY, RELEASE, STORE_DONE),
+                            on(DEAD, DISCARD, DONE, STORE_DONE),
+                            // BROADCAST and QUORUM only: the copy for an addressee that is away,
+                            // then the original.
+                            on(NEW, AWAIT, AWAY, PARK),
+                            on(AWAY, DISCARD, DONE, UNPARK, RELEASE),
+                            on(NEW, FAN_OUT, FANNED_OUT, UNLOAD),
+                            on(NEW, NO_CONSUMER, UNCLAIMED, PARK),
+                            on(SCHEDULED, FAN_OUT, FANNED_OUT, UNLOAD),
+                            on(SCHEDULED, NO_CONSUMER, UNCLAIMED, PARK),
+                            on(UNCLAIMED, FAN_OUT, FANNED_OUT, UNPARK, UNLOAD),
+                            on(UNCLAIMED, DISCARD, DONE, UNPARK, RELEASE, STORE_DONE),
+                            on(FANNED_OUT, FAN_OUT, FANNED_OUT),
+                            on(FANNED_OUT, NO_CONSUMER, UNCLAIMED, PARK, WATCH_EXPIRY),
+                            on(FANNED_OUT, ACK, DONE, RELEASE, STORE_DONE),
+                            on(FANNED_OUT, GIVE_UP, DEAD, RELEASE, STORE_DEAD, KEEP_DEAD),
+                            on(FANNED_OUT, DISCARD, DONE, RELEASE, STORE_DONE)));
 
     /** The actions of a transition. */
     enum Action {
@@ -150,12 +170,6 @@ final class CopyLifecycle {
         /** Stores that the group is done; the last copy removes the message from the store. */
         STORE_DONE
     }
-
-    /** One row of the table. */
-    record Transition(State from, Event event, State to, List<Action> actions) {}
-
-    private static final int EVENTS = Event.values().length;
-    private static final @Nullable Transition[] INDEX = index();
 
     final CopySchedule schedule = new CopySchedule();
     final Set<Copy> unclaimed = new LinkedHashSet<>(0);
@@ -198,22 +212,6 @@ final class CopyLifecycle {
         deduplication.configure(settings);
     }
 
-    private static Transition on(State from, Event event, State to, Action... actions) {
-        return new Transition(from, event, to, List.of(actions));
-    }
-
-    private static @Nullable Transition[] index() {
-        @Nullable Transition[] index = new @Nullable Transition[State.values().length * EVENTS];
-        for (Transition row : TABLE) {
-            index[cell(row.from, row.event)] = row;
-        }
-        return index;
-    }
-
-    private static int cell(State state, Event event) {
-        return state.ordinal() * EVENTS + event.ordinal();
-    }
-
     /** Returns a new list of the copies that are neither in flight nor dead. */
     List<Copy> waiting() {
         List<Copy> all = new ArrayList<>();
@@ -249,16 +247,12 @@ final class CopyLifecycle {
     }
 
     private void fire(Copy copy, Event event, long due, @Nullable DeadLetterCause cause) {
-        Transition row = INDEX[cell(copy.state, event)];
-        if (row == null) {
-            throw new IllegalStateException(
-                    "event " + event + " is not allowed for a copy in state " + copy.state);
-        }
+        Transition<State, Event, Action> row = TABLE.get(copy.state, event);
         count(copy, -1);
-        copy.state = row.to;
+        copy.state = row.to();
         count(copy, 1);
-        for (int i = 0; i < row.actions.size(); i++) {
-            switch (row.actions.get(i)) {
+        for (int i = 0; i < row.actions().size(); i++) {
+            switch (row.actions().get(i)) {
                 case ENQUEUE -> {
                     ready(copy).add(copy);
                     wake(copy);
@@ -282,7 +276,7 @@ final class CopyLifecycle {
                 case RELEASE -> release(copy, event == ACK);
                 case KEEP_DEAD -> keepDead(copy, Objects.requireNonNull(cause));
                 case STORE_FAILURES ->
-                        storeFailures(copy, row.to == BACKOFF ? step.ageAt(copy, due) : 0);
+                        storeFailures(copy, row.to() == BACKOFF ? step.ageAt(copy, due) : 0);
                 case STORE_DEAD -> {
                     counters.deadLettered++;
                     step.effects().deadLetter(copy, Objects.requireNonNull(cause));

@@ -17,9 +17,11 @@ import io.mpreg.api.queue.SendStrategy;
 import io.mpreg.api.topic.Publication;
 import io.mpreg.api.transaction.DeferredOperations;
 import io.mpreg.api.transaction.TransactionClient;
+import io.mpreg.engine.queue.spi.QueueEngineSettings;
 import java.time.Clock;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -90,6 +92,26 @@ class AbsentOwnerTest {
         assertThat(lab.waiting("c", "q")).containsExactly(1);
         lab.pass(62_000);
         assertThat(lab.at("b").list()).containsExactly("parks", "q");
+    }
+
+    @Test
+    void aParkedMessageThatIsTooLargeForItsQueueBecomesUnroutableAndHoldsUpNoOther() {
+        lab.at("a").create(QueueSpec.builder("q").replicas(3).build());
+        lab.nodes
+                .client("b")
+                .transactions()
+                .deliver(
+                        Stream.of(0, "x".repeat(2 << 20), 1)
+                                .map(body -> deferred.send("q", QueueMessage.of(body)))
+                                .toList());
+        lab.pass(2_000);
+        assertThat(lab.waiting("c", "q")).containsExactly(0, 1);
+        assertThat(lab.at("c").deadLetters(QueueEngineSettings.UNROUTABLE, 10))
+                .singleElement()
+                .matches(
+                        dead ->
+                                (dead.reason() + dead.lastError())
+                                        .contains("queue 'q' has refused it"));
     }
 
     @Test

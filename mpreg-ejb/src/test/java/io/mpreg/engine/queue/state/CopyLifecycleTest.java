@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.mpreg.api.Ulid;
+import io.mpreg.concurrent.TransitionTable.Transition;
 import io.mpreg.engine.queue.spi.DeliveryTerms;
 import io.mpreg.engine.queue.spi.StoredHead;
 import io.mpreg.engine.queue.state.Copy.Event;
 import io.mpreg.engine.queue.state.Copy.State;
 import io.mpreg.engine.queue.state.CopyLifecycle.Action;
-import io.mpreg.engine.queue.state.CopyLifecycle.Transition;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 /** Checks the rules that every row of the transition table must keep. */
 class CopyLifecycleTest {
 
-    private static final List<Transition> TABLE = List.of(CopyLifecycle.TABLE);
+    private static final List<Transition<State, Event, Action>> TABLE = CopyLifecycle.TABLE.rows();
 
     private static boolean has(State state, Event event) {
         return TABLE.stream().anyMatch(row -> row.from() == state && row.event() == event);
@@ -47,7 +47,7 @@ class CopyLifecycleTest {
 
     @Test
     void eachRowUndoesItsOldStateAndSetsUpItsNewOne() {
-        for (Transition row : TABLE) {
+        for (Transition<State, Event, Action> row : TABLE) {
             State from = row.from();
             State to = row.to();
             boolean ends = to.hasEnded();
@@ -75,7 +75,8 @@ class CopyLifecycleTest {
         }
     }
 
-    private static void expect(Transition row, boolean needed, Action... oneOf) {
+    private static void expect(
+            Transition<State, Event, Action> row, boolean needed, Action... oneOf) {
         assertThat(row.actions().stream().filter(List.of(oneOf)::contains))
                 .as("%s in %s", List.of(oneOf), row)
                 .hasSize(needed ? 1 : 0);

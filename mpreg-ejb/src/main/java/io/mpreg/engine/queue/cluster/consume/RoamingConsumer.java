@@ -4,6 +4,8 @@ import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.MpregRequestException;
 import io.mpreg.engine.cluster.spi.Member;
+import io.mpreg.engine.queue.cluster.consume.AttachmentLifecycle.Event;
+import io.mpreg.engine.queue.cluster.consume.AttachmentLifecycle.State;
 import io.mpreg.engine.queue.cluster.directory.OwnerContext;
 import io.mpreg.engine.queue.cluster.directory.QueueLocation;
 import io.mpreg.engine.queue.cluster.protocol.OwnerFrames;
@@ -39,6 +41,7 @@ public final class RoamingConsumer implements NodeConsumer {
     private final RoamingConsumers all;
     private final OwnerContext context;
     private final ConsumerRequest request;
+    private final AttachmentLifecycle life = new AttachmentLifecycle();
     private final SerialLoop.Step loop;
 
     /** Keeps the deliveries of two owners from reaching the listener at once. */
@@ -53,12 +56,8 @@ public final class RoamingConsumer implements NodeConsumer {
     private long seatedAt;
 
     // Guarded by this.
-    private @Nullable OwnerAttachment current;
     private @Nullable Member approached;
     private long rank;
-    private int extraCredit;
-    private boolean suspended;
-    private boolean gone;
 
     RoamingConsumer(
             RoamingConsumers all, OwnerContext context, ConsumerRequest request, String key) {
@@ -99,8 +98,13 @@ public final class RoamingConsumer implements NodeConsumer {
         return ended;
     }
 
-    public synchronized boolean isGone() {
-        return gone;
+    public boolean isGone() {
+        return life.state() == State.ENDED;
+    }
+
+    private boolean wantsOwner() {
+        State state = life.state();
+        return state == State.SEEKING || state == State.ATTACHED;
     }
 
     /**
@@ -108,9 +112,7 @@ public final class RoamingConsumer implements NodeConsumer {
      * another one may be doing so.
      */
     synchronized boolean isExpectedAt(Member owner) {
-        return !gone
-                && !suspended
-                && (rank > 0 || (approached != null && !approached.equals(owner)));
+        return wantsOwner() && (rank > 0 || (approached != null && !approached.equals(owner)));
     }
 
     @Override
@@ -118,14 +120,7 @@ public final class RoamingConsumer implements NodeConsumer {
         if (deliveries < 1) {
             throw MpregRequestException.field("n", "it must be at least 1, was " + deliveries);
         }
-        OwnerAttachment at;
-        synchronized (this) {
-            extraCredit = (int) Math.min(Integer.MAX_VALUE, (long) extraCredit + deliveries);
-            at = current;
-        }
-        if (at != null) {
-            at.request(deliveries);
-        }
+        life.request(deliveries);
     }
 
     @Override
@@ -144,24 +139,13 @@ public final class RoamingConsumer implements NodeConsumer {
 
     /** Detaches for a replacement, or attaches again because that was refused. */
     void suspend(boolean value) {
-        OwnerAttachment at;
-        synchronized (this) {
-            suspended = value;
-            at = current;
-            current = null;
-        }
-        if (at != null) {
-            at.end(ConsumerEnd.LOST);
-        }
+        life.fire(value ? Event.SUSPEND : Event.RESUME);
         wake();
     }
 
     private @Nullable OwnerAttachment leave() {
         all.remove(this);
-        synchronized (this) {
-            gone = true;
-            return current;
-        }
+        return life.fire(Event.END);
     }
 
     private void awaitListener() {
@@ -177,12 +161,9 @@ public final class RoamingConsumer implements NodeConsumer {
     }
 
     private void step() {
-        OwnerAttachment at;
-        synchronized (this) {
-            if (gone || suspended) {
-                return;
-            }
-            at = current;
+        OwnerAttachment at = life.present();
+        if (!wantsOwner()) {
+            return;
         }
         QueueLocation location = all.directory.locate(queue());
         if (at != null || location.state() != QueueLocation.State.ABSENT) {
@@ -209,9 +190,7 @@ public final class RoamingConsumer implements NodeConsumer {
                 && (at instanceof OwnerAttachment.Here || !location.supersedes(at.owner()))) {
             return;
         }
-        synchronized (this) {
-            current = null;
-        }
+        life.fire(Event.LOSE);
         MpregException failure = OwnerFrames.failureOf(at.ended());
         if (failure == null) {
             at.end(ConsumerEnd.LOST);
@@ -297,18 +276,7 @@ public final class RoamingConsumer implements NodeConsumer {
 
     private void adopt(OwnerAttachment at) {
         noteRank(at);
-        boolean wanted;
-        int credit;
-        synchronized (this) {
-            wanted = !gone && !suspended;
-            credit = extraCredit;
-            current = wanted ? at : null;
-        }
-        if (!wanted) {
-            at.end(ConsumerEnd.LOST);
-        } else if (credit > 0) {
-            at.request(credit);
-        }
+        life.attach(at);
         loop.wakeWhen(at.ended());
     }
 

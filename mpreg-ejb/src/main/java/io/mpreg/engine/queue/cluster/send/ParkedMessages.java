@@ -1,8 +1,12 @@
 package io.mpreg.engine.queue.cluster.send;
 
+import static io.mpreg.concurrent.TransitionTable.on;
+
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.queue.SendReceipt;
+import io.mpreg.concurrent.TransitionTable;
+import io.mpreg.concurrent.TransitionTable.Transition;
 import io.mpreg.engine.cluster.spi.ErrorCodec;
 import io.mpreg.engine.cluster.spi.Member;
 import io.mpreg.engine.queue.cluster.directory.OwnerContext;
@@ -15,7 +19,6 @@ import io.mpreg.engine.queue.spi.QueueEngineSettings;
 import io.mpreg.engine.queue.spi.SendOrigin;
 import io.mpreg.engine.queue.state.Copy;
 import io.mpreg.engine.queue.state.QueueContents;
-import io.mpreg.engine.time.Deadlines;
 import io.mpreg.engine.time.Scheduler;
 import io.mpreg.engine.time.SerialLoop;
 import io.mpreg.wire.bin.BinaryReader;
@@ -29,7 +32,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.Supplier;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -42,11 +45,66 @@ final class ParkedMessages {
     private static final Logger LOG = System.getLogger(ParkedMessages.class.getName());
     private static final long UNUSED_MILLIS = 60_000;
     private static final Duration AFTER_REFUSAL = Duration.ofMillis(250);
+
+    enum State {
+        READY,
+        /** The target queue is being created. */
+        CREATING,
+        /** A batch is on its way to the owner. */
+        FORWARDING,
+        /** The oldest message is being parked again, as an unroutable one. */
+        DIVERTING,
+        /** Messages leave the store. The next batch waits, so that a crash repeats one at most. */
+        REMOVING,
+        PAUSED
+    }
+
+    enum Event {
+        OWNER_FOUND,
+        MAY_CREATE,
+        /** The leading messages are stored elsewhere. */
+        CONFIRMED,
+        /** The owner has neither confirmed nor refused the oldest message. */
+        NOT_TAKEN,
+        TOO_LARGE,
+        FAILED,
+        DONE
+    }
+
+    /** The actions. Each begins some work, whose end is the next event. */
+    enum Action {
+        CREATE,
+        FORWARD,
+        DIVERT,
+        REMOVE,
+        PAUSE,
+        /** Notes a refusal, which senders then get too, and pauses for longer. */
+        STALL
+    }
+
+    static final TransitionTable<State, Event, Action> TABLE =
+            new TransitionTable<>(
+                    List.of(
+                            on(State.READY, Event.OWNER_FOUND, State.FORWARDING, Action.FORWARD),
+                            on(State.READY, Event.MAY_CREATE, State.CREATING, Action.CREATE),
+                            on(State.CREATING, Event.DONE, State.READY),
+                            on(State.CREATING, Event.FAILED, State.PAUSED, Action.STALL),
+                            on(State.FORWARDING, Event.CONFIRMED, State.REMOVING, Action.REMOVE),
+                            on(State.FORWARDING, Event.NOT_TAKEN, State.PAUSED, Action.PAUSE),
+                            on(State.FORWARDING, Event.TOO_LARGE, State.DIVERTING, Action.DIVERT),
+                            on(State.FORWARDING, Event.FAILED, State.PAUSED, Action.STALL),
+                            on(State.DIVERTING, Event.CONFIRMED, State.REMOVING, Action.REMOVE),
+                            on(State.DIVERTING, Event.FAILED, State.PAUSED, Action.STALL),
+                            on(State.REMOVING, Event.DONE, State.READY),
+                            on(State.REMOVING, Event.FAILED, State.PAUSED, Action.STALL),
+                            on(State.PAUSED, Event.DONE, State.READY)));
+
     final LiveQueue queue;
     private final Parking parking;
     private final OwnerContext context;
     private final String target;
-    private final SerialLoop.Step loop;
+    private final SerialLoop loop;
+    private final SerialLoop.Step step;
     private final AtomicInteger storing = new AtomicInteger();
 
     /** The number of messages that have left; it changes under the queue's lock. */
@@ -61,12 +119,12 @@ final class ParkedMessages {
     /** The refusal of the oldest message; null if it was not refused. */
     private volatile @Nullable MpregException stalledBy;
 
-    private CompletableFuture<?> work = CompletableFuture.completedFuture(true);
+    // Used by the loop.
+    private State state = State.READY;
 
     /** The number of leading messages that the owner may have already. */
     private int uncertain;
 
-    private long resumeAt = Long.MIN_VALUE;
     private boolean warned;
 
     private record Flush(long position, CompletableFuture<Boolean> done) {}
@@ -76,14 +134,15 @@ final class ParkedMessages {
         this.context = parking.context;
         this.target = target;
         this.queue = queue;
-        this.loop = context.workers().loop().step(this::step);
+        this.loop = context.workers().loop();
+        this.step = loop.step(this::step);
         this.usedAt = context.now();
         this.uncertain = Math.min(size(), SendRun.MAX_ITEMS);
         lastParked.set(size());
     }
 
     void wake() {
-        loop.wake();
+        step.wake();
     }
 
     void pin() {
@@ -96,7 +155,7 @@ final class ParkedMessages {
     }
 
     private long end() {
-        return queue.call(state -> forwarded.get() + QueueContents.depth(state));
+        return queue.call(held -> forwarded.get() + QueueContents.depth(held));
     }
 
     /** Stores a parked send, and unpins the queue. */
@@ -116,7 +175,7 @@ final class ParkedMessages {
     CompletableFuture<Boolean> flush() {
         Flush flush = new Flush(end(), new CompletableFuture<>());
         flushes.add(flush);
-        loop.wakeHere();
+        step.wakeHere();
         return flush.done;
     }
 
@@ -156,40 +215,76 @@ final class ParkedMessages {
                 flush ->
                         (hopeless || flush.position <= forwarded.get())
                                 && flush.done.complete(true));
-        if (!work.isDone() || queue.isClosed() || size() == 0) {
+        if (state != State.READY || queue.isClosed() || size() == 0) {
             return;
         }
-        if (context.now() < resumeAt) {
-            loop.wakeAfter(Scheduler.POLL);
-        } else if (owner != null) {
-            begin(() -> forward(owner));
+        if (owner != null) {
+            fire(Event.OWNER_FOUND);
         } else if (creates) {
-            begin(() -> parking.creation.createFor(target, null));
+            fire(Event.MAY_CREATE);
         } else if (location.state() == QueueLocation.State.ABSENT) {
             warn("it does not exist; they are sent when it does");
         }
     }
 
-    private void begin(Supplier<CompletableFuture<Boolean>> task) {
-        work =
-                loop.wakeWhen(
-                        CompletableFuture.completedFuture(task)
-                                .thenCompose(Supplier::get)
-                                .exceptionally(
-                                        failure -> {
-                                            stall(ErrorCodec.typed(failure));
-                                            return false;
-                                        }));
+    private void fire(Event event) {
+        fire(event, 0, null);
     }
 
-    private CompletableFuture<Boolean> forward(Member owner) {
+    private void fire(Event event, int confirmed, @Nullable MpregException cause) {
+        Transition<State, Event, Action> row = TABLE.get(state, event);
+        state = row.to();
+        try {
+            for (Action action : row.actions()) {
+                switch (action) {
+                    case CREATE -> doneAfter(parking.creation.createFor(target, null));
+                    case FORWARD -> forward();
+                    case DIVERT -> divert(Objects.requireNonNull(cause));
+                    case REMOVE -> remove(confirmed);
+                    case PAUSE -> doneAfter(context.workers().pause(Scheduler.POLL));
+                    case STALL -> stall(Objects.requireNonNull(cause));
+                }
+            }
+        } catch (RuntimeException e) {
+            fire(Event.FAILED, 0, ErrorCodec.typed(e));
+        }
+    }
+
+    private void doneAfter(CompletableFuture<?> work) {
+        after(work, result -> fire(Event.DONE));
+    }
+
+    /** Handles the end of some work in the loop, and then takes a step. */
+    private <T> void after(CompletableFuture<T> work, Consumer<T> succeeded) {
+        work.whenComplete(
+                (result, failure) ->
+                        loop.execute(
+                                () -> {
+                                    if (failure == null) {
+                                        succeeded.accept(result);
+                                    } else {
+                                        fire(Event.FAILED, 0, ErrorCodec.typed(failure));
+                                    }
+                                    step();
+                                }));
+    }
+
+    private void forward() {
+        Member owner = parking.directory.locate(target).owner();
+        List<SendRun.Item> items = oldest(stalledBy != null ? 1 : SendRun.MAX_ITEMS);
+        if (owner == null || items.isEmpty()) {
+            fire(Event.NOT_TAKEN);
+        } else {
+            after(
+                    parking.carrier.send(owner, new SendRun(target, 0, 0, true, items)),
+                    outcomes -> answered(items.get(0).send(), outcomes));
+        }
+    }
+
+    private List<SendRun.Item> oldest(int limit) {
         List<SendRun.Item> items = new ArrayList<>();
         long bytes = 0;
-        for (Copy copy :
-                queue.call(
-                        state ->
-                                QueueContents.oldest(
-                                        state, stalledBy != null ? 1 : SendRun.MAX_ITEMS))) {
+        for (Copy copy : queue.call(held -> QueueContents.oldest(held, limit))) {
             MessageContent content =
                     Objects.requireNonNullElseGet(copy.cached(), () -> queue.read(copy.ref()));
             SendRun.Item item =
@@ -200,57 +295,56 @@ final class ParkedMessages {
                 break;
             }
         }
-        return parking.carrier
-                .send(owner, new SendRun(target, 0, 0, true, items))
-                .thenComposeAsync(
-                        outcomes -> answered(items.get(0).send(), outcomes), context.workers());
+        return items;
     }
 
-    private CompletableFuture<Boolean> answered(QueueSend oldest, List<SendOutcome> outcomes) {
+    private void answered(QueueSend oldest, List<SendOutcome> outcomes) {
         for (int i = uncertain; i < outcomes.size(); i++) {
             if (outcomes.get(i).uncertain() || outcomes.get(i).receipt() != null) {
                 uncertain = i + 1;
             }
         }
         int confirmed = (int) outcomes.stream().takeWhile(one -> one.receipt() != null).count();
-        if (confirmed > 0) {
-            return remove(confirmed);
-        }
         MpregException refusal = outcomes.get(0).refusal();
-        if (refusal == null) {
-            resumeAt = Deadlines.after(context.now(), Scheduler.POLL);
+        if (confirmed > 0) {
+            fire(Event.CONFIRMED, confirmed, null);
+        } else if (refusal == null) {
+            fire(Event.NOT_TAKEN);
         } else if (refusal.code() == ErrorCode.PAYLOAD_TOO_LARGE && oldest.deadReason().isEmpty()) {
-            QueueSend dead =
-                    QueueSend.dead(
-                            oldest.id(),
-                            oldest.content(),
-                            "queue '" + target + "' has refused it: " + refusal.getMessage());
-            return parking.park(QueueEngineSettings.UNROUTABLE, new SendRun.Item(dead, false))
-                    .thenComposeAsync(stored -> remove(1), context.workers());
+            fire(Event.TOO_LARGE, 0, refusal);
         } else {
-            stall(refusal);
+            fire(Event.FAILED, 0, refusal);
         }
-        return CompletableFuture.completedFuture(false);
     }
 
-    /* The next run waits for the removal, so that a crash repeats one run at most. */
-    private CompletableFuture<Boolean> remove(int count) {
+    private void divert(MpregException refusal) {
+        QueueSend oldest = oldest(1).get(0).send();
+        QueueSend dead =
+                QueueSend.dead(
+                        oldest.id(),
+                        oldest.content(),
+                        "queue '" + target + "' has refused it: " + refusal.getMessage());
+        after(
+                parking.park(QueueEngineSettings.UNROUTABLE, new SendRun.Item(dead, false)),
+                stored -> fire(Event.CONFIRMED, 1, null));
+    }
+
+    private void remove(int count) {
         uncertain = Math.max(0, uncertain - count);
         stalledBy = null;
         WriteResult removed = new WriteResult();
         queue.call(
                 removed,
-                state -> {
-                    QueueContents.removeOldest(state, count);
+                held -> {
+                    QueueContents.removeOldest(held, count);
                     return forwarded.addAndGet(count);
                 });
-        wake();
-        return removed.thenApply(ref -> true);
+        doneAfter(removed);
     }
 
     private void stall(MpregException cause) {
         stalledBy = cause;
-        resumeAt = Deadlines.after(context.now(), AFTER_REFUSAL);
+        doneAfter(context.workers().pause(AFTER_REFUSAL));
         warn(String.valueOf(cause.getMessage()));
     }
 
