@@ -19,6 +19,8 @@ import io.mpreg.engine.queue.cluster.send.SendOptions;
 import io.mpreg.engine.queue.definition.KnownQueue;
 import io.mpreg.engine.queue.definition.QueueDefinitions;
 import io.mpreg.engine.queue.definition.QueueHome;
+import io.mpreg.engine.queue.host.OwnQueues;
+import io.mpreg.engine.queue.host.ServedQueues;
 import io.mpreg.engine.queue.live.LiveQueue;
 import io.mpreg.engine.queue.live.QueueArguments;
 import io.mpreg.engine.queue.live.QueueContext;
@@ -144,7 +146,7 @@ final class ClusterPlacement implements QueuePlacement {
         String name = spec.name();
         QueueSettings settings = served.settings(spec, by);
         boolean inRegistry =
-                (settings.replicas() > 1 && served.own(name) == null) || isShared(name);
+                (settings.replicas() > 1 && served.own().find(name) == null) || isShared(name);
         return inRegistry ? cluster.creation.create(name, settings, by) : lone.create(spec, by);
     }
 

@@ -9,6 +9,9 @@ import io.mpreg.engine.queue.cluster.OwnerRequests;
 import io.mpreg.engine.queue.cluster.consume.ConsumerRequest;
 import io.mpreg.engine.queue.cluster.send.ParkedSends;
 import io.mpreg.engine.queue.cluster.send.SendOptions;
+import io.mpreg.engine.queue.host.OwnQueueEditor;
+import io.mpreg.engine.queue.host.OwnQueues;
+import io.mpreg.engine.queue.host.ServedQueues;
 import io.mpreg.engine.queue.live.LiveQueue;
 import io.mpreg.engine.queue.live.LocalConsumer;
 import io.mpreg.engine.queue.live.QueueContext;
@@ -68,7 +71,7 @@ record LonePlacement(ServedQueues served) implements QueuePlacement {
     @Override
     public Stream<String> names() {
         served.own().checkOpen();
-        return served.allOwn().stream().map(LiveQueue::name);
+        return served.own().all().stream().map(LiveQueue::name);
     }
 
     @Override

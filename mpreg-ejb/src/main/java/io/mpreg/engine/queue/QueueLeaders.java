@@ -2,6 +2,7 @@ package io.mpreg.engine.queue;
 
 import io.mpreg.api.queue.QueueSpec;
 import io.mpreg.engine.cluster.spi.Member;
+import io.mpreg.engine.queue.host.ServedQueues;
 import java.util.Optional;
 import java.util.function.Consumer;
 

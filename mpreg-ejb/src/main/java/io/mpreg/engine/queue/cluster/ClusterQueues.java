@@ -6,7 +6,6 @@ import io.mpreg.engine.queue.cluster.consume.RoamingConsumers;
 import io.mpreg.engine.queue.cluster.directory.OwnerContext;
 import io.mpreg.engine.queue.cluster.directory.QueueCreation;
 import io.mpreg.engine.queue.cluster.directory.QueueDirectory;
-import io.mpreg.engine.queue.cluster.directory.QueueHost;
 import io.mpreg.engine.queue.cluster.directory.QueueKeeper;
 import io.mpreg.engine.queue.cluster.directory.QueueLoads;
 import io.mpreg.engine.queue.cluster.move.QueueMoves;
@@ -18,7 +17,6 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 
 /**
  * The parts that make a node's queues those of its cluster, and their periodic work.
@@ -147,9 +145,7 @@ public final class ClusterQueues implements AutoCloseable {
             return;
         }
         try {
-            QueueHost host = context.host();
-            loads.announce(
-                    Stream.concat(host.allOwn().stream(), host.replication().all().stream()));
+            loads.announce(context.host().all());
             consumers.tidy();
             moves.tidy();
             sends.tidy();

@@ -98,7 +98,7 @@ final class RollCalls {
         this.directory = directory;
         this.seats = seats;
         this.loop = context.workers().loop().step(this::step);
-        this.recovered = new ConcurrentLinkedQueue<>(context.host().allOwn());
+        this.recovered = new ConcurrentLinkedQueue<>(context.host().own().all());
         met.add(cluster.self().node());
         cluster.questions().answerLater(CONSUMERS, this::answer);
         cluster.onFirstPeers(this::meet);

@@ -11,6 +11,7 @@ import io.mpreg.engine.gate.Gate;
 import io.mpreg.engine.memory.MemoryAccount;
 import io.mpreg.engine.queue.definition.QueueDefinitions;
 import io.mpreg.engine.queue.definition.QueueHome;
+import io.mpreg.engine.queue.host.ServedQueues;
 import io.mpreg.engine.queue.live.QueueContext;
 import io.mpreg.engine.queue.spi.OwnerSettings;
 import io.mpreg.engine.registry.spi.SharedRegistry;
@@ -26,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 public record OwnerContext(
         Cluster cluster,
         QueueContext shared,
-        QueueHost host,
+        ServedQueues host,
         QueueDefinitions definitions,
         Gate gate,
         MemoryAccount memory) {

@@ -158,7 +158,7 @@ public final class QueueCreation {
                     QueueHome.group(
                             context.host().replication().chooseGroup(name, settings.replicas()));
         } else {
-            context.host().admit(name, by);
+            context.host().own().admit(name, by);
             home =
                     directory.hosts().isLeaving()
                             ? QueueHome.node(directory.hosts().homeFor(name).node())

@@ -5,6 +5,8 @@ import io.mpreg.engine.cluster.spi.Member;
 import io.mpreg.engine.queue.definition.KnownQueue;
 import io.mpreg.engine.queue.definition.QueueDefinitions;
 import io.mpreg.engine.queue.definition.QueueHome;
+import io.mpreg.engine.queue.host.HeldQueue;
+import io.mpreg.engine.queue.host.ServedQueues;
 import io.mpreg.engine.queue.live.LiveQueue;
 import io.mpreg.engine.registry.spi.SharedRegistry;
 import io.mpreg.engine.route.Reach;
@@ -28,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 public final class QueueDirectory {
     private final OwnerContext context;
     private final Cluster cluster;
-    private final QueueHost host;
+    private final ServedQueues host;
     private final QueueDefinitions definitions;
     private final SharedRegistry registry;
     private final QueueHosts hosts;
@@ -148,7 +150,7 @@ public final class QueueDirectory {
      */
     public List<HeldQueue> held(String name) {
         List<HeldQueue> all = new ArrayList<>(1);
-        LiveQueue own = name.startsWith(TopicName.CONTROL_PREFIX) ? null : host.own(name);
+        LiveQueue own = name.startsWith(TopicName.CONTROL_PREFIX) ? null : host.own().find(name);
         if (own != null) {
             all.add(new HeldQueue(context.here(), own));
         }

@@ -5,6 +5,7 @@ import io.mpreg.engine.cluster.spi.Member;
 import io.mpreg.engine.queue.definition.KnownQueue;
 import io.mpreg.engine.queue.definition.QueueDefinition;
 import io.mpreg.engine.queue.definition.QueueDefinitions;
+import io.mpreg.engine.queue.host.HeldQueue;
 import io.mpreg.engine.queue.live.LiveQueue;
 import io.mpreg.engine.queue.spi.StoredQueue;
 import io.mpreg.engine.queue.state.QueueContents;
@@ -100,7 +101,7 @@ public final class QueueKeeper {
         boolean fresh = registry.isFresh();
         definitions.offer(
                 context.here(),
-                context.host().allOwn().stream()
+                context.host().own().all().stream()
                         .filter(queue -> !queue.name().startsWith(TopicName.CONTROL_PREFIX))
                         .filter(queue -> fresh || !isKnown(new HeldQueue(context.here(), queue)))
                         .map(LiveQueue::definition)
@@ -109,7 +110,7 @@ public final class QueueKeeper {
         directory.watch(this::check);
         registry.onCurrent(() -> context.workers().execute(this::checkAll));
         registry.keepLapseWhile(() -> !surveyed.get() || looking.get() > 0 || !salvaging.isEmpty());
-        context.host().allOwn().forEach(queue -> check(queue.name()));
+        context.host().own().all().forEach(queue -> check(queue.name()));
     }
 
     /** Sets the listener for the names that have a {@link #merge}. It must not block. */
@@ -145,7 +146,7 @@ public final class QueueKeeper {
     private List<String> missing() {
         List<String> missing =
                 definitions.at(context.here()).stream()
-                        .filter(name -> context.host().own(name) == null)
+                        .filter(name -> context.host().own().find(name) == null)
                         .toList();
         if (!counted.getAndSet(true) && !missing.isEmpty()) {
             LOG.log(
@@ -159,7 +160,7 @@ public final class QueueKeeper {
 
     private void checkAll() {
         missing().forEach(this::check);
-        context.host().allOwn().forEach(queue -> check(queue.name()));
+        context.host().own().all().forEach(queue -> check(queue.name()));
         context.host().replication().all().forEach(queue -> check(queue.name()));
         retry();
         surveyed.set(true);

@@ -164,7 +164,7 @@ final class QueueArrivals {
      */
     private @Nullable LiveQueue adopt(Member from, StoredQueue definition) {
         String name = definition.name();
-        LiveQueue own = context.host().own(name);
+        LiveQueue own = context.host().own().find(name);
         if (directory.hosts().isLeaving()
                 || !isDefined(name, definition.id())
                 || (own != null

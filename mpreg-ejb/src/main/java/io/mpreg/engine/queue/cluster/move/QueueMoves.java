@@ -4,11 +4,11 @@ import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.engine.cluster.spi.ErrorCodec;
 import io.mpreg.engine.cluster.spi.Member;
-import io.mpreg.engine.queue.cluster.directory.HeldQueue;
 import io.mpreg.engine.queue.cluster.directory.OwnerContext;
 import io.mpreg.engine.queue.cluster.directory.QueueDirectory;
 import io.mpreg.engine.queue.cluster.directory.QueueKeeper;
 import io.mpreg.engine.queue.cluster.protocol.OwnerFrames;
+import io.mpreg.engine.queue.host.HeldQueue;
 import io.mpreg.engine.queue.live.LiveQueue;
 import io.mpreg.engine.time.SerialLoop;
 import io.mpreg.engine.topic.TopicName;
@@ -78,7 +78,7 @@ public final class QueueMoves {
         directory.hosts().leaving(true);
         Duration limit = context.settings().handOverTime();
         List<String> names =
-                context.host().allOwn().stream()
+                context.host().own().all().stream()
                         .map(LiveQueue::name)
                         .filter(name -> !name.startsWith(TopicName.CONTROL_PREFIX))
                         .toList();
@@ -146,7 +146,7 @@ public final class QueueMoves {
 
     private void consider(String name) {
         Optional<QueueKeeper.Merge> merge = keeper.merge(name);
-        LiveQueue own = context.host().own(name);
+        LiveQueue own = context.host().own().find(name);
         List<Member> successors = directory.hosts().successors();
         if (merge.isPresent()) {
             move(merge.get().source(), merge.get().target(), merge);

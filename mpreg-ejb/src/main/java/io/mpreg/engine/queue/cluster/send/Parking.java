@@ -9,11 +9,11 @@ import io.mpreg.api.queue.Durability;
 import io.mpreg.api.queue.QueueSettings;
 import io.mpreg.api.queue.QueueSpec;
 import io.mpreg.api.queue.SendReceipt;
-import io.mpreg.engine.queue.cluster.directory.HeldQueue;
 import io.mpreg.engine.queue.cluster.directory.OwnerContext;
 import io.mpreg.engine.queue.cluster.directory.QueueCreation;
 import io.mpreg.engine.queue.cluster.directory.QueueDirectory;
 import io.mpreg.engine.queue.cluster.directory.QueueLocation;
+import io.mpreg.engine.queue.host.HeldQueue;
 import io.mpreg.engine.queue.live.LiveQueue;
 import io.mpreg.engine.queue.live.QueueArguments;
 import io.mpreg.engine.queue.live.QueueSend;
@@ -59,7 +59,7 @@ public final class Parking implements ParkedSends {
         this.directory = directory;
         this.creation = creation;
         this.carrier = carrier;
-        for (LiveQueue queue : context.host().allOwn()) {
+        for (LiveQueue queue : context.host().own().all()) {
             if (queue.name().startsWith(OwnerSettings.PARKED)) {
                 String target = queue.name().substring(OwnerSettings.PARKED.length());
                 byTarget.put(target, new ParkedMessages(this, target, queue));

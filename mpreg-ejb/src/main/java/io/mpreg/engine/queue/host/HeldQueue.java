@@ -1,4 +1,4 @@
-package io.mpreg.engine.queue.cluster.directory;
+package io.mpreg.engine.queue.host;
 
 import io.mpreg.engine.queue.definition.QueueHome;
 import io.mpreg.engine.queue.live.LiveQueue;
@@ -10,7 +10,7 @@ public record HeldQueue(QueueHome home, LiveQueue queue) {
     }
 
     /** Returns whether the queue takes requests, as far as it knows. */
-    boolean isOpen() {
+    public boolean isOpen() {
         return !queue.isClosed() && !queue.isLeaving();
     }
 }

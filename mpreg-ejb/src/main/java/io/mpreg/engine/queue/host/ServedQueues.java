@@ -1,4 +1,4 @@
-package io.mpreg.engine.queue;
+package io.mpreg.engine.queue.host;
 
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
@@ -7,15 +7,12 @@ import io.mpreg.api.queue.Durability;
 import io.mpreg.api.queue.QueueSettings;
 import io.mpreg.api.queue.QueueSpec;
 import io.mpreg.engine.gate.Permissions;
-import io.mpreg.engine.queue.cluster.directory.HeldQueue;
-import io.mpreg.engine.queue.cluster.directory.QueueHost;
 import io.mpreg.engine.queue.live.LiveQueue;
 import io.mpreg.engine.queue.live.QueueArguments;
 import io.mpreg.engine.queue.live.QueueContext;
 import io.mpreg.engine.queue.live.QueueReplication;
 import io.mpreg.engine.queue.spi.ReplicaSettings;
 import io.mpreg.engine.queue.spi.StoredQueue;
-import java.util.Collection;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -23,19 +20,18 @@ import org.jspecify.annotations.Nullable;
 /**
  * The queues that run on this node: those of its own store, and the replicated ones that it leads.
  *
- * <p><b>Threads.</b> Thread-safe.
+ * <p><b>Threads.</b> Thread-safe. Methods that change them block.
  */
-record ServedQueues(QueueContext shared, OwnQueues own, QueueReplication replication)
-        implements QueueHost {
+public record ServedQueues(QueueContext shared, OwnQueues own, QueueReplication replication) {
 
-    @Nullable LiveQueue find(String name) {
+    public @Nullable LiveQueue find(String name) {
         own.checkOpen();
         LiveQueue led = replication.find(name);
         return led != null ? led : own.find(name);
     }
 
     /** Returns a queue, or throws if it does not run here. */
-    LiveQueue get(String name) {
+    public LiveQueue get(String name) {
         LiveQueue queue = find(name);
         if (queue == null) {
             QueueArguments.check(name);
@@ -48,12 +44,12 @@ record ServedQueues(QueueContext shared, OwnQueues own, QueueReplication replica
         return queue;
     }
 
-    Stream<LiveQueue> all() {
+    public Stream<LiveQueue> all() {
         return Stream.concat(own.all().stream(), replication.all().stream());
     }
 
     /** Returns the specification of a queue that a send creates. */
-    QueueSpec implicit(String name) {
+    public QueueSpec implicit(String name) {
         QueueSettings preset = shared.settings.queue();
         return QueueSpec.builder(name)
                 .type(preset.type())
@@ -62,7 +58,7 @@ record ServedQueues(QueueContext shared, OwnQueues own, QueueReplication replica
     }
 
     /** Checks a new queue and returns its settings. Its maker is null if it is the node. */
-    QueueSettings settings(QueueSpec spec, @Nullable Permissions by) {
+    public QueueSettings settings(QueueSpec spec, @Nullable Permissions by) {
         QueueArguments.check(spec.name());
         return QueueArguments.settings(spec, shared.settings.queue())
                 .withReplicas(by == null && spec.replicas().isEmpty() ? 1 : replicas(spec));
@@ -71,7 +67,7 @@ record ServedQueues(QueueContext shared, OwnQueues own, QueueReplication replica
     /**
      * Returns the number of replicas of a new queue. The default applies only to durable queues.
      */
-    int replicas(QueueSpec spec) {
+    public int replicas(QueueSpec spec) {
         Durability durability = spec.durability().orElse(shared.settings.queue().durability());
         int preset =
                 durability == Durability.DISK
@@ -85,34 +81,19 @@ record ServedQueues(QueueContext shared, OwnQueues own, QueueReplication replica
         return replicas;
     }
 
-    @Override
-    public @Nullable LiveQueue own(String name) {
-        return own.find(name);
-    }
-
-    @Override
-    public Collection<LiveQueue> allOwn() {
-        return own.all();
-    }
-
-    @Override
+    /** Returns the settings of a queue that a sender creates, which is null if it is the node. */
     public QueueSettings implicitSettings(String name, @Nullable Permissions sender) {
         return settings(implicit(name), sender);
     }
 
-    @Override
-    public void admit(String name, @Nullable Permissions by) {
-        own.admit(name, by);
-    }
-
-    @Override
+    /** Returns the own queue with the name of a definition, from which it is created if missing. */
     public LiveQueue adopt(StoredQueue definition) {
         own.create(definition, null);
-        return Optional.ofNullable(own(definition.name()))
+        return Optional.ofNullable(own.find(definition.name()))
                 .orElseThrow(() -> MpregRequestException.notFound("queue", definition.name()));
     }
 
-    @Override
+    /** Puts a queue in the place of the closed one that it was rebuilt from. */
     public void reopen(HeldQueue rebuilt) {
         if (rebuilt.home().replicated()) {
             replication.reopen(rebuilt.home().id(), rebuilt.queue());
@@ -121,7 +102,10 @@ record ServedQueues(QueueContext shared, OwnQueues own, QueueReplication replica
         }
     }
 
-    @Override
+    /**
+     * Removes a queue: an open one with its messages and consumers, a closed one after its messages
+     * have left.
+     */
     public void remove(HeldQueue held) {
         if (held.home().replicated()) {
             replication.remove(held.home().id(), held.queue());

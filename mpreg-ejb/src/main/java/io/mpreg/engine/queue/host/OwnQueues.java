@@ -1,4 +1,4 @@
-package io.mpreg.engine.queue;
+package io.mpreg.engine.queue.host;
 
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p><b>Threads.</b> Thread-safe. Lookups take no lock.
  */
-final class OwnQueues implements AutoCloseable {
+public final class OwnQueues implements AutoCloseable {
     private final QueueContext shared;
     private final Map<String, LiveQueue> queues = new ConcurrentHashMap<>();
 
@@ -42,7 +42,7 @@ final class OwnQueues implements AutoCloseable {
      *
      * @param nameWatcher gets each present and new name with true, and each removed one with false
      */
-    OwnQueues(QueueContext shared, BiConsumer<String, Boolean> nameWatcher) {
+    public OwnQueues(QueueContext shared, BiConsumer<String, Boolean> nameWatcher) {
         this.shared = shared;
         this.nameWatcher = nameWatcher;
         QueueRecovery recovered = new QueueRecovery(shared);
@@ -56,7 +56,7 @@ final class OwnQueues implements AutoCloseable {
     }
 
     /** Returns the notes that the start has found, in the order of writing, and forgets them. */
-    synchronized List<StoredNote> takeNotes() {
+    public synchronized List<StoredNote> takeNotes() {
         List<StoredNote> found = notes;
         notes = List.of();
         return found;
@@ -66,7 +66,7 @@ final class OwnQueues implements AutoCloseable {
      * Closes the definitions that a release without a registry has kept of other nodes' queues, and
      * returns their numbers.
      */
-    synchronized List<Integer> unlistForeign() {
+    public synchronized List<Integer> unlistForeign() {
         List<Integer> foreign = new ArrayList<>();
         for (LiveQueue queue : all()) {
             // A node that has run alone meanwhile may have used the queue.
@@ -78,18 +78,18 @@ final class OwnQueues implements AutoCloseable {
         return foreign;
     }
 
-    @Nullable LiveQueue find(String name) {
+    public @Nullable LiveQueue find(String name) {
         return queues.get(name);
     }
 
-    Collection<LiveQueue> all() {
+    public Collection<LiveQueue> all() {
         return queues.values();
     }
 
     /**
      * Creates a queue for a client, or for the node if that is null; returns false if it exists.
      */
-    synchronized boolean create(StoredQueue wanted, @Nullable Permissions by) {
+    public synchronized boolean create(StoredQueue wanted, @Nullable Permissions by) {
         checkOpen();
         String name = wanted.name();
         if (queues.containsKey(name)) {
@@ -110,7 +110,7 @@ final class OwnQueues implements AutoCloseable {
     }
 
     /** Throws if a client, which is null if it is the node, may not create a further queue. */
-    void admit(String name, @Nullable Permissions by) {
+    public void admit(String name, @Nullable Permissions by) {
         int limit = shared.settings.maxQueues();
         if (queues.size() >= limit) {
             throw MpregLimitException.of(
@@ -187,7 +187,7 @@ final class OwnQueues implements AutoCloseable {
         shared.store.close();
     }
 
-    void checkOpen() {
+    public void checkOpen() {
         if (closed) {
             throw MpregException.of(ErrorCode.UNAVAILABLE, "the node is stopping");
         }

@@ -1,4 +1,4 @@
-package io.mpreg.engine.queue;
+package io.mpreg.engine.queue.host;
 
 import io.mpreg.api.queue.QueueBinding;
 import io.mpreg.api.queue.QueueSettings;
@@ -9,7 +9,7 @@ import io.mpreg.engine.topic.TopicPattern;
 import java.util.List;
 
 /** The changes of a queue that only this node knows. */
-record OwnQueueEditor(OwnQueues queues, LiveQueue queue) implements QueueEditor {
+public record OwnQueueEditor(OwnQueues queues, LiveQueue queue) implements QueueEditor {
     @Override
     public String maker() {
         return queue.owner();

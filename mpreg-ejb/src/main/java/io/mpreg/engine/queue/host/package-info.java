@@ -1,0 +1,9 @@
+/**
+ * The queues that run on a node, by name: those of its own store, and the replicated ones that it
+ * leads. The placements and the cluster's queues use them. Start at {@link
+ * io.mpreg.engine.queue.host.ServedQueues}.
+ */
+@NullMarked
+package io.mpreg.engine.queue.host;
+
+import org.jspecify.annotations.NullMarked;
