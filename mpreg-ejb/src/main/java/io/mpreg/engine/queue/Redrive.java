@@ -16,6 +16,7 @@ import io.mpreg.engine.queue.spi.StoredMessage;
 import io.mpreg.engine.queue.state.Copy;
 import io.mpreg.engine.queue.state.DeadLetters;
 import io.mpreg.engine.time.Deadlines;
+import io.mpreg.engine.time.Scheduler;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -24,7 +25,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
@@ -46,7 +46,6 @@ final class Redrive implements Runnable, DeadLetterJob {
     private static final int WINDOW = 64;
     private static final double NANOS = 1e9;
     private static final long MIN_WAIT_NANOS = 5_000_000;
-    private static final Duration LEASE_POLL = Duration.ofMillis(25);
 
     private final LiveQueue queue;
     private final QueuePlacement placement;
@@ -136,12 +135,12 @@ final class Redrive implements Runnable, DeadLetterJob {
             if (count <= 0) {
                 long passed = shared.platform.clock().nanos() - began;
                 long wait = Math.max(MIN_WAIT_NANOS, (long) (begun / perSecond * NANOS) - passed);
-                shared.platform.timers().schedule(Duration.ofNanos(wait), this::again);
+                shared.workers.after(Duration.ofNanos(wait), this);
                 return;
             }
             // A dead letter that is under way is in no queue, so a move has to wait for it.
             if (!queue.beginJob()) {
-                shared.platform.timers().schedule(LEASE_POLL, this::again);
+                shared.workers.after(Scheduler.POLL, this);
                 return;
             }
             List<Resend> moving = some(all.subList(begun, begun + count));
@@ -157,7 +156,7 @@ final class Redrive implements Runnable, DeadLetterJob {
                         (ok, failed) -> {
                             moving.forEach(this::finish);
                             queue.endJob();
-                            again();
+                            shared.workers.execute(this);
                         });
                 return;
             }
@@ -212,15 +211,6 @@ final class Redrive implements Runnable, DeadLetterJob {
         }
         double passed = (shared.platform.clock().nanos() - began) / NANOS;
         return (int) Math.min(WINDOW, Math.floor(passed * perSecond) + 1 - begun);
-    }
-
-    private void again() {
-        try {
-            shared.platform.workers().execute(this);
-        } catch (RejectedExecutionException e) {
-            // The node is stopping.
-            run();
-        }
     }
 
     private List<Resend> some(List<DeadLetters.Dead> some) {

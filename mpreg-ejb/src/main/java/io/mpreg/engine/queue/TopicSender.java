@@ -32,7 +32,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.LongAdder;
 
 /**
@@ -240,40 +239,9 @@ final class TopicSender {
         if (tries >= RETRIES) {
             return CompletableFuture.failedFuture(unroutable(routed.topic));
         }
-        CompletableFuture<RoutedReceipt> later = new CompletableFuture<>();
-        shared.platform
-                .timers()
-                .schedule(
-                        FIRST_RETRY.multipliedBy(1L << tries),
-                        () -> {
-                            try {
-                                shared.platform
-                                        .workers()
-                                        .execute(() -> again(routed, tries + 1, later));
-                            } catch (RejectedExecutionException e) {
-                                later.completeExceptionally(
-                                        MpregException.of(
-                                                ErrorCode.UNAVAILABLE, "the node is stopping"));
-                            }
-                        });
-        return later;
-    }
-
-    private void again(Routed routed, int tries, CompletableFuture<RoutedReceipt> later) {
-        CompletableFuture<RoutedReceipt> outcome;
-        try {
-            outcome = attempt(routed, tries);
-        } catch (MpregException e) {
-            outcome = CompletableFuture.failedFuture(e);
-        }
-        outcome.whenComplete(
-                (receipt, failure) -> {
-                    if (failure == null) {
-                        later.complete(receipt);
-                    } else {
-                        later.completeExceptionally(failure);
-                    }
-                });
+        return shared.workers
+                .pause(FIRST_RETRY.multipliedBy(1L << tries))
+                .thenCompose(over -> attempt(routed, tries + 1));
     }
 
     long leftOut() {

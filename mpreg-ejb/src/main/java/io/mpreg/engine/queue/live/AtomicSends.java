@@ -4,7 +4,6 @@ import io.mpreg.api.Guarantee;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.queue.Durability;
 import io.mpreg.api.queue.SendReceipt;
-import io.mpreg.engine.queue.spi.DeadLetterCause;
 import io.mpreg.engine.queue.spi.DedupeKey;
 import io.mpreg.engine.queue.spi.StoredMessage;
 import io.mpreg.engine.queue.state.Deduplication;
@@ -149,15 +148,7 @@ public final class AtomicSends {
             }
             queue.writer().releaseCapacity(message.content().size());
             if (deadReason != null) {
-                long ref = refs[next++];
-                DeadLetterCause cause = new DeadLetterCause(deadReason, 0, "", shared.millis());
-                queue.run(s -> s.intake().acceptDead(ref, message, cause));
-                shared.events.deadLettered(
-                        queue.topics(),
-                        message.head().id(),
-                        message.content(),
-                        cause,
-                        QueueEvents.NO_SEQUENCE);
+                queue.writer().acceptDead(refs[next++], message, deadReason);
             } else if (one.member.isUrgent()) {
                 sendUrgent(queue, message);
             }

@@ -32,7 +32,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
@@ -373,17 +372,13 @@ public final class LiveQueue {
                         e.getMessage());
             }
             unsaved = true;
-            shared.platform.timers().schedule(RETRY, this::saveAgain);
+            shared.workers.after(RETRY, this::saveAgain);
         }
     }
 
     private void saveAgain() {
         if (unsaved && !closed) {
-            try {
-                shared.platform.workers().execute(this::save);
-            } catch (RejectedExecutionException e) {
-                LOG.log(Logger.Level.DEBUG, "the node stops before there is space", e);
-            }
+            save();
         }
     }
 

@@ -10,6 +10,7 @@ import io.mpreg.engine.queue.spi.QueueEngineSettings;
 import io.mpreg.engine.queue.spi.QueueStore;
 import io.mpreg.engine.route.Router;
 import io.mpreg.engine.time.Platform;
+import io.mpreg.engine.time.Scheduler;
 import io.mpreg.engine.time.UlidSource;
 import io.mpreg.engine.topic.TopicName;
 import java.util.List;
@@ -37,6 +38,7 @@ public final class QueueContext {
     public final QueueEngineSettings settings;
     final NodeInfo node;
     public final Platform platform;
+    public final Scheduler workers;
     public final UlidSource ulids;
     public final Router router;
     public final QueueStore store;
@@ -92,6 +94,7 @@ public final class QueueContext {
         this.memory = memory;
         this.batches = new ConfirmedBatches();
         this.stopping = new AtomicBoolean();
+        this.workers = new Scheduler(platform.workers(), platform, stopping::get);
         this.watchers = new CopyOnWriteArrayList<>();
         this.takeOverWatchers = new CopyOnWriteArrayList<>();
         this.account = memory.account("queues");
@@ -109,6 +112,7 @@ public final class QueueContext {
         this.settings = own.settings;
         this.node = own.node;
         this.platform = own.platform;
+        this.workers = own.workers;
         this.ulids = own.ulids;
         this.router = own.router;
         this.random = own.random;

@@ -13,7 +13,6 @@ import org.jspecify.annotations.Nullable;
 final class QueueTimer {
 
     private static final long MAX_WAIT_MS = Duration.ofDays(1).toMillis();
-    private static final Duration RETRY = Duration.ofMillis(250);
 
     private final QueueContext shared;
     private final Runnable tick;
@@ -36,7 +35,7 @@ final class QueueTimer {
         }
         set = due;
         long wait = Math.min(MAX_WAIT_MS, Math.max(0, Deadlines.after(due, -shared.now())));
-        timer = shared.platform.timers().schedule(Duration.ofMillis(wait), this::fire);
+        timer = shared.workers.after(Duration.ofMillis(wait), tick);
     }
 
     /** Clears the timer. Must precede the tick, which requests the next one. */
@@ -49,14 +48,6 @@ final class QueueTimer {
         off = true;
         if (timer != null) {
             timer.cancel();
-        }
-    }
-
-    private void fire() {
-        try {
-            shared.platform.workers().execute(tick);
-        } catch (RuntimeException e) {
-            shared.platform.timers().schedule(RETRY, this::fire);
         }
     }
 }

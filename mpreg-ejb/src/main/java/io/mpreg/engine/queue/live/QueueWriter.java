@@ -13,7 +13,6 @@ import io.mpreg.engine.queue.spi.DeadLetterCause;
 import io.mpreg.engine.queue.spi.DedupeKey;
 import io.mpreg.engine.queue.spi.DeliveryTerms;
 import io.mpreg.engine.queue.spi.MessageContent;
-import io.mpreg.engine.queue.spi.QueueStore;
 import io.mpreg.engine.queue.spi.StoredHead;
 import io.mpreg.engine.queue.spi.StoredMark;
 import io.mpreg.engine.queue.spi.StoredMessage;
@@ -172,30 +171,26 @@ public final class QueueWriter {
     }
 
     /** Stores an unroutable message as a dead letter. */
-    public CompletableFuture<Boolean> deadLetter(Ulid id, MessageContent content, String reason) {
-        long now = shared.millis();
-        StoredHead head = new StoredHead(queue.number(), id, now, DeliveryTerms.PLAIN, 1);
-        DeadLetterCause cause = new DeadLetterCause(reason, 0, "", now);
-        CompletableFuture<Boolean> outcome = new CompletableFuture<>();
+    public CompletableFuture<Void> deadLetter(Ulid id, MessageContent content, String reason) {
+        StoredHead head =
+                new StoredHead(queue.number(), id, shared.millis(), DeliveryTerms.PLAIN, 1);
         StoredMessage message = new StoredMessage(head, content);
-        shared.store.put(
-                message,
-                durability,
-                new QueueStore.Progress() {
-                    @Override
-                    public void reached(long ref, Durability level) {
-                        queue.run(s -> s.intake().acceptDead(ref, message, cause));
-                        shared.events.deadLettered(
-                                queue.topics(), id, content, cause, QueueEvents.NO_SEQUENCE);
-                        outcome.complete(true);
-                    }
+        WriteResult stored = new WriteResult();
+        CompletableFuture<Void> listed = stored.thenAccept(ref -> acceptDead(ref, message, reason));
+        shared.store.put(message, durability, stored);
+        return listed;
+    }
 
-                    @Override
-                    public void failed(MpregException failure) {
-                        outcome.completeExceptionally(failure);
-                    }
-                });
-        return outcome;
+    /** Adds a stored message directly to the dead letters. */
+    void acceptDead(long ref, StoredMessage message, String reason) {
+        DeadLetterCause cause = new DeadLetterCause(reason, 0, "", shared.millis());
+        queue.run(s -> s.intake().acceptDead(ref, message, cause));
+        shared.events.deadLettered(
+                queue.topics(),
+                message.head().id(),
+                message.content(),
+                cause,
+                QueueEvents.NO_SEQUENCE);
     }
 
     private CompletableFuture<SendReceipt> sendUrgent(StoredMessage message, List<DedupeKey> keys) {

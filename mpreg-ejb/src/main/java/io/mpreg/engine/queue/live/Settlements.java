@@ -142,9 +142,7 @@ public final class Settlements {
     }
 
     CompletableFuture<Boolean> extend(LocalDelivery delivery, Duration time) {
-        if (time.isNegative()) {
-            throw MpregRequestException.field("ms", "it must not be negative, was " + time);
-        }
+        QueueArguments.notNegative("ms", time);
         return CompletableFuture.completedFuture(
                 queue.call(s -> s.deliveries().extend(delivery, time)));
     }
