@@ -203,9 +203,12 @@ final class ClientSends {
         Ulid id = id(message);
         Supplier<CompletableFuture<RoutedReceipt>> here =
                 () -> routeHere(topic, message, strategy, terms, content, id);
-        return placement.whenKnown(
-                content.size(),
-                () -> exported.route(context.caller(), strategy, message, id, content, here));
+        Caller sender = context.caller();
+        return placement.knowsAll()
+                ? exported.route(sender, strategy, message, id, content, here)
+                : placement.whenKnown(
+                        content.size(),
+                        () -> exported.route(sender, strategy, message, id, content, here));
     }
 
     private CompletableFuture<RoutedReceipt> routeHere(

@@ -84,7 +84,6 @@ final class ExportedSends {
             MessageContent content,
             Supplier<CompletableFuture<RoutedReceipt>> here) {
         QueueExport.Diversion way = divert(sender, strategy, content);
-
         CompletableFuture<RoutedReceipt> all =
                 way.here()
                         ? here.get()

@@ -183,7 +183,6 @@ final class LocalQueues implements NodeQueueClient {
         placement.awaitCreation(queue);
         List<String> removed = edit(queue).unbind(patterns.stream().map(TopicPattern::of).toList());
         if (!removed.isEmpty()) {
-
             shared.events.unbound(queue, removed, context.caller());
         }
         return removed.size();

@@ -55,9 +55,14 @@ final class QueueSelector {
 
     /** Leaves out the queues that have no owner now, unless none has one. */
     private List<CandidateQueue> available(List<CandidateQueue> all) {
-        List<CandidateQueue> served =
-                all.stream().filter(one -> placement.hasOwner(one.name())).toList();
-        return served.isEmpty() ? all : served;
+        for (int i = 0; i < all.size(); i++) {
+            if (!placement.hasOwner(all.get(i).name())) {
+                List<CandidateQueue> served =
+                        all.stream().filter(one -> placement.hasOwner(one.name())).toList();
+                return served.isEmpty() ? all : served;
+            }
+        }
+        return all;
     }
 
     private CandidateQueue next(List<CandidateQueue> candidates, TopicName topic) {

@@ -558,7 +558,7 @@ public final class LiveQueue {
                 .forEach(state -> sink.accept(local(state).activity()));
     }
 
-    /* The state machine holds only the deliveries that this queue's consumers have made for it. */
+    /* The state machine holds no other consumers and deliveries than those that this class gave it. */
     private static LocalDelivery local(DeliveryState delivery) {
         return (LocalDelivery) delivery;
     }

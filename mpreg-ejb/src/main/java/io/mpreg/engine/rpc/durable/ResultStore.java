@@ -106,7 +106,6 @@ final class ResultStore {
         this.queue = queue;
         this.lastPage = QueuePage.first(queue, PAGE);
         this.queues = services.queues();
-
         this.settings = services.host().settings().durable();
         this.clock = services.host().platform().clock();
         this.account = services.host().memory().account(account, this::reclaim);

@@ -83,6 +83,20 @@ class RoamingConsumerTest {
     }
 
     @Test
+    void aBatchMayMixDeliveriesOfThisNodeAndOfAnother() {
+        lab.create("b", "near");
+        lab.send("b", "near", 0, 2);
+        hold(ConsumerSpec.of("near"));
+        lab.send("c", "q", 2, 3);
+        hold(SPEC);
+        assertThat(held).extracting(Delivery::queue).containsExactly("near", "near", "q");
+        assertThat(lab.nodes.await(held.get(1).ack())).isTrue();
+        assertThat(lab.nodes.await(FrontEnd.ackAll(held)).stream()).containsExactly(0, 2);
+        assertThat(stats().acknowledged()).isEqualTo(1);
+        assertThat(lab.at("b").info("near").orElseThrow().stats().acknowledged()).isEqualTo(2);
+    }
+
+    @Test
     void aDeliveryThatWaitsForItsListenerNeitherTimesOutNorOutlivesTheConsumer() {
         lab.send("a", "q", 0, 3);
         Consumer busy =
