@@ -15,7 +15,6 @@ import io.mpreg.api.cache.CacheLoader;
 import io.mpreg.api.cache.CacheLookup;
 import io.mpreg.api.cache.CacheReservation;
 import io.mpreg.api.cache.CacheStats;
-import io.mpreg.api.cache.EntryMetadata;
 import io.mpreg.api.cache.PeerWarmUp;
 import io.mpreg.api.cache.PutOptions;
 import io.mpreg.api.cache.PutReceipt;
@@ -30,15 +29,20 @@ import io.mpreg.client.connection.Connection;
 import io.mpreg.client.request.ClientFailures;
 import io.mpreg.client.request.Request;
 import io.mpreg.wire.Fields;
-import io.mpreg.wire.Payloads;
-import java.time.Duration;
-import java.time.Instant;
+import io.mpreg.wire.cache.AtomicForms;
+import io.mpreg.wire.cache.AtomicForms.Returned;
+import io.mpreg.wire.cache.Correlated;
+import io.mpreg.wire.cache.EntryForms;
+import io.mpreg.wire.cache.EntryForms.Selector;
+import io.mpreg.wire.cache.InRegion;
+import io.mpreg.wire.cache.RegionForms;
+import io.mpreg.wire.form.Nothing;
+import io.mpreg.wire.form.Operation;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.RejectedExecutionException;
 import org.jspecify.annotations.Nullable;
@@ -47,7 +51,6 @@ import org.jspecify.annotations.Nullable;
 public final class RemoteCache implements CacheClient {
 
     private static final System.Logger LOG = System.getLogger(RemoteCache.class.getName());
-    private static final Duration MAX_DURATION = Duration.ofDays(36_500);
 
     private final String region;
     private final Connection connection;
@@ -61,31 +64,24 @@ public final class RemoteCache implements CacheClient {
         this.loads = loads;
     }
 
-    private Request op(String op) {
-        return Request.op(op).with("region", region).correlated();
+    private <Q, R> R call(Operation<InRegion<Q>, Correlated<R>> operation, Q request) {
+        return connection.call(operation, InRegion.of(region, request)).reply();
     }
 
-    private Request op(String op, String key) {
-        return op(op).with("key", key);
+    private <Q, R> CompletionStage<R> callAsync(
+            Operation<InRegion<Q>, Correlated<R>> operation, Q request) {
+        return connection.ask(
+                Request.of(operation, InRegion.of(region, request)),
+                reply -> operation.reply().read(reply).reply());
+    }
+
+    /** Begins a {@code cache.get}, which is a hot path and has no form. */
+    private Request getting(String key) {
+        return Request.op("cache.get").with("region", region).correlated().with("key", key);
     }
 
     private Fields ask(Request request) {
         return ClientFailures.await(connection.request(request));
-    }
-
-    private Object frame(@Nullable Object value) {
-        return Payloads.toFrame(codec.encode(value));
-    }
-
-    /** Adds a duration, rounded up to milliseconds because 0 means no limit. */
-    private static void limit(Request request, String name, Optional<Duration> limit) {
-        limit.ifPresent(
-                given ->
-                        request.with(
-                                name,
-                                given.compareTo(MAX_DURATION) > 0
-                                        ? MAX_DURATION.toMillis()
-                                        : given.plusNanos(999_999).toMillis()));
     }
 
     @Override
@@ -95,36 +91,20 @@ public final class RemoteCache implements CacheClient {
 
     @Override
     public boolean configure(RegionSpec spec) {
-        Request request = op("cache.region");
-        if (spec.chosen().contains(RegionSpec.Choice.MODE)) {
-            request.with("mode", spec.mode().name());
-        }
-        if (spec.chosen().contains(RegionSpec.Choice.POLICY)) {
-            request.with("policy", spec.policy().name());
-        }
-        limit(request, "ttlMs", spec.timeToLive());
-        limit(request, "maxIdleMs", spec.maxIdle());
-        spec.maxEntries().ifPresent(entries -> request.with("maxEntries", entries));
-        spec.maxBytes().ifPresent(bytes -> request.with("maxBytes", bytes));
-        if (spec.chosen().contains(RegionSpec.Choice.CONFLICT)) {
-            request.with("conflict", spec.conflict().name());
-        }
-        limit(request, "refreshAfterMs", spec.refreshAfter());
-        Fields reply = ask(request);
-        Map<?, ?> differs = reply.object("differs").fields();
-        if (!differs.isEmpty()) {
+        RegionForms.Creation reply = call(RegionForms.CONFIGURE, spec);
+        if (!reply.differs().isEmpty()) {
             LOG.log(
                     System.Logger.Level.WARNING,
                     "region ''{0}'' exists, with other settings than asked for: {1}",
                     region,
-                    differs);
+                    reply.differs());
         }
-        return reply.flag("created");
+        return reply.created();
     }
 
     @Override
     public Optional<Value> get(String key) {
-        Fields reply = ask(op("cache.get", key));
+        Fields reply = ask(getting(key));
         return reply.flag("found")
                 ? Optional.of(new Value(reply.payload("value"), codec))
                 : Optional.empty();
@@ -137,23 +117,13 @@ public final class RemoteCache implements CacheClient {
 
     @Override
     public Optional<CacheEntry> entry(String key) {
-        Fields reply = ask(op("cache.get", key).with("metadata", true));
+        Fields reply = ask(getting(key).with("metadata", true));
         return reply.flag("found")
                 ? Optional.of(
                         new CacheEntry(
                                 new Value(reply.payload("value"), codec),
-                                metadata(reply.object("metadata"))))
+                                EntryForms.METADATA.read(reply, "metadata")))
                 : Optional.empty();
-    }
-
-    private static EntryMetadata metadata(Fields frame) {
-        return new EntryMetadata(
-                frame.whole("version"),
-                frame.instant("createdAt", Instant.EPOCH),
-                frame.whole("hits"),
-                frame.optionalMillis("ttlLeftMs"),
-                Set.copyOf(frame.texts("tags")),
-                frame.millis("costMs"));
     }
 
     @Override
@@ -209,7 +179,7 @@ public final class RemoteCache implements CacheClient {
     public CacheLookup getOrReserve(String key, PutOptions options) {
         Fields reply =
                 ask(
-                        op("cache.get", key)
+                        getting(key)
                                 .with("reserve", true)
                                 .unlessEmpty("tags", options.tags())
                                 .unlessEmpty("dependsOn", options.dependsOn()));
@@ -232,7 +202,7 @@ public final class RemoteCache implements CacheClient {
     /** Waits for the loads of other clients, and returns their value if there is one. */
     Optional<Payload> awaitTurn(String key, String reservation) {
         try {
-            Fields reply = ask(op("cache.get", key).with("reservation", reservation));
+            Fields reply = ask(getting(key).with("reservation", reservation));
             return reply.flag("found") ? Optional.of(reply.payload("value")) : Optional.empty();
         } catch (MpregTimeoutException impatient) {
             return Optional.empty();
@@ -241,7 +211,10 @@ public final class RemoteCache implements CacheClient {
 
     /** Releases a reservation without waiting for the reply. */
     void release(String key, String reservation) {
-        connection.request(op("cache.release", key).with("reservation", reservation));
+        connection.request(
+                Request.of(
+                        EntryForms.RELEASE,
+                        InRegion.of(region, new EntryForms.Release(key, reservation))));
     }
 
     @Override
@@ -251,25 +224,23 @@ public final class RemoteCache implements CacheClient {
 
     @Override
     public PutReceipt put(String key, @Nullable Object value, PutOptions options) {
-        return put(key, value, options, "");
+        return put(key, value, options, Optional.empty());
     }
 
     /** Writes an entry, under a reservation if one is given. */
-    PutReceipt put(String key, @Nullable Object value, PutOptions options, String reservation) {
-        Request request =
-                op("cache.put", key)
-                        .with("value", frame(value))
-                        .unlessEmpty("reservation", reservation);
-        Fields reply = ask(with(request, options));
-        return new PutReceipt(reply.flag("stored"), reply.whole("version"));
+    PutReceipt put(
+            String key, @Nullable Object value, PutOptions options, Optional<String> reservation) {
+        return call(
+                EntryForms.PUT, new EntryForms.Put(key, codec.encode(value), reservation, options));
     }
 
     @Override
     public Map<String, Value> getAll(Collection<String> keys) {
         try {
-            return ask(op("cache.getAll").with("keys", List.copyOf(keys)))
-                    .object("values")
-                    .each(value -> new Value(Payloads.fromFrame(value), codec));
+            Map<String, Value> values = new LinkedHashMap<>();
+            call(EntryForms.GET_ALL, List.copyOf(keys))
+                    .forEach((key, value) -> values.put(key, new Value(value, codec)));
+            return values;
         } catch (MpregException e) {
             requireSingleRequests(e);
             return CacheClient.super.getAll(keys);
@@ -278,11 +249,9 @@ public final class RemoteCache implements CacheClient {
 
     @Override
     public int putAll(Map<String, ?> values, PutOptions options) {
-        Map<String, Object> entries = new LinkedHashMap<>();
-        values.forEach((key, value) -> entries.put(key, frame(value)));
+        EntryForms.PutAll request = new EntryForms.PutAll(options, encoded(values));
         try {
-            return ask(with(op("cache.putAll"), options).with("entries", entries))
-                    .integer("stored");
+            return call(EntryForms.PUT_ALL, request);
         } catch (MpregException e) {
             requireSingleRequests(e);
             return CacheClient.super.putAll(values, options);
@@ -300,46 +269,39 @@ public final class RemoteCache implements CacheClient {
         }
     }
 
-    private static Request with(Request request, PutOptions options) {
-        request.unlessEmpty("tags", options.tags())
-                .unlessEmpty("dependsOn", options.dependsOn())
-                .millis("costMs", options.cost())
-                .flag("ifAbsent", options.ifAbsent());
-        limit(request, "ttlMs", options.timeToLive());
-        options.weight().ifPresent(weight -> request.with("weight", weight));
-        if (options.quality() != 0) {
-            request.with("quality", options.quality());
-        }
-        return request;
+    private Map<String, Payload> encoded(Map<String, ?> values) {
+        Map<String, Payload> payloads = new LinkedHashMap<>();
+        values.forEach((name, value) -> payloads.put(name, codec.encode(value)));
+        return payloads;
     }
 
     @Override
     public boolean remove(String key) {
-        return ask(op("cache.remove", key)).flag("removed");
+        return call(EntryForms.REMOVE, key);
     }
 
-    private int invalidate(String by, String value) {
-        return ask(op("cache.invalidate").with(by, value)).integer("invalidated");
+    private int invalidate(Selector by, String value) {
+        return call(EntryForms.INVALIDATE, new EntryForms.Invalidation(by, value));
     }
 
     @Override
     public int invalidate(String key) {
-        return invalidate("key", key);
+        return invalidate(Selector.KEY, key);
     }
 
     @Override
     public int invalidatePattern(String pattern) {
-        return invalidate("pattern", pattern);
+        return invalidate(Selector.PATTERN, pattern);
     }
 
     @Override
     public int invalidateTag(String tag) {
-        return invalidate("tag", tag);
+        return invalidate(Selector.TAG, tag);
     }
 
     @Override
     public int invalidateDependency(String key) {
-        return invalidate("dependency", key);
+        return invalidate(Selector.DEPENDENCY, key);
     }
 
     @Override
@@ -348,12 +310,12 @@ public final class RemoteCache implements CacheClient {
             AtomicOperation operation,
             @Nullable Object expected,
             @Nullable Object value) {
-        Fields reply = ask(request(key, operation, expected, value).with("return", "BOTH"));
+        AtomicForms.Outcome outcome = atomic(key, operation, expected, value, Returned.BOTH);
         return new AtomicResult(
-                reply.flag("success"),
-                new Value(reply.payload("oldValue"), codec),
-                new Value(reply.payload("newValue"), codec),
-                reply.text("reason", ""));
+                outcome.success(),
+                new Value(outcome.oldValue().orElse(Payload.NULL), codec),
+                new Value(outcome.newValue().orElse(Payload.NULL), codec),
+                outcome.reason());
     }
 
     @Override
@@ -362,48 +324,38 @@ public final class RemoteCache implements CacheClient {
             AtomicOperation operation,
             @Nullable Object expected,
             @Nullable Object value) {
-        return ask(request(key, operation, expected, value).with("return", "NONE")).flag("success");
+        return atomic(key, operation, expected, value, Returned.NONE).success();
     }
 
-    private Request request(
+    private AtomicForms.Outcome atomic(
             String key,
             AtomicOperation operation,
             @Nullable Object expected,
-            @Nullable Object value) {
-        Request request = op("cache.atomic", key).with("operation", operation.name());
-        if (expected != null) {
-            request.with("expected", frame(expected));
-        }
-        if (value != null) {
-            request.with("value", frame(value));
-        }
-        return request;
+            @Nullable Object value,
+            Returned returned) {
+        return call(
+                AtomicForms.ATOMIC,
+                new AtomicForms.Atomic(
+                        key,
+                        operation,
+                        Optional.ofNullable(expected).map(codec::encode),
+                        Optional.ofNullable(value).map(codec::encode),
+                        Optional.of(returned)));
     }
 
     @Override
     public StructureResult structure(
             String key, StructureType type, String operation, Map<String, ?> arguments) {
-        Request request = Request.object();
-        arguments.forEach((name, value) -> request.with(name, frame(value)));
-        request.with("op", "cache.structure")
-                .with("region", region)
-                .with("key", key)
-                .with("type", type.name())
-                .with("operation", operation)
-                .correlated();
-        Fields reply = ask(request);
-        return new StructureResult(new Value(reply.payload("result"), codec), reply.whole("size"));
+        AtomicForms.StructureOutcome outcome =
+                call(
+                        AtomicForms.STRUCTURE,
+                        new AtomicForms.Structure(key, type, operation, encoded(arguments)));
+        return new StructureResult(new Value(outcome.result(), codec), outcome.size());
     }
 
     @Override
     public ScanPage scan(String pattern, int limit, Optional<String> cursor) {
-        Fields reply =
-                ask(
-                        op("cache.scan")
-                                .with("pattern", pattern)
-                                .with("limit", limit)
-                                .with("cursor", cursor));
-        return new ScanPage(reply.texts("keys"), reply.optionalText("cursor"));
+        return call(RegionForms.SCAN, new RegionForms.Scan(pattern, limit, cursor));
     }
 
     @Override
@@ -415,44 +367,26 @@ public final class RemoteCache implements CacheClient {
 
     @Override
     public CompletionStage<PeerWarmUp> warmFromPeers() {
-        return connection.ask(
-                op("cache.warm"),
-                reply ->
-                        new PeerWarmUp(
-                                reply.optionalText("peer"),
-                                reply.whole("fetched"),
-                                reply.whole("entries")));
+        return callAsync(RegionForms.WARM, Nothing.VALUE);
     }
 
     @Override
     public CompletionStage<CacheCheck> check(boolean repair) {
-        return connection.ask(op("cache.check").flag("repair", repair), CheckReplies::read);
+        return callAsync(RegionForms.CHECK, repair);
     }
 
     @Override
     public long clear() {
-        return ask(op("cache.clear")).whole("cleared");
+        return call(RegionForms.CLEAR, Nothing.VALUE);
     }
 
     @Override
     public boolean removeRegion() {
-        return ask(op("cache.region.remove")).flag("removed");
+        return call(RegionForms.REMOVE_REGION, Nothing.VALUE);
     }
 
     @Override
     public CacheStats stats() {
-        Fields stats = ask(op("cache.stats"));
-        return new CacheStats(
-                stats.whole("hits"),
-                stats.whole("misses"),
-                stats.number("hitRate"),
-                stats.whole("size"),
-                stats.whole("bytes"),
-                stats.whole("loads"),
-                stats.number("averageLoadMs"),
-                stats.whole("evictions"),
-                stats.whole("expirations"),
-                stats.whole("invalidations"),
-                stats.whole("memoryEvictions"));
+        return call(RegionForms.STATS, Nothing.VALUE);
     }
 }

@@ -64,7 +64,7 @@ final class RemoteReservation implements CacheReservation {
         try {
             return id.isEmpty()
                     ? region.put(key, value, how.ifAbsent(true)).stored()
-                    : region.put(key, value, how, id).stored();
+                    : region.put(key, value, how, Optional.of(id)).stored();
         } finally {
             Correlation.leave(before);
         }

@@ -59,7 +59,7 @@ public final class OperationTable {
         MessageOperations.operations(all);
         ConsumerOperations.operations(handlers.on(SessionHandlers::consumers));
         TransactionOperations.operations(client.on(SessionClient::transactions));
-        CacheOperations.operations(handlers.on(SessionHandlers::cache));
+        CacheOperations.operations(all.on(SessionHandlers::cacheOf));
 
         CallOperations.operations(client.on(SessionClient::rpc));
         ProviderOperations.operations(handlers.on(SessionHandlers::providers));

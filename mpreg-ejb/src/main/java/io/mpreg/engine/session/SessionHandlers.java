@@ -37,6 +37,13 @@ final class SessionHandlers implements OperationContext {
         throw new IllegalArgumentException("the operation needs a session");
     }
 
+    /**
+     * Returns the cache operations of a request's session, or new ones for a caller without one.
+     */
+    static CacheOperations cacheOf(OperationContext context) {
+        return context instanceof SessionHandlers own ? own.cache() : new CacheOperations(context);
+    }
+
     SessionCore session() {
         return session;
     }
@@ -102,7 +109,7 @@ final class SessionHandlers implements OperationContext {
         }
         synchronized (this) {
             if (cache == null) {
-                cache = new CacheOperations(session);
+                cache = new CacheOperations(this);
                 if (session.isClosed()) {
                     cache.close();
                 }

@@ -18,14 +18,18 @@ import io.mpreg.api.transaction.DeferredOperation;
 import io.mpreg.api.transaction.DeferredOperations;
 import io.mpreg.api.transaction.TransactionClient;
 import io.mpreg.engine.gate.Action;
+import io.mpreg.engine.gate.RoleNames;
 import io.mpreg.engine.session.OperationTable;
+import io.mpreg.engine.session.Sessions;
 import io.mpreg.engine.session.spi.Dialect;
 import io.mpreg.engine.transport.spi.Channel;
 import io.mpreg.wire.bin.BinaryWriter;
 import io.mpreg.wire.bin.CallForm;
 import io.mpreg.wire.bin.PublishForm;
 import io.mpreg.wire.bin.QueueForm;
+import io.mpreg.wire.form.Nothing;
 import io.mpreg.wire.json.Json;
+import io.mpreg.wire.queue.QueueForms;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -35,6 +39,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ExecutionException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -351,6 +356,27 @@ ok rpc.call 'commands':[{'name':'a','function':'mpreg.node'}]
                                 page.error(1403, op, "");
                             }
                         });
+    }
+
+    @Test
+    void aCallWithoutASessionNeedsThePermissionOfItsRow() {
+        start(SECRET);
+        Sessions sessions = node.node.sessions();
+
+        assertThat(
+                        sessions.call(
+                                sessions.client(RuledNode.user("nobody")),
+                                QueueForms.LIST,
+                                Nothing.VALUE))
+                .failsWithin(Duration.ZERO)
+                .withThrowableOfType(ExecutionException.class)
+                .withCauseInstanceOf(MpregAccessException.class);
+        assertThat(
+                        sessions.call(
+                                sessions.client(RuledNode.user("root", RoleNames.ADMIN)),
+                                QueueForms.LIST,
+                                Nothing.VALUE))
+                .isCompletedWithValue(List.of());
     }
 
     @Test

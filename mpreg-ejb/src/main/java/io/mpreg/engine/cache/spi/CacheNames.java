@@ -29,7 +29,8 @@ public final class CacheNames {
         return key("key", key);
     }
 
-    static String key(String field, String key) {
+    /** Checks a key, and names a field in the error. */
+    public static String key(String field, String key) {
         if (key.isEmpty() || key.length() > MAX_KEY) {
             throw MpregRequestException.field(
                     field, "it has " + key.length() + " characters; it must have 1 to " + MAX_KEY);

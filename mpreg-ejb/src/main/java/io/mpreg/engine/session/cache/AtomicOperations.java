@@ -1,23 +1,25 @@
 package io.mpreg.engine.session.cache;
 
-import io.mpreg.api.Value;
+import io.mpreg.api.Payload;
 import io.mpreg.api.cache.AtomicOperation;
 import io.mpreg.api.cache.AtomicResult;
+import io.mpreg.api.cache.CacheClient;
 import io.mpreg.api.cache.StructureResult;
-import io.mpreg.api.cache.StructureType;
-import io.mpreg.engine.session.core.PendingReply;
-import io.mpreg.engine.session.core.WireValues;
+import io.mpreg.engine.cache.spi.ClusteredRegion;
+import io.mpreg.engine.session.core.OperationContext;
 import io.mpreg.wire.Fields;
-import java.util.ArrayList;
-import java.util.Collections;
-import java.util.LinkedHashMap;
-import java.util.List;
-import java.util.Map;
+import io.mpreg.wire.cache.AtomicForms.Atomic;
+import io.mpreg.wire.cache.AtomicForms.Outcome;
+import io.mpreg.wire.cache.AtomicForms.Returned;
+import io.mpreg.wire.cache.AtomicForms.Structure;
+import io.mpreg.wire.cache.AtomicForms.StructureOutcome;
+import io.mpreg.wire.name.NameGrammar;
 import java.util.Optional;
-import java.util.Set;
-import org.jspecify.annotations.Nullable;
+import java.util.function.Predicate;
 
-/** The operations that change an entry in place. */
+/**
+ * The operations that change an entry in place, and the tests whether they wait for other nodes.
+ */
 final class AtomicOperations {
 
     /**
@@ -26,85 +28,61 @@ final class AtomicOperations {
      */
     private static final int MAX_UNREQUESTED_BYTES = 16 << 10;
 
-    private static final Set<String> ENVELOPE =
-            Set.of("op", "id", "region", "key", "type", "operation", "correlationId");
-
     private AtomicOperations() {}
 
-    static void atomic(RegionRequest target, Fields fields, PendingReply answer) {
-        AtomicOperation operation =
-                fields.choice("operation", AtomicOperation.class)
-                        .orElseThrow(() -> fields.invalid("operation", "it is missing"));
+    static Outcome atomic(CacheClient cache, Atomic asked) {
+        AtomicOperation operation = asked.operation();
         AtomicResult result =
-                target.cache()
-                        .atomic(
-                                fields.text("key"),
-                                operation,
-                                fields.has("expected") ? fields.payload("expected") : null,
-                                fields.has("value") ? fields.payload("value") : null);
-        List<@Nullable Object> reply = new ArrayList<>(12);
-        Collections.addAll(reply, "success", result.success());
-        Optional<Returned> asked = fields.choice("return", Returned.class);
-        Returned wanted = asked.orElse(Returned.BOTH);
-        boolean grows = operation == AtomicOperation.APPEND || operation == AtomicOperation.PREPEND;
-        if (grows
-                && asked.isEmpty()
-                && sizeOf(result.oldValue()) + sizeOf(result.newValue()) > MAX_UNREQUESTED_BYTES) {
-            Collections.addAll(reply, "truncated", true);
-        } else {
-            if (wanted == Returned.OLD || wanted == Returned.BOTH) {
-                Collections.addAll(reply, "oldValue", result.oldValue());
-            }
-            if (wanted == Returned.NEW || wanted == Returned.BOTH) {
-                Collections.addAll(reply, "newValue", result.newValue());
-            }
-        }
-        Collections.addAll(reply, "correlationId", target.correlation());
-        if (!result.reason().isEmpty()) {
-            Collections.addAll(reply, "reason", result.reason());
-        }
-        answer.ok(reply.toArray());
+                cache.atomic(
+                        asked.key(),
+                        operation,
+                        asked.expected().orElse(null),
+                        asked.value().orElse(null));
+        Payload before = result.oldValue().payload();
+        Payload after = result.newValue().payload();
+        boolean truncated =
+                (operation == AtomicOperation.APPEND || operation == AtomicOperation.PREPEND)
+                        && asked.returned().isEmpty()
+                        && (long) before.size() + after.size() > MAX_UNREQUESTED_BYTES;
+        Returned wanted = truncated ? Returned.NONE : asked.returned().orElse(Returned.BOTH);
+        return new Outcome(
+                result.success(),
+                truncated,
+                wanted == Returned.OLD || wanted == Returned.BOTH
+                        ? Optional.of(before)
+                        : Optional.empty(),
+                wanted == Returned.NEW || wanted == Returned.BOTH
+                        ? Optional.of(after)
+                        : Optional.empty(),
+                result.reason());
     }
 
-    private static long sizeOf(Value value) {
-        return value.payload().size();
-    }
-
-    /** The values to include in the reply to an atomic operation. */
-    private enum Returned {
-        NONE,
-        OLD,
-        NEW,
-        BOTH
-    }
-
-    static void structure(RegionRequest target, Fields fields, PendingReply answer) {
-        StructureType type =
-                fields.choice("type", StructureType.class)
-                        .orElseThrow(() -> fields.invalid("type", "it is missing"));
-        Map<String, Object> arguments = new LinkedHashMap<>();
-        for (Object name : fields.fields().keySet()) {
-            if (name instanceof String text && !ENVELOPE.contains(text)) {
-                arguments.put(text, argument(fields, text));
-            }
-        }
+    static StructureOutcome structure(CacheClient cache, Structure asked) {
         StructureResult result =
-                target.cache()
-                        .structure(fields.text("key"), type, fields.text("operation"), arguments);
-        answer.ok(
-                "result", result.result(),
-                "size", result.size(),
-                "correlationId", target.correlation());
+                cache.structure(asked.key(), asked.type(), asked.operation(), asked.arguments());
+        return new StructureOutcome(result.result().payload(), result.size());
     }
 
-    /*
-     * Value fields arrive as raw JSON and the others as trees; both become payloads.
-     */
-    private static Object argument(Fields fields, String name) {
-        return switch (name) {
-            case "value", "member", "expected", "payload", "commands", "entries" ->
-                    fields.payload(name);
-            default -> WireValues.payload(fields.fields().get(name));
-        };
+    static boolean putBlocks(OperationContext context, Fields fields) {
+        return Boolean.TRUE.equals(fields.fields().get("ifAbsent"))
+                && atomicsBlock(context, fields);
+    }
+
+    static boolean atomicsBlock(OperationContext context, Fields fields) {
+        return blocks(context, fields, ClusteredRegion::atomicsBlock);
+    }
+
+    static boolean structureBlocks(OperationContext context, Fields fields) {
+        return fields.fields().get("operation") instanceof String operation
+                && blocks(context, fields, region -> region.structureBlocks(operation));
+    }
+
+    private static boolean blocks(
+            OperationContext context, Fields fields, Predicate<ClusteredRegion> test) {
+        return context.client().cluster().isPresent()
+                && fields.fields().get("region") instanceof String name
+                && NameGrammar.isRegion(name)
+                && context.client().cache(name, Optional.empty()) instanceof ClusteredRegion region
+                && test.test(region);
     }
 }

@@ -1,0 +1,8 @@
+/**
+ * The operations of the cache, with the forms of their requests and replies. Client and node share
+ * them. Start at {@link io.mpreg.wire.cache.RegionForms}.
+ */
+@NullMarked
+package io.mpreg.wire.cache;
+
+import org.jspecify.annotations.NullMarked;
