@@ -360,7 +360,7 @@ ok rpc.call 'commands':[{'name':'a','function':'mpreg.node'}]
 
     @Test
     void aCallWithoutASessionNeedsThePermissionOfItsRow() {
-        start(SECRET);
+        start("security.default=deny");
         Sessions sessions = node.node.sessions();
 
         assertThat(
