@@ -7,6 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
@@ -161,12 +162,13 @@ public final class FormBuilder<T extends Record> {
         if (names.stream().distinct().count() < names.size() || !names.containsAll(order)) {
             throw wrong("the fields " + names + " repeat a name, or lack one of " + order);
         }
-        List<String> written =
-                Stream.concat(order.stream(), names.stream())
-                        .map(name -> name.split("\\.", 2)[0])
-                        .distinct()
-                        .toList();
-        return new RecordForm<>(record, parts, extras, written);
+        List<String> written = outermost(Stream.concat(order.stream(), names.stream()));
+        return new RecordForm<>(
+                record, parts, extras, written, !written.equals(outermost(names.stream())));
+    }
+
+    private static List<String> outermost(Stream<String> paths) {
+        return paths.map(path -> path.split("\\.", 2)[0]).distinct().toList();
     }
 
     @SuppressWarnings("unchecked") // the record's constructor checks the values
@@ -177,7 +179,7 @@ public final class FormBuilder<T extends Record> {
         FieldType<Object> type =
                 (FieldType<Object>) (draft.type == null ? derived(draft) : draft.type);
         if (draft.omitsPreset) {
-            Object preset = draft.preset == null ? type.read(Fields.of(null), "") : draft.preset;
+            Object preset = draft.preset == null ? empty(type) : draft.preset;
             type = omitting(type.orElse(preset), preset);
         } else if (draft.preset != null) {
             type = type.orElse(draft.preset);
@@ -196,6 +198,15 @@ public final class FormBuilder<T extends Record> {
         } catch (IllegalArgumentException e) {
             throw wrong(draft.component.getName() + ": " + e.getMessage());
         }
+    }
+
+    /* All readers share a preset, so it must be immutable. */
+    private static Object empty(FieldType<Object> type) {
+        Object value = type.read(Fields.of(null), "");
+        return Stream.of(List.of(), Set.of(), Map.of())
+                .filter(value::equals)
+                .findAny()
+                .orElse(value);
     }
 
     private static FieldType<Object> omitting(FieldType<Object> type, Object preset) {

@@ -20,18 +20,21 @@ final class RecordForm<T extends Record> implements Form<T> {
     private final List<Form<Object>> parts;
     private final Map<String, Function<T, @Nullable Object>> extras;
     private final List<String> names;
+    private final boolean reorders;
 
     /**
      * Creates the form.
      *
      * @param parts the fields of each component
      * @param extras the fields that are only written
+     * @param reorders whether the names have another order than the parts and extras
      */
     RecordForm(
             Class<T> type,
             List<Form<Object>> parts,
             Map<String, Function<T, @Nullable Object>> extras,
-            List<String> names) {
+            List<String> names,
+            boolean reorders) {
         RecordComponent[] components = type.getRecordComponents();
         try {
             constructor =
@@ -46,6 +49,7 @@ final class RecordForm<T extends Record> implements Form<T> {
         this.parts = parts;
         this.extras = new LinkedHashMap<>(extras);
         this.names = names;
+        this.reorders = reorders;
         // Records between members are often not public.
         constructor.setAccessible(true);
         accessors.forEach(accessor -> accessor.setAccessible(true));
@@ -66,15 +70,12 @@ final class RecordForm<T extends Record> implements Form<T> {
 
     @Override
     public void write(T value, Map<String, @Nullable Object> out) {
-        Map<String, @Nullable Object> fields = new LinkedHashMap<>();
-        try {
-            for (int i = 0; i < parts.size(); i++) {
-                parts.get(i).write(accessors.get(i).invoke(value), fields);
-            }
-        } catch (ReflectiveOperationException e) {
-            throw unwrapped(e);
+        if (!reorders) {
+            writeParts(value, out);
+            return;
         }
-        extras.forEach((name, json) -> fields.computeIfAbsent(name, any -> json.apply(value)));
+        Map<String, @Nullable Object> fields = new LinkedHashMap<>();
+        writeParts(value, fields);
         for (String name : names) {
             if (fields.containsKey(name)) {
                 out.put(name, fields.remove(name));
@@ -82,6 +83,17 @@ final class RecordForm<T extends Record> implements Form<T> {
         }
         // An inline form may write fields whose names it does not know in advance.
         out.putAll(fields);
+    }
+
+    private void writeParts(T value, Map<String, @Nullable Object> out) {
+        try {
+            for (int i = 0; i < parts.size(); i++) {
+                parts.get(i).write(accessors.get(i).invoke(value), out);
+            }
+        } catch (ReflectiveOperationException e) {
+            throw unwrapped(e);
+        }
+        extras.forEach((name, json) -> out.computeIfAbsent(name, any -> json.apply(value)));
     }
 
     @Override

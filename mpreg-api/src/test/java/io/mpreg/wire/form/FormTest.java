@@ -185,6 +185,14 @@ class FormTest {
     }
 
     @Test
+    void noReaderCanChangeThePresetOfAnother() {
+        Asked read = Form.builder(Asked.class).omitPreset("labels").build().read(Fields.of(null));
+
+        assertThatThrownBy(() -> read.labels().put("a", "b"))
+                .isInstanceOf(UnsupportedOperationException.class);
+    }
+
+    @Test
     void theReplyOfAnotherVersionMayLackFieldsAndHaveMore() {
         assertThat(Form.of(Shown.class).read(new Fields(tree("{`p50`:1.5,`new`:1}"))))
                 .isEqualTo(new Shown("", Optional.empty(), false, new Part("", 0), 1));

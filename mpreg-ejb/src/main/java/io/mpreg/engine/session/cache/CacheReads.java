@@ -9,12 +9,10 @@ import io.mpreg.api.cache.CacheReservation;
 import io.mpreg.api.cache.PutOptions;
 import io.mpreg.engine.cache.spi.QueuedReservation;
 import io.mpreg.engine.session.core.PendingReply;
-import io.mpreg.engine.session.core.WireValues;
 import io.mpreg.wire.Fields;
 import io.mpreg.wire.cache.EntryForms;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -92,14 +90,15 @@ final class CacheReads {
         answer.okWhenDone(
                 turn,
                 value ->
-                        WireValues.fields(
-                                new LinkedHashMap<>(
-                                        WireValues.object(
-                                                "found",
-                                                value.isPresent(),
-                                                "value",
-                                                value.orElse(null),
-                                                "correlationId",
-                                                correlation))));
+                        value.isPresent()
+                                ? new Object[] {
+                                    "found",
+                                    true,
+                                    "value",
+                                    value.get(),
+                                    "correlationId",
+                                    correlation
+                                }
+                                : new Object[] {"found", false, "correlationId", correlation});
     }
 }
