@@ -20,7 +20,7 @@ import io.mpreg.wire.Payloads;
 import io.mpreg.wire.bin.InvokeForm;
 import io.mpreg.wire.rpc.CallDenial;
 import io.mpreg.wire.rpc.CallScope;
-import io.mpreg.wire.rpc.ProgressForm;
+import io.mpreg.wire.rpc.RpcForms;
 import io.mpreg.wire.rpc.ThreadUsage;
 import io.mpreg.wire.text.LogText;
 import java.lang.reflect.Type;
@@ -126,7 +126,7 @@ final class RemoteInvocation implements RpcContext {
     }
 
     private Request withUsage(Request reply) {
-        return usage.isPresent() ? reply.with("usage", ProgressForm.usage(usage.get())) : reply;
+        return usage.isPresent() ? reply.with("usage", RpcForms.USAGE.json(usage.get())) : reply;
     }
 
     /** Returns an invocation's id as it appears in JSON. */

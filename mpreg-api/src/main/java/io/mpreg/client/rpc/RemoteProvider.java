@@ -13,6 +13,7 @@ import io.mpreg.client.connection.Restorable;
 import io.mpreg.client.request.Request;
 import io.mpreg.concurrent.Futures;
 import io.mpreg.wire.Fields;
+import io.mpreg.wire.rpc.RpcForms;
 import io.mpreg.wire.text.LogText;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
@@ -56,39 +57,14 @@ final class RemoteProvider implements Registration, Restorable {
     }
 
     CompletionStage<?> restore(boolean first) {
-        Request request =
-                Request.op("rpc.register")
-                        .with("function", spec.name())
-                        .with("functionId", spec.functionId())
-                        .with("version", spec.version())
-                        .unlessEmpty("resources", spec.resources())
-                        .unlessEmpty("tags", spec.tags())
-                        .with("idempotent", spec.idempotent())
-                        .unlessEmpty("description", spec.description())
-                        .unlessEmpty("parameters", spec.parameters())
-                        .unlessEmpty("result", spec.result())
-                        .unlessEmpty("topics", spec.topics())
-                        .with("publishTo", spec.publishTo());
-        spec.cacheable()
-                .ifPresent(
-                        results ->
-                                request.with(
-                                        "cacheable",
-                                        Request.object()
-                                                .millis("ttlMs", results.timeToLive())
-                                                .unlessEmpty("tags", results.tags())
-                                                .unlessEmpty("dependsOn", results.dependsOn())
-                                                .fields()));
-        if (spec.concurrency() > 0) {
-            request.with("concurrency", spec.concurrency());
-        }
+        Request request = Request.of(RpcForms.REGISTER, spec);
         CompletionStage<Fields> reply =
                 first ? connection.requestEarly(request) : connection.request(request);
         return reply.thenAccept(this::registered);
     }
 
     private void registered(Fields reply) {
-        id = reply.text("provider");
+        id = RpcForms.REGISTER.reply().read(reply);
         providers.registered(id, this);
     }
 
@@ -186,7 +162,7 @@ final class RemoteProvider implements Registration, Restorable {
             return;
         }
         connection.registrations().remove(this);
-        Deregistration.send(connection, Request.op("rpc.unregister").with("provider", id));
+        Deregistration.send(connection, Request.of(RpcForms.UNREGISTER, id));
         providers.remove(this);
     }
 }

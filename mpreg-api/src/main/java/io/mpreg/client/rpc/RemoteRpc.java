@@ -1,6 +1,5 @@
 package io.mpreg.client.rpc;
 
-import io.mpreg.api.Priority;
 import io.mpreg.api.Registration;
 import io.mpreg.api.Value;
 import io.mpreg.api.codec.ValueCodec;
@@ -22,15 +21,13 @@ import io.mpreg.wire.Fields;
 import io.mpreg.wire.Millis;
 import io.mpreg.wire.bin.CallForm;
 import io.mpreg.wire.bin.Feature;
-import io.mpreg.wire.rpc.ProgressForm;
+import io.mpreg.wire.form.Nothing;
 import io.mpreg.wire.rpc.RequestForm;
 import io.mpreg.wire.rpc.ResultForm;
+import io.mpreg.wire.rpc.RpcForms;
 import java.time.Duration;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -127,7 +124,7 @@ public final class RemoteRpc implements RpcClient {
 
     @Override
     public boolean cancel(String requestId) {
-        return ask(Request.op("rpc.cancel").with("requestId", requestId)).flag("cancelled");
+        return connection.call(RpcForms.CANCEL, requestId);
     }
 
     private Fields ask(Request request) {
@@ -141,79 +138,27 @@ public final class RemoteRpc implements RpcClient {
 
     @Override
     public List<FunctionInfo> functions(String pattern) {
-        return ask(Request.op("rpc.list").with("pattern", pattern)).objects("functions").stream()
-                .map(RemoteRpc::function)
-                .toList();
-    }
-
-    private static FunctionInfo function(Fields frame) {
-        String name = frame.text("function");
-        return new FunctionInfo(
-                name,
-                frame.text("functionId", name),
-                frame.text("version", ""),
-                Set.copyOf(frame.texts("resources")),
-                Set.copyOf(frame.texts("tags")),
-                frame.flag("idempotent"),
-                frame.text("description", ""),
-                frame.object("parameters").texts(),
-                frame.text("result", ""),
-                frame.texts("nodes"));
+        return connection.call(RpcForms.LIST, pattern);
     }
 
     @Override
     public RpcPlan explain(RpcRequest request) {
-        Fields reply =
-                ask(
-                        Request.op("rpc.explain")
-                                .with("commands", requests.commands(request.commands()))
-                                .with(
-                                        "priority",
-                                        Optional.of(request.priority())
-                                                .filter(given -> given != Priority.NORMAL)
-                                                .map(Priority::name)));
-        List<List<String>> levels =
-                reply.items("levels").stream()
-                        .map(level -> new Fields(Map.of("level", level)).texts("level"))
-                        .toList();
-        Map<String, List<RpcPlan.Candidate>> candidates = new LinkedHashMap<>();
-        Fields all = reply.object("candidates");
-        for (Object name : all.fields().keySet()) {
-            candidates.put(
-                    (String) name,
-                    all.objects((String) name).stream().map(RemoteRpc::candidate).toList());
-        }
-        return new RpcPlan(levels, candidates);
-    }
-
-    private static RpcPlan.Candidate candidate(Fields frame) {
-        return new RpcPlan.Candidate(
-                frame.text("provider", ""),
-                frame.text("node", ""),
-                frame.text("version", ""),
-                frame.flag("fits"),
-                frame.text("reason", ""));
+        RpcRequest planned = RpcRequest.of(request.commands()).priority(request.priority());
+        return RpcForms.PLAN.read(ask(Request.op("rpc.explain").all(requests.of(planned))));
     }
 
     @Override
     public Optional<CommandProgress> progress(String commandId) {
-        Fields reply = ask(Request.op("rpc.monitor").with("commandId", commandId));
-        return reply.has("progress")
-                ? Optional.of(ProgressForm.progress(reply.object("progress")))
-                : Optional.empty();
+        return connection.call(RpcForms.PROGRESS, commandId);
     }
 
     @Override
     public List<CommandProgress> active() {
-        return ask(Request.op("rpc.active")).objects("commands").stream()
-                .map(ProgressForm::progress)
-                .toList();
+        return connection.call(RpcForms.ACTIVE, Nothing.VALUE);
     }
 
     @Override
     public List<FunctionReport> analytics() {
-        return ask(Request.op("rpc.analytics")).objects("functions").stream()
-                .map(ProgressForm::report)
-                .toList();
+        return connection.call(RpcForms.ANALYTICS, Nothing.VALUE);
     }
 }

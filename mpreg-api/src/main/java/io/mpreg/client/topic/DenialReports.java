@@ -4,6 +4,7 @@ import io.mpreg.api.Message;
 import io.mpreg.client.connection.Connection;
 import io.mpreg.client.request.Request;
 import io.mpreg.wire.text.LogText;
+import io.mpreg.wire.topic.TopicForms;
 import java.util.concurrent.Semaphore;
 
 /**
@@ -30,14 +31,10 @@ final class DenialReports {
             log(message, reason);
             return;
         }
-        Request request =
-                Request.op("subscription.deny")
-                        .with("subscription", subscription)
-                        .with("topic", message.topic())
-                        .with("user", message.principal())
-                        .with("reason", reason);
+        TopicForms.Denial denial =
+                new TopicForms.Denial(message.principal(), message.topic(), reason, subscription);
         connection
-                .request(request)
+                .request(Request.of(TopicForms.DENY, denial))
                 .whenComplete(
                         (reply, failure) -> {
                             slots.release();

@@ -8,7 +8,6 @@ import io.mpreg.api.MpregRequestException;
 import io.mpreg.api.Payload;
 import io.mpreg.api.Ulid;
 import io.mpreg.api.spi.TraceScope;
-import io.mpreg.api.topic.GroupChoice;
 import io.mpreg.api.topic.Subscription;
 import io.mpreg.api.topic.SubscriptionSpec;
 import io.mpreg.client.connection.Callback;
@@ -19,10 +18,11 @@ import io.mpreg.client.connection.Restorable;
 import io.mpreg.client.request.Request;
 import io.mpreg.concurrent.SerialExecutor;
 import io.mpreg.wire.Fields;
-import io.mpreg.wire.Millis;
 import io.mpreg.wire.rpc.CallDenial;
 import io.mpreg.wire.text.LogText;
+import io.mpreg.wire.topic.TopicForms;
 import io.mpreg.wire.trace.ThreadScope;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -115,7 +115,8 @@ final class RemoteSubscription<T> implements Subscription, Restorable {
             reply = connection.request(request());
             asked = reply.toCompletableFuture();
         }
-        return reply.thenAccept(fields -> replayed = fields.integer("replayed"));
+        return reply.thenAccept(
+                fields -> replayed = TopicForms.SUBSCRIBE.reply().read(fields).replayed());
     }
 
     /**
@@ -145,32 +146,12 @@ final class RemoteSubscription<T> implements Subscription, Restorable {
 
     private Request request() {
         tag = topics.nextTag();
-        Request request =
-                Request.op("subscribe")
-                        .with("subscription", id)
-                        .with("tag", tag)
-                        .with("patterns", spec.patterns())
-                        .with("group", spec.group())
-                        .unlessEmpty("filter", spec.filter())
-                        .with("durable", spec.durable())
-                        .with("onSlow", spec.slowPolicy().map(Enum::name))
-                        .with("keyHeader", spec.keyHeader())
-                        .with("joined", true)
-                        .with("credit", Math.max(0, granted.get()));
-        if (spec.persistent()) {
-            request.with("persistent", true);
-        }
-        if (spec.choice() != GroupChoice.ROUND_ROBIN) {
-            request.with("choice", spec.choice().name());
-        }
+        SubscriptionSpec wanted = spec.id(id).credit(Math.max(0, granted.get()));
         Ulid seen = last.get();
         if (seen != null) {
-            return request.with("sinceMessageId", seen.toString());
+            wanted = wanted.since(seen).backlog(Duration.ZERO);
         }
-        if (!spec.backlog().isZero()) {
-            request.with("backlogSeconds", Millis.of(spec.backlog()) / 1000.0);
-        }
-        return request.with("sinceMessageId", spec.since());
+        return Request.of(TopicForms.SUBSCRIBE, new TopicForms.Subscribe(wanted, tag, true));
     }
 
     /** Buffers messages for the listener. The credit window limits their number. */
@@ -426,8 +407,8 @@ final class RemoteSubscription<T> implements Subscription, Restorable {
         }
         ended.complete(null);
         // Without a reply the connection is gone, and the subscription with it.
-        return Deregistration.send(connection, Request.op("unsubscribe").with("subscription", id))
-                .map(reply -> reply.flag("removed"))
+        return Deregistration.send(connection, Request.of(TopicForms.UNSUBSCRIBE, id))
+                .map(TopicForms.UNSUBSCRIBE.reply()::read)
                 .orElse(true);
     }
 }

@@ -18,6 +18,7 @@ import io.mpreg.client.request.ClientFailures;
 import io.mpreg.client.request.Request;
 import io.mpreg.wire.Fields;
 import io.mpreg.wire.form.ErrorForms;
+import io.mpreg.wire.topic.TopicForms;
 import java.lang.reflect.Type;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -181,27 +182,12 @@ public final class RemoteTopics implements TopicClient {
     public void message(Fields push) {
         RemoteSubscription<?> subscription = live.get(push.text("subscription"));
         if (subscription != null) {
-            subscription.receiver().messages(List.of(read(push)));
+            subscription.receiver().messages(List.of(TopicForms.MESSAGE.read(push)));
         }
     }
 
     @Override
     public List<Message<Payload>> latest(String pattern, int limit) {
-        Request request = Request.op("latest").with("pattern", pattern).with("limit", limit);
-        return ClientFailures.await(connection.request(request)).objects("messages").stream()
-                .map(RemoteTopics::read)
-                .toList();
-    }
-
-    static Message<Payload> read(Fields frame) {
-        Payload payload = frame.payload("payload");
-        return new Message<>(
-                frame.ulid("messageId"),
-                frame.text("topic"),
-                payload,
-                payload,
-                frame.headers(),
-                frame.instant("timestamp"),
-                frame.flag("replayed"));
+        return connection.call(TopicForms.LATEST, new TopicForms.Latest(pattern, limit));
     }
 }

@@ -76,6 +76,10 @@ public final class FieldTypes {
     public static final FieldType<Headers> HEADERS =
             FieldType.of((in, name) -> new Headers(in.strings(name)), Headers::values);
 
+    /** An object of strings. */
+    public static final FieldType<Map<String, String>> STRINGS =
+            FieldType.of(Fields::strings, all -> all);
+
     /** A list of topic patterns. */
     public static final FieldType<List<String>> PATTERNS =
             FieldType.of(Fields::patterns, all -> all);

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p><b>Threads.</b> Stateless.
  */
-public final class ConditionForm {
+final class ConditionForm {
 
     private static final String FIELD = "field";
 
@@ -50,7 +50,7 @@ public final class ConditionForm {
      * @param place the name of the JSON field, for error messages
      * @throws MpregRequestException if the JSON contains anything other than conditions
      */
-    public static List<Condition> read(String place, @Nullable Object json) {
+    static List<Condition> read(String place, @Nullable Object json) {
         if (json == null) {
             return List.of();
         }

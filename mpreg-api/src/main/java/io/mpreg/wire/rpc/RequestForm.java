@@ -6,10 +6,8 @@ import io.mpreg.api.Priority;
 import io.mpreg.api.codec.ValueCodec;
 import io.mpreg.api.rpc.Command;
 import io.mpreg.api.rpc.EventDependency;
-import io.mpreg.api.rpc.EventDependency.Strategy;
 import io.mpreg.api.rpc.ProgressOptions;
 import io.mpreg.api.rpc.RpcRequest;
-import io.mpreg.wire.Fields;
 import io.mpreg.wire.Millis;
 import io.mpreg.wire.Payloads;
 import io.mpreg.wire.bin.CallForm;
@@ -21,11 +19,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The JSON form of a request: the fields of {@code rpc.call}.
+ * The writer of a request as the fields of {@code rpc.call}, which {@link CallReader} reads.
  *
  * <p><b>Threads.</b> Thread-safe if its codec is.
  */
@@ -149,21 +146,13 @@ public final class RequestForm {
         return plain ? item : value(item);
     }
 
-    private static ProgressOptions progressOptions(Fields object) {
-        return new ProgressOptions(
-                object.optionalText("topic"),
-                object.optionalMillis("everyMs"),
-                object.object("metadata").each(value -> value));
-    }
-
     private static void flag(Map<String, @Nullable Object> object, String name, boolean value) {
         if (value) {
             object.put(name, true);
         }
     }
 
-    /** Writes a list of commands. */
-    public List<Map<String, @Nullable Object>> commands(List<Command> commands) {
+    private List<Map<String, @Nullable Object>> commands(List<Command> commands) {
         return commands.stream().map(this::command).toList();
     }
 
@@ -225,58 +214,5 @@ public final class RequestForm {
 
     private @Nullable Object value(@Nullable Object value) {
         return value == null ? null : Payloads.toFrame(codec.encode(value));
-    }
-
-    /** Reads a request that {@link #of} wrote, parsed with {@link #ARGUMENTS}. */
-    public static RpcRequest request(Fields object) {
-        boolean shaped = object.fields().get("progress") instanceof Map;
-        return new RpcRequest(
-                object.objects("commands").stream().map(RequestForm::command).toList(),
-                object.optionalText("requestId"),
-                object.optionalText("correlationId"),
-                object.optionalMillis("timeoutMs"),
-                object.flag("intermediate"),
-                object.flag("summary"),
-                shaped || object.flag("progress"),
-                object.choice("delivery", Guarantee.class, Guarantee.FIRE_AND_FORGET),
-                object.flag("cacheable"),
-                object.choice("priority", Priority.class, Priority.NORMAL),
-                object.has("deadline") ? Optional.of(object.instant("deadline")) : Optional.empty(),
-                Optional.empty(),
-                shaped ? progressOptions(object.object("progress")) : ProgressOptions.DEFAULTS,
-                object.headers());
-    }
-
-    private static Command command(Fields object) {
-        return new Command(
-                object.text("name"),
-                object.text("function"),
-                new ArrayList<>(object.items("args")),
-                object.object("kwargs").each(value -> value),
-                Set.copyOf(object.texts("resources")),
-                object.text("version", ""),
-                object.optionalText("functionId"),
-                object.optionalText("targetCluster"),
-                object.optionalMillis("timeoutMs"),
-                object.objects("after").stream().map(RequestForm::event).toList());
-    }
-
-    private static EventDependency event(Fields object) {
-        Fields batch = object.object("batch");
-        return new EventDependency(
-                object.text("dependency"),
-                object.choice("type", EventDependency.Type.class)
-                        .orElseThrow(() -> MpregRequestException.field("type", "it is missing")),
-                object.text("pattern"),
-                object.object("filter").texts(),
-                object.text("field", ""),
-                object.choice("strategy", Strategy.class, Strategy.IMMEDIATE),
-                ConditionForm.read("condition", object.fields().get("condition")),
-                object.millis("delayMs"),
-                batch.integer("count"),
-                batch.millis("withinMs"),
-                object.optionalMillis("timeoutMs"),
-                object.flag("required", true),
-                object.fields().get("default"));
     }
 }

@@ -9,6 +9,8 @@ import io.mpreg.api.rpc.LevelResult;
 import io.mpreg.api.rpc.RpcResult;
 import io.mpreg.wire.Fields;
 import io.mpreg.wire.Payloads;
+import io.mpreg.wire.form.FieldTypes;
+import io.mpreg.wire.form.Form;
 import io.mpreg.wire.json.RawPaths;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -32,6 +34,9 @@ public final class ResultForm {
                     "outcomes.*.value",
                     "intermediate.results.*",
                     "intermediate.accumulated.*");
+
+    private static final Form<ExecutionSummary> SUMMARY =
+            Form.builder(ExecutionSummary.class).with(Double.class, FieldTypes.ROUNDED).build();
 
     private final ValueCodec codec;
 
@@ -59,7 +64,7 @@ public final class ResultForm {
             LevelForm levels = new LevelForm();
             object.put("intermediate", result.intermediate().stream().map(levels::of).toList());
         }
-        result.summary().ifPresent(summary -> object.put("summary", of(summary)));
+        result.summary().ifPresent(summary -> object.put("summary", SUMMARY.json(summary)));
         return object;
     }
 
@@ -84,23 +89,10 @@ public final class ResultForm {
                                         "error",
                                         Map.of("code", error.code(), "message", error.message())));
         outcome.skippedBecause().ifPresent(command -> object.put("skippedBecause", command));
-        outcome.usage().ifPresent(usage -> object.put("usage", ProgressForm.usage(usage)));
+        outcome.usage().ifPresent(usage -> object.put("usage", RpcForms.USAGE.json(usage)));
         if (inner) {
             outcome.value().ifPresent(v -> object.put("value", Payloads.toFrame(v.payload())));
         }
-        return object;
-    }
-
-    private static Map<String, @Nullable Object> of(ExecutionSummary summary) {
-        Map<String, @Nullable Object> object = new LinkedHashMap<>();
-        object.put("totalMs", Math.round(summary.totalMs()));
-        object.put("levels", summary.levels());
-        object.put("levelMs", summary.levelMs().stream().map(Math::round).toList());
-        object.put("bottleneckLevel", summary.bottleneckLevel());
-        object.put("averageLevelMs", Math.round(summary.averageLevelMs()));
-        object.put("maxParallel", summary.maxParallel());
-        object.put("nodes", summary.nodes());
-        object.put("crossClusterHops", summary.crossClusterHops());
         return object;
     }
 
@@ -118,9 +110,7 @@ public final class ResultForm {
                 outcomes,
                 object.number("successRate"),
                 levels(object.objects("intermediate"), outcomes),
-                object.has("summary")
-                        ? Optional.of(summary(object.object("summary")))
-                        : Optional.empty());
+                object.optionalObject("summary").map(SUMMARY::read));
     }
 
     private Map<String, Value> values(Fields object) {
@@ -148,7 +138,7 @@ public final class ResultForm {
                 object.integer("attempt"),
                 object.number("durationMs"),
                 object.number("waitedMs"),
-                ProgressForm.usageIn(object));
+                object.optionalObject("usage").map(RpcForms.USAGE::read));
     }
 
     /*
@@ -171,19 +161,5 @@ public final class ResultForm {
                             : levels.get(levels.size() - 1).next(results, elapsed));
         }
         return levels;
-    }
-
-    private static ExecutionSummary summary(Fields object) {
-        return new ExecutionSummary(
-                object.number("totalMs"),
-                object.integer("levels"),
-                object.items("levelMs").stream()
-                        .map(ms -> ms instanceof Number n ? n.doubleValue() : 0.0)
-                        .toList(),
-                object.integer("bottleneckLevel"),
-                object.number("averageLevelMs"),
-                object.integer("maxParallel"),
-                object.texts("nodes"),
-                object.integer("crossClusterHops"));
     }
 }

@@ -1,6 +1,6 @@
 /**
  * The JSON forms of RPC requests and results, in frames and in storage. The client and the node
- * share them; they are not for applications. Start at {@link io.mpreg.wire.rpc.RequestForm}.
+ * share them; they are not for applications. Start at {@link io.mpreg.wire.rpc.RpcForms}.
  */
 @NullMarked
 package io.mpreg.wire.rpc;

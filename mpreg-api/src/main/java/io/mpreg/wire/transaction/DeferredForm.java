@@ -2,7 +2,7 @@ package io.mpreg.wire.transaction;
 
 import io.mpreg.api.rpc.RpcRequest;
 import io.mpreg.api.transaction.DeferredOperation;
-import io.mpreg.wire.rpc.RequestForm;
+import io.mpreg.wire.rpc.CallReader;
 
 /**
  * The request inside a deferred call.
@@ -14,7 +14,7 @@ public final class DeferredForm {
 
     /** Returns the request of a call, with raw JSON as its arguments, as if it came in a frame. */
     public static RpcRequest request(DeferredOperation.Call call) {
-        return RequestForm.request(DeferredFormat.object(call.request().bytes()))
+        return CallReader.request(DeferredFormat.object(call.request().bytes()))
                 .requestId(call.requestId());
     }
 }

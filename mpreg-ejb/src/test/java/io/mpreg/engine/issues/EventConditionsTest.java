@@ -15,6 +15,7 @@ import io.mpreg.engine.session.SessionNode;
 import io.mpreg.engine.session.WireClient;
 import io.mpreg.wire.Fields;
 import io.mpreg.wire.json.Json;
+import io.mpreg.wire.rpc.CallReader;
 import io.mpreg.wire.rpc.RequestForm;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -139,7 +140,7 @@ class EventConditionsTest {
                     RpcRequest.of(Command.of("a", "mpreg.echo", Ref.to("e")).after(event));
             assertApplied(request);
             byte[] stored = Json.write(new RequestForm(Codecs.plain()).of(request));
-            assertApplied(RequestForm.request(Fields.of(Json.parse(stored))));
+            assertApplied(CallReader.request(Fields.of(Json.parse(stored))));
         }
     }
 

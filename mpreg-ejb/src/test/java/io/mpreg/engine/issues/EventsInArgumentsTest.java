@@ -17,6 +17,7 @@ import io.mpreg.engine.session.WireClient;
 import io.mpreg.engine.topic.TopicName;
 import io.mpreg.wire.Fields;
 import io.mpreg.wire.json.Json;
+import io.mpreg.wire.rpc.CallReader;
 import io.mpreg.wire.rpc.RequestForm;
 import java.util.List;
 import java.util.Map;
@@ -42,7 +43,7 @@ class EventsInArgumentsTest {
                                 Ref.event("mpreg.queue.ship.completed")),
                         Command.of("event-0", "mpreg.echo", 1));
         byte[] sent = Json.write(new RequestForm(Codecs.plain()).of(request));
-        for (RpcRequest one : List.of(request, RequestForm.request(Fields.of(Json.parse(sent))))) {
+        for (RpcRequest one : List.of(request, CallReader.request(Fields.of(Json.parse(sent))))) {
             CompletableFuture<RpcResult> result = fixture.start(one);
             fixture.publish("orders.42.paid", "{\"amount\":7,\"a.b\":[0,\"ann\"]}", Headers.NONE);
             fixture.publish("orders.42.paid", "{\"amount\":8,\"a.b\":[]}", Headers.NONE);
@@ -78,7 +79,7 @@ class EventsInArgumentsTest {
         Map<String, Object> map = Map.of("$event", "orders.x", "field", "f");
         RpcRequest request = RpcRequest.of(Command.of("a", "mpreg.echo", map));
         byte[] sent = Json.write(new RequestForm(Codecs.plain()).of(request));
-        RpcRequest read = RequestForm.request(Fields.of(Json.parse(sent)));
+        RpcRequest read = CallReader.request(Fields.of(Json.parse(sent)));
         assertThat(Json.parse(fixture.run(read).result("a").payload().bytes())).isEqualTo(map);
     }
 

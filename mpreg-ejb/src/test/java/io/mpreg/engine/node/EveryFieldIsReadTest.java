@@ -119,11 +119,13 @@ class EveryFieldIsReadTest {
         boolean isList = steps[index].endsWith("[0]");
         String next = steps[index + 1].replace("[0]", "");
         String needed =
-                steps[index].startsWith("commands")
-                        ? "'name':'one','function':'mpreg.echo',"
-                        : steps[index].startsWith("after")
-                                ? "'dependency':'paid','type':'PUBSUB_MESSAGE','pattern':'a.b',"
-                                : "";
+                switch (steps[index]) {
+                    case "commands[0]" -> "'name':'one','function':'mpreg.echo',";
+                    case "after[0]" ->
+                            "'dependency':'paid','type':'PUBSUB_MESSAGE','pattern':'a.b',";
+                    case "cacheable" -> next.equals("ttlMs") ? "" : "'ttlMs':1000,";
+                    default -> "";
+                };
         String object = "{" + needed + "'" + next + "':" + nonsense(steps, index + 1) + "}";
         return isList ? "[" + object + "]" : object;
     }

@@ -7,8 +7,8 @@ import io.mpreg.engine.gate.Permissions;
 import io.mpreg.engine.rpc.durable.QueuedCalls;
 import io.mpreg.engine.rpc.run.OpenRequests;
 import io.mpreg.wire.Fields;
-import io.mpreg.wire.rpc.ProgressForm;
 import io.mpreg.wire.rpc.ResultForm;
+import io.mpreg.wire.rpc.RpcForms;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
@@ -45,12 +45,15 @@ final class QueryAnswers implements Questions.Handler<RequestQuery, Fields> {
         QueuedCalls durable = calls.get();
         return switch (query.kind()) {
             case CANCEL -> now(requests.cancel(id, by) || durable.cancel(id, by) ? YES : NO);
-            case PROGRESS -> now(requests.progress(id, by).map(ProgressForm::of).orElse(Map.of()));
+            case PROGRESS ->
+                    now(requests.progress(id, by).map(RpcForms.COMMAND::json).orElse(Map.of()));
             case ACTIVE ->
                     now(
                             Map.of(
                                     "commands",
-                                    requests.active(by).stream().map(ProgressForm::of).toList()));
+                                    requests.active(by).stream()
+                                            .map(RpcForms.COMMAND::json)
+                                            .toList()));
             case RESULT ->
                     now(
                             durable.result(id, caller)

@@ -17,8 +17,8 @@ import io.mpreg.engine.rpc.run.OpenRequest;
 import io.mpreg.engine.rpc.run.RequestIdentity;
 import io.mpreg.engine.rpc.spi.RpcHost;
 import io.mpreg.wire.Fields;
-import io.mpreg.wire.rpc.ProgressForm;
 import io.mpreg.wire.rpc.ResultForm;
+import io.mpreg.wire.rpc.RpcForms;
 import io.mpreg.wire.text.LogText;
 import java.util.ArrayList;
 import java.util.List;
@@ -135,7 +135,7 @@ public final class RemoteRequests {
     public Optional<CommandProgress> progress(String commandId, ClientContext by) {
         String requestId = commandId.substring(0, Math.max(0, commandId.lastIndexOf(':')));
         return await(find(requestId, new RequestQuery(Kind.PROGRESS, commandId, by), node -> {}))
-                .map(answer -> ProgressForm.progress(answer.object));
+                .map(answer -> RpcForms.COMMAND.read(answer.object));
     }
 
     /** Returns the running commands of the nodes that answer. */
@@ -143,7 +143,7 @@ public final class RemoteRequests {
         return await(questions.askOthers(RequestQuery.OWN, new RequestQuery(Kind.ACTIVE, "", by)))
                 .stream()
                 .flatMap(answer -> answer.objects("commands").stream())
-                .map(ProgressForm::progress)
+                .map(RpcForms.COMMAND::read)
                 .toList();
     }
 

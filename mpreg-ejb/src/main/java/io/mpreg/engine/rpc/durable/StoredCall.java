@@ -12,6 +12,7 @@ import io.mpreg.engine.rpc.run.RequestIdentity;
 import io.mpreg.wire.Fields;
 import io.mpreg.wire.json.Json;
 import io.mpreg.wire.json.JsonException;
+import io.mpreg.wire.rpc.CallReader;
 import io.mpreg.wire.rpc.RequestForm;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -80,7 +81,7 @@ record StoredCall(
                     e);
         }
         return new StoredCall(
-                RequestForm.request(object),
+                CallReader.request(object),
                 Caller.FORM.read(object, "caller"),
                 object.whole("since"),
                 object.text("digest"),

@@ -24,7 +24,7 @@ import io.mpreg.engine.topic.TopicTemplate;
 import io.mpreg.wire.json.Json;
 import io.mpreg.wire.rpc.CallScope;
 import io.mpreg.wire.rpc.LevelForm;
-import io.mpreg.wire.rpc.ProgressForm;
+import io.mpreg.wire.rpc.RpcForms;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -114,7 +114,7 @@ final class ProgressPublisher {
         if (taken != null) {
             body.put("queuedMs", Math.round(taken.queuedNanos() / 1e6));
             body.put("runningMs", Math.round(taken.ranNanos() / 1e6));
-            taken.usage().ifPresent(usage -> body.put("usage", ProgressForm.usage(usage)));
+            taken.usage().ifPresent(usage -> body.put("usage", RpcForms.USAGE.json(usage)));
         }
         publish(topic, run, body);
     }

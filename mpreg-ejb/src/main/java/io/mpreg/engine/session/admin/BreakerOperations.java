@@ -7,6 +7,7 @@ import static io.mpreg.engine.session.core.Threading.READER;
 import static io.mpreg.engine.session.core.Threading.WORKER;
 
 import io.mpreg.api.MpregRequestException;
+import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.gate.Permissions;
 import io.mpreg.engine.session.admin.BreakerForms.Change;
 import io.mpreg.engine.session.admin.BreakerForms.Changed;
@@ -63,11 +64,11 @@ public final class BreakerOperations {
                                 () -> MpregRequestException.notFound("session", change.session()));
         Permissions permissions = context.client().permissions();
         String operator =
-                context.origin()
-                        .map(BreakerOperations::holder)
-                        .orElse(permissions.caller().owner());
+                holder(
+                        permissions.caller(),
+                        context.origin().map(SessionCore::id).orElse("anonymous"));
         if (context.origin().filter(own -> own.isSuspendedByOtherThan(operator)).isPresent()
-                || (holder(concerned).equals(operator)
+                || (holder(concerned.caller(), concerned.id()).equals(operator)
                         && concerned.isSuspendedByOtherThan(operator))) {
             throw permissions.deny(
                     TRANSPORT,
@@ -83,7 +84,7 @@ public final class BreakerOperations {
     }
 
     /* Without users, a session stands for itself. */
-    private static String holder(SessionCore session) {
-        return session.caller().principal().isEmpty() ? session.id() : session.caller().owner();
+    private static String holder(Caller caller, String session) {
+        return caller.principal().isEmpty() ? session : caller.owner();
     }
 }

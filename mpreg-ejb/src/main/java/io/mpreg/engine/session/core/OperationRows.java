@@ -105,7 +105,7 @@ public final class OperationRows<H> {
                         bound(handler)));
     }
 
-    /** Adds an operation that has forms, and whose handler has work to do after its reply. */
+    /** Adds an operation that has forms, and whose handler applies them itself. */
     public void addByHand(
             Operation<?, ?> operation,
             Action action,

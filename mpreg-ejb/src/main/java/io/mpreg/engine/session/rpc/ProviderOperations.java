@@ -9,25 +9,22 @@ import io.mpreg.api.MpregException;
 import io.mpreg.api.MpregRequestException;
 import io.mpreg.api.Payload;
 import io.mpreg.api.Registration;
-import io.mpreg.api.rpc.Cacheability;
 import io.mpreg.api.rpc.FunctionSpec;
 import io.mpreg.engine.rpc.spi.SessionRpc;
 import io.mpreg.engine.session.core.OperationRows;
 import io.mpreg.engine.session.core.PendingReply;
 import io.mpreg.engine.session.core.SessionCore;
-import io.mpreg.engine.topic.TopicName;
 import io.mpreg.engine.transport.CorrelationTracker;
 import io.mpreg.engine.transport.CorrelationTracker.Outcome;
 import io.mpreg.wire.Fields;
 import io.mpreg.wire.bin.InvokeForm;
 import io.mpreg.wire.json.Json;
 import io.mpreg.wire.json.JsonException;
+import io.mpreg.wire.rpc.RpcForms;
 import io.mpreg.wire.text.LogText;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
-import java.time.Duration;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 
@@ -47,13 +44,11 @@ public final class ProviderOperations {
     }
 
     public static void operations(OperationRows<ProviderOperations> rows) {
-        rows.addByHand("rpc.register", REGISTER, READER, ProviderOperations::register);
-        rows.breaker(UNLESS_FORCED)
-                .addByHand("rpc.unregister", REGISTER, READER, ProviderOperations::unregister);
-        rows.breaker(UNLESS_FORCED)
-                .addByHand("rpc.return", REGISTER, READER, ProviderOperations::returned);
-        rows.breaker(UNLESS_FORCED)
-                .addByHand("rpc.progress", REGISTER, READER, ProviderOperations::progress);
+        rows.addByHand(RpcForms.REGISTER, REGISTER, READER, ProviderOperations::register);
+        OperationRows<ProviderOperations> finishing = rows.breaker(UNLESS_FORCED);
+        finishing.addVoid(RpcForms.UNREGISTER, REGISTER, READER, ProviderOperations::unregister);
+        finishing.addByHand("rpc.return", REGISTER, READER, ProviderOperations::returned);
+        finishing.addByHand("rpc.progress", REGISTER, READER, ProviderOperations::progress);
     }
 
     SessionCore session() {
@@ -61,23 +56,7 @@ public final class ProviderOperations {
     }
 
     private void register(Fields fields, PendingReply answer) {
-        String name = fields.text("function");
-        fields.validate("function", () -> TopicName.of(name));
-        FunctionSpec spec =
-                new FunctionSpec(
-                        name,
-                        fields.optionalText("functionId"),
-                        fields.text("version", "1"),
-                        Set.copyOf(fields.texts("resources")),
-                        Set.copyOf(fields.texts("tags")),
-                        fields.flag("idempotent", false),
-                        fields.integer("concurrency", 0, 0),
-                        fields.text("description", ""),
-                        fields.strings("parameters"),
-                        fields.text("result", ""),
-                        fields.optionalObject("cacheable").map(ProviderOperations::cacheability),
-                        fields.patterns("topics"),
-                        fields.optionalText("publishTo"));
+        FunctionSpec spec = RpcForms.REGISTER.request().read(fields);
         session.admission().checkRegistrationLimit("functions", providers.size(), false);
         RemoteFunction function = new RemoteFunction(this);
         SessionRpc rpc = SessionRpc.of(session.client().rpc());
@@ -87,7 +66,7 @@ public final class ProviderOperations {
         rpc.announced()
                 .thenRun(
                         () -> {
-                            answer.ok("provider", registration.id());
+                            answer.okWith(RpcForms.REGISTER, registration.id());
                             function.open();
                         });
         if (session.isClosed()) {
@@ -95,24 +74,12 @@ public final class ProviderOperations {
         }
     }
 
-    private static Cacheability cacheability(Fields fields) {
-        Set<String> tags = Set.copyOf(fields.texts("tags"));
-        Set<String> inputs = Set.copyOf(fields.texts("dependsOn"));
-        Duration life = fields.millis("ttlMs");
-        if (life.isZero()) {
-            throw fields.invalid("ttlMs", "it must be positive");
-        }
-        return new Cacheability(life, tags, inputs);
-    }
-
-    private void unregister(Fields fields, PendingReply answer) {
-        String id = fields.text("provider");
+    private void unregister(String id) {
         RemoteFunction function = providers.remove(id);
         if (function == null) {
             throw MpregRequestException.notFound("provider", id);
         }
         function.close();
-        answer.ok();
     }
 
     private void returned(Fields fields, PendingReply answer) {

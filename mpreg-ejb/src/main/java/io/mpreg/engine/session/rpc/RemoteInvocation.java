@@ -16,7 +16,7 @@ import io.mpreg.wire.bin.BinaryWriter;
 import io.mpreg.wire.bin.Feature;
 import io.mpreg.wire.bin.InvokeForm;
 import io.mpreg.wire.json.JsonWriter;
-import io.mpreg.wire.rpc.ProgressForm;
+import io.mpreg.wire.rpc.RpcForms;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -76,7 +76,10 @@ final class RemoteInvocation implements Outgoing {
     /** Takes the usage from the client's answer, if the client was asked for it. */
     void reported(Fields answer) {
         if (relay != null && relay.wantsUsage()) {
-            relay.relayed(ProgressForm.usageIn(new Fields(answer.fields(), Fields.Source.CLIENT)));
+            relay.relayed(
+                    new Fields(answer.fields(), Fields.Source.CLIENT)
+                            .optionalObject("usage")
+                            .map(RpcForms.USAGE::read));
         }
     }
 

@@ -7,19 +7,15 @@ import static io.mpreg.engine.session.core.Threading.READER;
 import static io.mpreg.engine.session.core.Threading.WORKER;
 
 import io.mpreg.api.Guarantee;
-import io.mpreg.api.Message;
 import io.mpreg.api.MpregRequestException;
 import io.mpreg.api.Payload;
 import io.mpreg.api.Priority;
-import io.mpreg.api.topic.GroupChoice;
 import io.mpreg.api.topic.Publication;
 import io.mpreg.api.topic.PublishReceipt;
-import io.mpreg.api.topic.SlowConsumerPolicy;
 import io.mpreg.api.topic.Subscription;
 import io.mpreg.api.topic.SubscriptionSpec;
 import io.mpreg.api.topic.TopicClient;
 import io.mpreg.concurrent.Futures;
-import io.mpreg.engine.gate.Action;
 import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.memory.IdIndex;
 import io.mpreg.engine.pubsub.spi.LocalSubscription;
@@ -28,17 +24,10 @@ import io.mpreg.engine.session.core.PendingReply;
 import io.mpreg.engine.session.core.SessionCore;
 import io.mpreg.engine.session.core.WireValues;
 import io.mpreg.wire.Fields;
-import java.time.Duration;
-import java.util.Map;
-import java.util.Optional;
-import java.util.OptionalInt;
+import io.mpreg.wire.topic.TopicForms;
 
 /** The pub/sub operations of one session, with its subscriptions. */
 public final class TopicOperations {
-
-    private static final int LATEST = 100;
-    private static final double MILLIS = 1000;
-    private static final double MAX_BACKLOG_SECONDS = 3_155_760_000.0;
 
     private final SessionCore session;
     private final TopicClient topics;
@@ -51,11 +40,15 @@ public final class TopicOperations {
 
     public static void operations(OperationRows<TopicOperations> rows) {
         rows.addByHand("publish", PUBLISH, READER, TopicOperations::publish);
-        rows.addByHand("subscribe", SUBSCRIBE, READER, TopicOperations::subscribe);
+        rows.addByHand(TopicForms.SUBSCRIBE, SUBSCRIBE, READER, TopicOperations::subscribe);
         rows.breaker(UNLESS_FORCED)
-                .addByHand("unsubscribe", SUBSCRIBE, READER, TopicOperations::unsubscribe);
-        rows.addByHand("subscription.deny", SUBSCRIBE, READER, TopicOperations::deny);
-        rows.addByHand("latest", SUBSCRIBE, WORKER, TopicOperations::latest);
+                .add(TopicForms.UNSUBSCRIBE, SUBSCRIBE, READER, TopicOperations::unsubscribe);
+        rows.addVoid(TopicForms.DENY, SUBSCRIBE, READER, TopicOperations::deny);
+        rows.add(
+                TopicForms.LATEST,
+                SUBSCRIBE,
+                WORKER,
+                (own, of) -> own.topics.latest(of.pattern(), of.limit()));
     }
 
     private void publish(Fields fields, PendingReply answer) {
@@ -119,35 +112,17 @@ public final class TopicOperations {
     }
 
     private void subscribe(Fields fields, PendingReply answer) {
-        String id =
-                fields.optionalText("subscription")
-                        .orElseGet(() -> session.host().ulids().next().toString());
-        OptionalInt credit =
-                fields.has("credit")
-                        ? OptionalInt.of(fields.integer("credit", 0))
-                        : OptionalInt.empty();
+        TopicForms.Subscribe request = TopicForms.SUBSCRIBE.request().read(fields);
+        String id = request.spec().id().orElseGet(() -> session.host().ulids().next().toString());
         SubscriptionFeed feed =
                 new SubscriptionFeed(
                         session,
                         feeds,
                         id,
-                        fields.text("tag", ""),
-                        credit,
-                        fields.flag("joined", false));
-        SubscriptionSpec spec =
-                new SubscriptionSpec(
-                        Optional.of(id),
-                        fields.patterns("patterns"),
-                        fields.optionalText("group"),
-                        fields.choice("choice", GroupChoice.class, GroupChoice.ROUND_ROBIN),
-                        fields.strings("filter"),
-                        backlog(fields),
-                        fields.optionalUlid("sinceMessageId"),
-                        fields.optionalText("durable"),
-                        fields.flag("persistent", false),
-                        OptionalInt.of(0),
-                        fields.choice("onSlow", SlowConsumerPolicy.class),
-                        fields.optionalText("keyHeader"));
+                        request.tag(),
+                        request.spec().credit(),
+                        request.joined());
+        SubscriptionSpec spec = request.spec().id(id).credit(0);
         spec.group().ifPresent(session.permissions()::authorizeChosenGroup);
         session.admission()
                 .checkRegistrationLimit("subscriptions", feeds.size(), feeds.get(id) != null);
@@ -164,13 +139,12 @@ public final class TopicOperations {
                                     && spec.durable()
                                             .filter(session.client()::isProvisionalName)
                                             .isPresent();
+                    TopicForms.Subscribed reply =
+                            new TopicForms.Subscribed(id, subscription.replayed());
                     answer.ok(
                             PendingReply.marked(
                                     provisional,
-                                    "subscription",
-                                    id,
-                                    "replayed",
-                                    subscription.replayed()));
+                                    WireValues.fields(TopicForms.SUBSCRIBE.reply().json(reply))));
                     feed.open();
                 };
         if (subscription instanceof LocalSubscription local && local.pending().isPresent()) {
@@ -193,39 +167,22 @@ public final class TopicOperations {
         }
     }
 
-    private static Duration backlog(Fields fields) {
-        if (!fields.has("backlogSeconds")) {
-            return Duration.ZERO;
-        }
-        double seconds = fields.number("backlogSeconds");
-        if (!(seconds >= 0)) {
-            throw fields.invalid("backlogSeconds", "it must not be negative");
-        }
-        return Duration.ofMillis((long) (Math.min(seconds, MAX_BACKLOG_SECONDS) * MILLIS));
-    }
-
-    private void unsubscribe(Fields fields, PendingReply answer) {
-        SubscriptionFeed feed = feeds.remove(fields.text("subscription"));
-        answer.ok("removed", feed != null && feed.unsubscribe());
+    private boolean unsubscribe(String id) {
+        SubscriptionFeed feed = feeds.remove(id);
+        return feed != null && feed.unsubscribe();
     }
 
     /* The node cannot verify the sender, so a remote client reports under its own name. */
-    private void deny(Fields fields, PendingReply answer) {
-        String user = fields.text("user", "");
-        String topic = fields.text("topic");
-        String reason = fields.text("reason");
-        String id = fields.text("subscription");
-        if (feeds.get(id) == null) {
-            throw MpregRequestException.notFound("subscription", id);
+    private void deny(TopicForms.Denial denial) {
+        if (feeds.get(denial.subscription()) == null) {
+            throw MpregRequestException.notFound("subscription", denial.subscription());
         }
         Caller caller = session.caller();
-        session.permissions()
-                .recordWithheld(
-                        caller.origin() == Caller.Origin.REMOTE ? caller.principal() : user,
-                        Action.PUBLISH,
-                        topic,
-                        reason);
-        answer.ok();
+        String user =
+                caller.origin() == Caller.Origin.REMOTE
+                        ? caller.principal()
+                        : denial.user().orElse("");
+        session.permissions().recordWithheld(user, PUBLISH, denial.topic(), denial.reason());
     }
 
     public void credit(String subscription, int n) {
@@ -234,24 +191,6 @@ public final class TopicOperations {
             throw MpregRequestException.notFound("subscription", subscription);
         }
         feed.allow(n);
-    }
-
-    private void latest(Fields fields, PendingReply answer) {
-        answer.ok(
-                "messages",
-                topics.latest(fields.text("pattern"), fields.integer("limit", LATEST, 1)).stream()
-                        .map(this::message)
-                        .toList());
-    }
-
-    private Map<String, Object> message(Message<Payload> message) {
-        return WireValues.object(
-                "topic", message.topic(),
-                "payload", message.payload(),
-                "headers", message.headers().values(),
-                "messageId", message.id().toString(),
-                "timestamp", session.host().timestamps().text(message.timestamp()),
-                "replayed", message.replayed());
     }
 
     public void close() {

@@ -1,15 +1,18 @@
-package io.mpreg.engine.session.rpc;
+package io.mpreg.wire.rpc;
 
+import io.mpreg.api.Guarantee;
+import io.mpreg.api.Priority;
 import io.mpreg.api.rpc.Command;
 import io.mpreg.api.rpc.EventDependency;
 import io.mpreg.api.rpc.EventDependency.Strategy;
-import io.mpreg.engine.topic.TopicPattern;
+import io.mpreg.api.rpc.ProgressOptions;
+import io.mpreg.api.rpc.RpcRequest;
 import io.mpreg.wire.Fields;
 import io.mpreg.wire.json.Json;
 import io.mpreg.wire.json.JsonException;
 import io.mpreg.wire.json.RawJson;
 import io.mpreg.wire.json.RawPaths;
-import io.mpreg.wire.rpc.ConditionForm;
+import io.mpreg.wire.name.TopicGrammar;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -19,14 +22,71 @@ import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the commands of a request. Arguments are passed on as raw bytes. */
-final class CommandReader {
+/**
+ * The reader of the fields of {@code rpc.call}, in a request or in storage. Arguments are passed on
+ * as raw bytes.
+ *
+ * <p><b>Threads.</b> Stateless.
+ */
+public final class CallReader {
 
     private static final RawPaths RAW = RawPaths.of("args", "kwargs");
 
-    private CommandReader() {}
+    private CallReader() {}
 
-    static List<Command> commands(Fields request) {
+    /**
+     * Reads a request. In that of a session, {@code commands} is raw JSON; a stored one is parsed
+     * with {@code RequestForm.ARGUMENTS}.
+     */
+    public static RpcRequest request(Fields fields) {
+        Optional<ProgressOptions> progress = progress(fields);
+        return new RpcRequest(
+                commands(fields).stream().map(CallReader::command).toList(),
+                fields.optionalText("requestId"),
+                fields.correlationId(),
+                timeout(fields),
+                fields.flag("intermediate"),
+                fields.flag("summary"),
+                progress.isPresent(),
+                fields.choice("delivery", Guarantee.class, Guarantee.FIRE_AND_FORGET),
+                fields.flag("cacheable"),
+                fields.choice("priority", Priority.class, Priority.NORMAL),
+                fields.optionalInstant("deadline"),
+                Optional.empty(),
+                progress.orElse(ProgressOptions.DEFAULTS),
+                fields.headers());
+    }
+
+    private static Optional<Duration> timeout(Fields fields) {
+        return fields.isRequest()
+                ? fields.timeout("timeoutMs")
+                : fields.optionalMillis("timeoutMs");
+    }
+
+    private static Optional<ProgressOptions> progress(Fields fields) {
+        Object given = fields.fields().get("progress");
+        if (given == null || given instanceof Boolean) {
+            return fields.flag("progress")
+                    ? Optional.of(ProgressOptions.DEFAULTS)
+                    : Optional.empty();
+        }
+        if (!(given instanceof Map)) {
+            throw fields.invalid(
+                    "progress",
+                    "it must be true, false or an object with topic, everyMs, metadata");
+        }
+        Fields options = fields.object("progress");
+        return Optional.of(
+                new ProgressOptions(
+                        options.optionalText("topic"),
+                        options.optionalMillis("everyMs"),
+                        options.object("metadata").each(value -> value)));
+    }
+
+    private static List<Fields> commands(Fields request) {
+        if (!request.isRequest()) {
+            return request.objects("commands");
+        }
         RawJson raw =
                 request.raw("commands")
                         .orElseThrow(() -> request.invalid("commands", "is missing"));
@@ -39,19 +99,7 @@ final class CommandReader {
         if (!(tree instanceof List<?> list)) {
             throw request.invalid("commands", "it must be a list of objects");
         }
-        List<Command> commands = new ArrayList<>(list.size());
-        for (Object item : list) {
-            if (!(item instanceof Map<?, ?> map)) {
-                throw request.invalid("commands", "it must be a list of objects");
-            }
-            commands.add(
-                    command(
-                            new Fields(
-                                    map,
-                                    Fields.Source.REQUEST,
-                                    "commands[" + commands.size() + "].")));
-        }
-        return commands;
+        return Fields.request(Map.of("commands", list)).objects("commands");
     }
 
     private static Command command(Fields fields) {
@@ -64,11 +112,14 @@ final class CommandReader {
                 fields.text("version", ""),
                 fields.optionalText("functionId"),
                 fields.optionalText("targetCluster"),
-                fields.timeout("timeoutMs"),
-                fields.objects("after").stream().map(CommandReader::event).toList());
+                timeout(fields),
+                fields.objects("after").stream().map(CallReader::event).toList());
     }
 
     private static List<@Nullable Object> args(Fields fields) {
+        if (!fields.isRequest()) {
+            return new ArrayList<>(fields.items("args"));
+        }
         Optional<RawJson> raw = fields.raw("args");
         if (raw.isEmpty()) {
             return List.of();
@@ -81,6 +132,9 @@ final class CommandReader {
     }
 
     private static Map<String, @Nullable Object> kwargs(Fields fields) {
+        if (!fields.isRequest()) {
+            return fields.object("kwargs").each(value -> value);
+        }
         Optional<RawJson> raw = fields.raw("kwargs");
         if (raw.isEmpty()) {
             return Map.of();
@@ -94,7 +148,7 @@ final class CommandReader {
 
     private static EventDependency event(Fields fields) {
         String pattern = fields.text("pattern");
-        fields.validate("pattern", () -> TopicPattern.of(pattern));
+        fields.validate("pattern", () -> TopicGrammar.checkPattern(pattern));
         Optional<Fields> batch = fields.optionalObject("batch");
         return new EventDependency(
                 fields.text("dependency"),
@@ -108,7 +162,7 @@ final class CommandReader {
                 fields.millis("delayMs"),
                 batch.map(some -> some.integer("count", 0, 0)).orElse(0),
                 batch.flatMap(some -> some.optionalMillis("withinMs")).orElse(Duration.ZERO),
-                fields.timeout("timeoutMs"),
+                timeout(fields),
                 isRequired(fields),
                 fields.fields().get("default"));
     }
@@ -118,7 +172,7 @@ final class CommandReader {
      */
     private static boolean isRequired(Fields fields) {
         boolean hasDefault = fields.fields().containsKey("default");
-        if (hasDefault && fields.flag("required", false)) {
+        if (hasDefault && fields.isRequest() && fields.flag("required", false)) {
             throw fields.invalid("default", "a required event cannot have a default");
         }
         return fields.flag("required", !hasDefault);

@@ -1,0 +1,126 @@
+package io.mpreg.wire.topic;
+
+import static io.mpreg.wire.form.FieldTypes.FLAG;
+import static io.mpreg.wire.form.FieldTypes.PATTERNS;
+import static io.mpreg.wire.form.FieldTypes.PAYLOAD;
+import static io.mpreg.wire.form.FieldTypes.TEXT;
+import static io.mpreg.wire.form.FieldTypes.TIME;
+
+import io.mpreg.api.Message;
+import io.mpreg.api.Payload;
+import io.mpreg.api.topic.GroupChoice;
+import io.mpreg.api.topic.SubscriptionSpec;
+import io.mpreg.wire.Fields;
+import io.mpreg.wire.Millis;
+import io.mpreg.wire.form.FieldType;
+import io.mpreg.wire.form.FieldTypes;
+import io.mpreg.wire.form.Form;
+import io.mpreg.wire.form.Nothing;
+import io.mpreg.wire.form.Operation;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The operations on subscriptions and topics. Publications and pushed messages are written by hand,
+ * because they are frequent.
+ */
+public final class TopicForms {
+
+    private static final double MILLIS_PER_SECOND = 1000;
+    private static final double MAX_BACKLOG_SECONDS = 3_155_760_000.0;
+
+    /**
+     * The request for a subscription. The credit of its spec is that of the connection.
+     *
+     * @param tag distinguishes subscriptions with the same id when the node ends one
+     * @param joined whether a binary push may serve several subscriptions
+     */
+    public record Subscribe(SubscriptionSpec spec, String tag, boolean joined) {}
+
+    /** The id of a new subscription, and the number of earlier messages that it gets. */
+    public record Subscribed(String subscription, int replayed) {}
+
+    /** The report that a listener has refused the sender of a message. */
+    public record Denial(Optional<String> user, String topic, String reason, String subscription) {}
+
+    /** The request for the newest message of each topic. */
+    public record Latest(String pattern, int limit) {}
+
+    private static final Form<SubscriptionSpec> SPEC =
+            Form.builder(SubscriptionSpec.class)
+                    .rename("id", "subscription")
+                    .rename("backlog", "backlogSeconds")
+                    .rename("since", "sinceMessageId")
+                    .rename("slowPolicy", "onSlow")
+                    .as("patterns", PATTERNS)
+                    .as("filter", FieldTypes.STRINGS)
+                    .as(
+                            "backlog",
+                            FieldType.of(
+                                    TopicForms::backlog,
+                                    time -> Millis.of(time) / MILLIS_PER_SECOND))
+                    .preset("choice", GroupChoice.ROUND_ROBIN)
+                    .atLeast("credit", 0)
+                    .omitPreset("choice", "filter", "backlog", "persistent")
+                    .build();
+
+    /** A message, as it is listed and as it is pushed. */
+    public static final Form<Message<Payload>> MESSAGE =
+            Form.byHand(
+                    List.of("topic", "payload", "headers", "messageId", "timestamp", "replayed"),
+                    TopicForms::read,
+                    TopicForms::write);
+
+    public static final Operation<Subscribe, Subscribed> SUBSCRIBE =
+            Operation.of(
+                    "subscribe",
+                    Form.builder(Subscribe.class).inline("spec", SPEC).preset("tag", "").build(),
+                    Form.of(Subscribed.class));
+
+    public static final Operation<String, Boolean> UNSUBSCRIBE =
+            Operation.of("unsubscribe", TEXT.in("subscription"), FLAG.in("removed"));
+
+    public static final Operation<Denial, Nothing> DENY =
+            Operation.of("subscription.deny", Form.of(Denial.class), Nothing.FORM);
+
+    public static final Operation<Latest, List<Message<Payload>>> LATEST =
+            Operation.of(
+                    "latest",
+                    Form.builder(Latest.class).preset("limit", 100).atLeast("limit", 1).build(),
+                    MESSAGE.list().in("messages"));
+
+    private TopicForms() {}
+
+    private static Duration backlog(Fields in, String name) {
+        double seconds = in.number(name);
+        if (!(seconds >= 0)) {
+            throw in.invalid(name, "it must not be negative");
+        }
+        return Duration.ofMillis(
+                (long) (Math.min(seconds, MAX_BACKLOG_SECONDS) * MILLIS_PER_SECOND));
+    }
+
+    private static Message<Payload> read(Fields in) {
+        Payload payload = in.payload("payload");
+        return new Message<>(
+                in.ulid("messageId"),
+                in.text("topic"),
+                payload,
+                payload,
+                in.headers(),
+                in.instant("timestamp"),
+                in.flag("replayed"));
+    }
+
+    private static void write(Message<Payload> message, Map<String, @Nullable Object> out) {
+        out.put("topic", message.topic());
+        out.put("payload", PAYLOAD.json(message.payload()));
+        out.put("headers", message.headers().values());
+        out.put("messageId", message.id().toString());
+        out.put("timestamp", TIME.json(message.timestamp()));
+        out.put("replayed", message.replayed());
+    }
+}
