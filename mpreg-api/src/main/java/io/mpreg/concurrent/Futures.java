@@ -1,12 +1,22 @@
 package io.mpreg.concurrent;
 
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
 
-/** Unwraps the failures of futures. */
+/** Unwraps the results and the failures of futures. */
 public final class Futures {
 
     private Futures() {}
+
+    /** Waits for a result, also when interrupted, or throws the failure with its own type. */
+    public static <T> T join(CompletableFuture<T> future) {
+        try {
+            return future.join();
+        } catch (CompletionException e) {
+            throw e.getCause() instanceof RuntimeException cause ? cause : e;
+        }
+    }
 
     /**
      * Returns the failure inside any number of {@link CompletionException}s and {@link

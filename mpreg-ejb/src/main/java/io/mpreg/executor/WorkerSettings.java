@@ -1,5 +1,7 @@
 package io.mpreg.executor;
 
+import static io.mpreg.engine.SettingRanges.atLeast;
+
 /**
  * The size of the worker pool.
  *
@@ -10,16 +12,12 @@ package io.mpreg.executor;
 public record WorkerSettings(int threads, int maxThreads, int maxWaiting) {
 
     public WorkerSettings {
-        if (threads < 1) {
-            throw new IllegalArgumentException("threads must be at least 1, was " + threads);
-        }
+        atLeast("threads", threads, 1);
         if (maxThreads < threads) {
             throw new IllegalArgumentException(
                     "maxThreads must be at least threads, " + threads + ", was " + maxThreads);
         }
-        if (maxWaiting < 1) {
-            throw new IllegalArgumentException("maxWaiting must be at least 1, was " + maxWaiting);
-        }
+        atLeast("maxWaiting", maxWaiting, 1);
     }
 
     /** Twice as many threads as processors, at least 8, and at most 256. */

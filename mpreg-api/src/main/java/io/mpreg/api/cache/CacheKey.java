@@ -2,10 +2,9 @@ package io.mpreg.api.cache;
 
 import io.mpreg.api.Payload;
 import io.mpreg.api.codec.Codecs;
+import io.mpreg.wire.Sha256;
 import io.mpreg.wire.json.CanonicalJson;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -77,14 +76,7 @@ public final class CacheKey {
         if (key.length() <= MAX_LENGTH) {
             return key;
         }
-        try {
-            byte[] digest =
-                    MessageDigest.getInstance("SHA-256")
-                            .digest(key.getBytes(StandardCharsets.UTF_8));
-            return "%sha256-" + HexFormat.of().formatHex(digest);
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every JDK has SHA-256", e);
-        }
+        return "%sha256-" + Sha256.hex(key.getBytes(StandardCharsets.UTF_8));
     }
 
     private static String escaped(String text) {

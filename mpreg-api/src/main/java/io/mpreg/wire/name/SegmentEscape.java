@@ -1,13 +1,11 @@
 package io.mpreg.wire.name;
 
 import io.mpreg.api.MpregRequestException;
+import io.mpreg.wire.Sha256;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
-import java.util.HexFormat;
 
 /**
  * Percent-escapes any text into one topic segment, and back. Marks are escaped although topics may
@@ -101,15 +99,7 @@ public final class SegmentEscape {
         if (escaped.getBytes(StandardCharsets.UTF_8).length <= MAX_BYTES) {
             return escaped;
         }
-        try {
-            return DIGEST
-                    + HexFormat.of()
-                            .formatHex(
-                                    MessageDigest.getInstance("SHA-256")
-                                            .digest(text.getBytes(StandardCharsets.UTF_8)));
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java platform has SHA-256", e);
-        }
+        return DIGEST + Sha256.hex(text.getBytes(StandardCharsets.UTF_8));
     }
 
     private static int code(String segment, int at) {

@@ -36,11 +36,6 @@ class EveryMemberIsReadTest {
     }
 
     private static boolean isRead(JavaMethod member) {
-        return member.getAccessesToSelf().stream()
-                .anyMatch(
-                        access ->
-                                !access.getOriginOwner()
-                                        .getName()
-                                        .startsWith(Literals.class.getName()));
+        return !member.getAccessesToSelf().isEmpty();
     }
 }

@@ -1,5 +1,7 @@
 package io.mpreg.engine.gate;
 
+import static io.mpreg.engine.SettingRanges.atLeast;
+
 import io.mpreg.engine.topic.TopicBounds;
 
 /**
@@ -12,9 +14,7 @@ import io.mpreg.engine.topic.TopicBounds;
 public record GateSettings(int maxPayload, AccessSettings access, TopicBounds topics) {
 
     public GateSettings {
-        if (maxPayload < 1) {
-            throw new IllegalArgumentException("maxPayload must be at least 1, was " + maxPayload);
-        }
+        atLeast("maxPayload", maxPayload, 1);
     }
 
     public static GateSettings defaults() {

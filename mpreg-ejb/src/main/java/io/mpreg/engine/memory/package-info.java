@@ -1,6 +1,7 @@
 /**
- * The heap budget that all systems of a node share, and an index that saves heap. Every system that
- * keeps user data on the heap books it here. Start at {@link io.mpreg.engine.memory.MemoryBudget}.
+ * The heap budget that all systems of a node share, and collections that save or bound heap. Every
+ * system that keeps user data on the heap books it here. Start at {@link
+ * io.mpreg.engine.memory.MemoryBudget}.
  */
 @NullMarked
 package io.mpreg.engine.memory;

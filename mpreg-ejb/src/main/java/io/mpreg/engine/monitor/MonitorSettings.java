@@ -1,10 +1,14 @@
 package io.mpreg.engine.monitor;
 
+import static io.mpreg.engine.SettingRanges.atLeast;
+import static io.mpreg.engine.SettingRanges.check;
+import static io.mpreg.engine.SettingRanges.positive;
+
 import io.mpreg.api.MpregSystem;
 import io.mpreg.engine.alert.AlertSettings;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.Map;
-import java.util.Objects;
 
 /**
  * The capacity and detail of the monitor.
@@ -28,28 +32,18 @@ public record MonitorSettings(
     private static final Duration MAX_INTERVAL = Duration.ofDays(365);
 
     public MonitorSettings {
-        if (capacity < 1) {
-            throw new IllegalArgumentException("capacity must be at least 1, was " + capacity);
-        }
-        if (maxBytes < 1) {
-            throw new IllegalArgumentException("maxBytes must be at least 1, was " + maxBytes);
-        }
+        atLeast("capacity", capacity, 1);
+        atLeast("maxBytes", maxBytes, 1);
         levels = Map.copyOf(levels);
         sampling = Map.copyOf(sampling);
         sampling.forEach(
-                (system, share) -> {
-                    if (!(share >= 0 && share <= 1)) {
-                        throw new IllegalArgumentException(
-                                "sampling of "
-                                        + system.label()
-                                        + " must be between 0 and 1, was "
-                                        + share);
-                    }
-                });
-        Objects.requireNonNull(interval, "interval");
-        if (interval.isNegative() || interval.isZero()) {
-            throw new IllegalArgumentException("interval must be positive, was " + interval);
-        }
+                (system, share) ->
+                        check(
+                                share >= 0 && share <= 1,
+                                "sampling of " + system.label(),
+                                "be between 0 and 1",
+                                share));
+        positive("interval", interval);
         if (interval.compareTo(MAX_INTERVAL) > 0) {
             interval = MAX_INTERVAL;
         }
@@ -67,15 +61,8 @@ public record MonitorSettings(
 
     /** Returns a copy with another level for one system. */
     public MonitorSettings level(MpregSystem system, MonitorLevel level) {
-        Map<MpregSystem, MonitorLevel> more = new java.util.HashMap<>(levels);
+        Map<MpregSystem, MonitorLevel> more = new HashMap<>(levels);
         more.put(system, level);
         return new MonitorSettings(capacity, maxBytes, more, sampling, interval, alerts);
-    }
-
-    /** Returns a copy with another sampling share for one system. */
-    public MonitorSettings sampling(MpregSystem system, double share) {
-        Map<MpregSystem, Double> more = new java.util.HashMap<>(sampling);
-        more.put(system, share);
-        return new MonitorSettings(capacity, maxBytes, levels, more, interval, alerts);
     }
 }

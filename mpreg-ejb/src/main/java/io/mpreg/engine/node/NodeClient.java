@@ -27,7 +27,6 @@ import io.mpreg.engine.session.spi.ClusterAdministration;
 import io.mpreg.engine.session.spi.SessionClient;
 import io.mpreg.engine.topic.TopicName;
 import io.mpreg.engine.transaction.LocalTransactions;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Executor;
@@ -240,11 +239,6 @@ final class NodeClient implements SessionClient {
         return systems.cache().regions().stream()
                 .filter(permissions::seesRegion)
                 .collect(Collectors.toSet());
-    }
-
-    @Override
-    public Map<String, ?> routeStatistics() {
-        return RouteReport.of(systems.router().statistics());
     }
 
     @Override

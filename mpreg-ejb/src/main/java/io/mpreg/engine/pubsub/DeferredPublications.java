@@ -4,13 +4,13 @@ import io.mpreg.api.Guarantee;
 import io.mpreg.api.queue.QueueMessage;
 import io.mpreg.api.topic.Publication;
 import io.mpreg.api.topic.PublishReceipt;
+import io.mpreg.concurrent.Futures;
 import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.pubsub.publish.GuaranteedPublisher;
 import io.mpreg.engine.pubsub.publish.Publisher;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 
 /**
  * Publications as transactions use them. A transaction stores the copies for the bound queues
@@ -49,10 +49,6 @@ public final class DeferredPublications {
         CompletableFuture<PublishReceipt> outcome =
                 guaranteed.publish(context, Optional.empty(), publication, guaranteed.order());
         publisher.awaitOthers(outcome);
-        try {
-            outcome.join();
-        } catch (CompletionException e) {
-            throw e.getCause() instanceof RuntimeException known ? known : e;
-        }
+        Futures.join(outcome);
     }
 }

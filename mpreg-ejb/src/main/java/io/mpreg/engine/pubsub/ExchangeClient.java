@@ -12,6 +12,7 @@ import io.mpreg.api.topic.PublishReceipt;
 import io.mpreg.api.topic.Subscription;
 import io.mpreg.api.topic.SubscriptionSpec;
 import io.mpreg.api.topic.TopicClient;
+import io.mpreg.concurrent.Futures;
 import io.mpreg.engine.gate.Action;
 import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.gate.UserLimits;
@@ -28,7 +29,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
@@ -71,12 +71,12 @@ final class ExchangeClient implements TopicClient, OrderedPublisher {
             CompletableFuture<PublishReceipt> outcome =
                     guaranteed.publish(context, queues(), publication, order);
             publisher.awaitOthers(outcome);
-            return await(outcome);
+            return Futures.join(outcome);
         }
         if (order.delays()) {
             CompletableFuture<PublishReceipt> outcome = order.follow(context, publication);
             publisher.awaitOthers(outcome);
-            return await(outcome);
+            return Futures.join(outcome);
         }
         return publisher.publish(context, publication);
     }
@@ -111,22 +111,13 @@ final class ExchangeClient implements TopicClient, OrderedPublisher {
         return known;
     }
 
-    /* Waits uninterruptibly, because the outcome would otherwise be lost. */
-    private static PublishReceipt await(CompletableFuture<PublishReceipt> outcome) {
-        try {
-            return outcome.join();
-        } catch (CompletionException e) {
-            throw e.getCause() instanceof RuntimeException known ? known : e;
-        }
-    }
-
     /* Moves dependent actions from the storage thread to the publisher's callback executor. */
     private CompletionStage<PublishReceipt> onCallbacks(CompletableFuture<PublishReceipt> outcome) {
         CompletableFuture<PublishReceipt> onCallbacks = new CompletableFuture<>();
         Runnable complete =
                 () -> {
                     try {
-                        onCallbacks.complete(await(outcome));
+                        onCallbacks.complete(Futures.join(outcome));
                     } catch (RuntimeException e) {
                         onCallbacks.completeExceptionally(e);
                     }

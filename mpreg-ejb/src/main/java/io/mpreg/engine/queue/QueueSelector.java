@@ -1,8 +1,8 @@
 package io.mpreg.engine.queue;
 
 import io.mpreg.api.queue.SendStrategy;
+import io.mpreg.engine.memory.RecentMap;
 import io.mpreg.engine.topic.TopicName;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.random.RandomGenerator;
@@ -21,15 +21,7 @@ final class QueueSelector {
 
     private final QueuePlacement placement;
     private final RandomGenerator random;
-    private final Map<TopicName, Last> lasts =
-            new LinkedHashMap<>(16, 0.75f, true) {
-                private static final long serialVersionUID = 1L;
-
-                @Override
-                protected boolean removeEldestEntry(Map.Entry<TopicName, Last> eldest) {
-                    return size() > MAX_TOPICS;
-                }
-            };
+    private final Map<TopicName, Last> lasts = RecentMap.lastUsed(MAX_TOPICS);
 
     QueueSelector(QueuePlacement placement) {
         this.placement = placement;

@@ -3,6 +3,7 @@ package io.mpreg.engine.registry;
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.NodeInfo;
+import io.mpreg.concurrent.Futures;
 import io.mpreg.engine.cluster.Cluster;
 import io.mpreg.engine.cluster.Questions;
 import io.mpreg.engine.cluster.spi.Member;
@@ -183,7 +184,7 @@ public final class ClusterRegistry implements SharedRegistry, AutoCloseable {
         if (!change.isDone()) {
             throw MpregException.of(ErrorCode.UNAVAILABLE, "the node is stopping");
         }
-        return Outcomes.of(change);
+        return Futures.join(change);
     }
 
     @Override

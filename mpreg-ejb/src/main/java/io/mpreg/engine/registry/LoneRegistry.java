@@ -1,6 +1,7 @@
 package io.mpreg.engine.registry;
 
 import io.mpreg.api.NodeInfo;
+import io.mpreg.concurrent.Futures;
 import io.mpreg.engine.consensus.spi.ReplicaDisk;
 import io.mpreg.engine.memory.MemoryBudget;
 import io.mpreg.engine.registry.copy.RegistryCopy;
@@ -87,7 +88,7 @@ public final class LoneRegistry implements Registry, AutoCloseable {
 
     @Override
     public <T> T await(CompletableFuture<T> change) {
-        return Outcomes.of(change);
+        return Futures.join(change);
     }
 
     @Override

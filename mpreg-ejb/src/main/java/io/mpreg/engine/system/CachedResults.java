@@ -9,11 +9,11 @@ import io.mpreg.engine.cache.CacheEngine;
 import io.mpreg.engine.cache.LoadReservation;
 import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.rpc.spi.ResultCache;
+import io.mpreg.wire.Sha256;
 import io.mpreg.wire.json.CanonicalJson;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.Map;
 import java.util.Optional;
@@ -69,7 +69,7 @@ public final class CachedResults implements ResultCache {
     }
 
     private static String name(Key key) {
-        MessageDigest digest = sha256();
+        MessageDigest digest = Sha256.digest();
         add(digest, key.function().getBytes(StandardCharsets.UTF_8));
         add(digest, ByteBuffer.allocate(4).putInt(key.args().size()).array());
         key.args().forEach(argument -> add(digest, argument));
@@ -91,13 +91,5 @@ public final class CachedResults implements ResultCache {
     private static void add(MessageDigest digest, byte[] part) {
         digest.update(ByteBuffer.allocate(4).putInt(part.length).array());
         digest.update(part);
-    }
-
-    private static MessageDigest sha256() {
-        try {
-            return MessageDigest.getInstance("SHA-256");
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java platform has SHA-256", e);
-        }
     }
 }

@@ -12,7 +12,6 @@ import io.mpreg.engine.route.RouterSettings;
 import io.mpreg.engine.rpc.spi.RpcSettings;
 import io.mpreg.engine.session.spi.SessionSettings;
 import java.nio.file.Path;
-import java.util.Objects;
 import java.util.Optional;
 
 /**
@@ -48,21 +47,6 @@ public record NodeSettings(
         SessionSettings session,
         ClusterSettings cluster,
         Optional<FederationSettings> federation) {
-
-    public NodeSettings {
-        Objects.requireNonNull(identity, "identity");
-        Objects.requireNonNull(data, "data");
-        Objects.requireNonNull(gate, "gate");
-        Objects.requireNonNull(router, "router");
-        Objects.requireNonNull(rpc, "rpc");
-        Objects.requireNonNull(pubSub, "pubSub");
-        Objects.requireNonNull(queue, "queue");
-        Objects.requireNonNull(journal, "journal");
-        Objects.requireNonNull(cache, "cache");
-        Objects.requireNonNull(monitor, "monitor");
-        Objects.requireNonNull(session, "session");
-        Objects.requireNonNull(cluster, "cluster");
-    }
 
     /** Returns a copy with federation. */
     public NodeSettings federated(FederationSettings with) {

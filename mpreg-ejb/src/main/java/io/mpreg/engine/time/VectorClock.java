@@ -1,6 +1,5 @@
 package io.mpreg.engine.time;
 
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
@@ -18,18 +17,6 @@ public record VectorClock(Map<String, Long> counts) {
 
     /** The clock before any write. */
     public static final VectorClock ZERO = new VectorClock(Map.of());
-
-    /** The causal order of two clocks. */
-    public enum Order {
-        /** Both have seen the same writes. */
-        EQUAL,
-        /** The other clock has seen all of these writes and more. */
-        BEFORE,
-        /** This clock has seen all of the other's writes and more. */
-        AFTER,
-        /** Each has seen a write that the other has not. */
-        CONCURRENT
-    }
 
     /**
      * Copies the counts, dropping zeros.
@@ -62,11 +49,6 @@ public record VectorClock(Map<String, Long> counts) {
         return new VectorClock(changed);
     }
 
-    /** Returns a copy with a node's count incremented. */
-    public VectorClock next(String node) {
-        return with(node, of(node) + 1);
-    }
-
     /** Returns a clock with the larger count of each node. */
     @SuppressWarnings("ReferenceEquality") // Identity is only a shortcut.
     public VectorClock merge(VectorClock other) {
@@ -86,25 +68,5 @@ public record VectorClock(Map<String, Long> counts) {
         Map<String, Long> kept = new HashMap<>(counts);
         kept.keySet().removeIf(nodes.negate());
         return new VectorClock(kept);
-    }
-
-    /** Returns this clock's order relative to another. */
-    public Order compare(VectorClock other) {
-        boolean less = anyAbove(other.counts.keySet(), other, this);
-        boolean more = anyAbove(counts.keySet(), this, other);
-        if (less) {
-            return more ? Order.CONCURRENT : Order.BEFORE;
-        }
-        return more ? Order.AFTER : Order.EQUAL;
-    }
-
-    private static boolean anyAbove(
-            Collection<String> nodes, VectorClock higher, VectorClock lower) {
-        for (String node : nodes) {
-            if (higher.of(node) > lower.of(node)) {
-                return true;
-            }
-        }
-        return false;
     }
 }

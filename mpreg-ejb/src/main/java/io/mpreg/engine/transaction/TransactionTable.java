@@ -5,13 +5,13 @@ import io.mpreg.api.MpregException;
 import io.mpreg.api.Ulid;
 import io.mpreg.api.transaction.DeferredOperation;
 import io.mpreg.engine.gate.Caller;
+import io.mpreg.engine.memory.RecentMap;
 import io.mpreg.engine.time.Platform;
 import io.mpreg.engine.transaction.PreparedTransaction.State;
 import io.mpreg.wire.text.LogText;
 import java.lang.System.Logger;
 import java.time.Duration;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -43,7 +43,7 @@ final class TransactionTable {
     private final Map<Ulid, Open> open = new ConcurrentHashMap<>();
 
     /** Guarded by itself. */
-    private final Map<Ulid, State> outcomes = new LinkedHashMap<>();
+    private final Map<Ulid, State> outcomes = RecentMap.lastAdded(MAX_OUTCOMES);
 
     private final AtomicBoolean sweeping = new AtomicBoolean();
     private volatile boolean closed;
@@ -171,9 +171,6 @@ final class TransactionTable {
     private void end(PreparedTransaction transaction, LongAdder counter) {
         synchronized (outcomes) {
             outcomes.put(transaction.id, transaction.state());
-            if (outcomes.size() > MAX_OUTCOMES) {
-                outcomes.remove(outcomes.keySet().iterator().next());
-            }
         }
         if (open.remove(transaction.id) != null) {
             counter.increment();

@@ -1,5 +1,7 @@
 package io.mpreg.engine.transport;
 
+import static io.mpreg.engine.SettingRanges.check;
+
 import java.time.Duration;
 import java.util.Objects;
 
@@ -29,9 +31,7 @@ public record BreakerSettings(
         if (failures < 1 || volume < 1 || probes < 1 || successes < 1) {
             throw new IllegalArgumentException("the counts of a breaker must be at least 1");
         }
-        if (!(ratio > 0 && ratio <= 1)) {
-            throw new IllegalArgumentException("ratio must be above 0 and at most 1, was " + ratio);
-        }
+        check(ratio > 0 && ratio <= 1, "ratio", "be above 0 and at most 1", ratio);
     }
 
     public static BreakerSettings defaults() {

@@ -1,5 +1,7 @@
 package io.mpreg.engine.transport;
 
+import static io.mpreg.engine.SettingRanges.atLeast;
+
 import java.time.Duration;
 import java.util.Objects;
 
@@ -25,9 +27,7 @@ public record LinkSettings(
         Objects.requireNonNull(breaker, "breaker");
         Objects.requireNonNull(expiry, "expiry");
         Objects.requireNonNull(sweep, "sweep");
-        if (remembered < 1) {
-            throw new IllegalArgumentException("remembered must be at least 1, was " + remembered);
-        }
+        atLeast("remembered", remembered, 1);
     }
 
     public static LinkSettings defaults() {

@@ -10,6 +10,7 @@ import io.mpreg.api.topic.SlowConsumerPolicy;
 import io.mpreg.api.topic.Subscription;
 import io.mpreg.api.topic.SubscriptionSpec;
 import io.mpreg.api.topic.TopicClient;
+import io.mpreg.engine.TestSettings;
 import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.gate.Gate;
@@ -44,7 +45,7 @@ class HandedOnToTheBusyTest {
     private final VirtualTime time = new VirtualTime();
     private final Exchange exchange =
             new Exchange(
-                    PubSubSettings.defaults().buffer(BUFFER),
+                    TestSettings.buffer(BUFFER),
                     NODE,
                     new Platform(time, time, Runnable::run, Thread::new),
                     new UlidSource(time, new Random(1)),

@@ -12,13 +12,13 @@ import io.mpreg.api.topic.SlowConsumerPolicy;
 import io.mpreg.api.topic.Subscription;
 import io.mpreg.api.topic.SubscriptionSpec;
 import io.mpreg.api.topic.TopicClient;
+import io.mpreg.engine.TestSettings;
 import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.gate.Gate;
 import io.mpreg.engine.gate.GateSettings;
 import io.mpreg.engine.monitor.Monitor;
 import io.mpreg.engine.pubsub.Exchange;
-import io.mpreg.engine.pubsub.spi.PubSubSettings;
 import io.mpreg.engine.route.UnifiedRouter;
 import io.mpreg.engine.session.PayloadCodec;
 import io.mpreg.engine.time.Platform;
@@ -48,7 +48,7 @@ class ReplacedSubscriptionTest {
     private final Queue<Runnable> tasks = new ArrayDeque<>();
     private final Exchange exchange =
             new Exchange(
-                    PubSubSettings.defaults().buffer(100_000),
+                    TestSettings.buffer(100_000),
                     NODE,
                     new Platform(time, time, Runnable::run, Thread::new),
                     new UlidSource(time, new Random(1)),

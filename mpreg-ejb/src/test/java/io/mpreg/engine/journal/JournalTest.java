@@ -8,6 +8,7 @@ import io.mpreg.api.MpregException;
 import io.mpreg.api.MpregLimitException;
 import io.mpreg.api.MpregStorageException;
 import io.mpreg.api.MpregUnavailableException;
+import io.mpreg.engine.TestSettings;
 import io.mpreg.engine.journal.segment.RecordFormat;
 import io.mpreg.engine.journal.segment.SegmentHeader;
 import io.mpreg.engine.journal.spi.AppendListener;
@@ -116,7 +117,7 @@ class JournalTest {
     @Test
     void releasesManyAtOnce() {
         long[] all = new long[1001];
-        settings = settings.pending(1 << 20, 10_000, Duration.ZERO).sizes(1 << 20, 0);
+        settings = TestSettings.pending(settings, 1 << 20, 10_000, Duration.ZERO).sizes(1 << 20, 0);
         disk = new SimDisk();
         journal = open();
         Arrays.setAll(all, i -> append("r" + i));
@@ -176,7 +177,7 @@ class JournalTest {
 
     @Test
     void limitsPendingWrites() {
-        settings = settings.pending(8192, 3, Duration.ZERO);
+        settings = TestSettings.pending(settings, 8192, 3, Duration.ZERO);
         reopen();
         append("1");
         append("2");
@@ -212,7 +213,7 @@ class JournalTest {
     void segmentsMayBecomeLargerAndSmaller() {
         append("s");
         journal.drive();
-        settings = settings.pending(1 << 20, 64, Duration.ZERO).sizes(32768, 0);
+        settings = TestSettings.pending(settings, 1 << 20, 64, Duration.ZERO).sizes(32768, 0);
         reopen();
         append("l".repeat(settings.maxRecordBytes() - 1));
         work();

@@ -1,5 +1,6 @@
 package io.mpreg.engine.journal;
 
+import io.mpreg.engine.TestSettings;
 import io.mpreg.engine.journal.spi.JournalSettings;
 import io.mpreg.engine.journal.spi.JournalStatus;
 import io.mpreg.engine.journal.spi.Relocation;
@@ -27,7 +28,7 @@ public final class SimJournal {
     }
 
     private Journal open(ReplayListener replay, Relocation relocation) {
-        JournalSettings settings = JournalSettings.defaults().sizes(SEGMENT, 0).compaction(0.6, 3);
+        JournalSettings settings = TestSettings.compacting(SEGMENT, 0.6);
         journal = Journal.open(disk, settings, platform, replay, relocation);
         return journal;
     }

@@ -136,10 +136,11 @@ class NodeMonitorTest {
     void levelsAndSamplingDecideWhatIsRemembered() {
         NodeMonitor monitor =
                 monitor(
-                        MonitorSettings.defaults()
+                        RecordCopy.of(MonitorSettings.defaults())
+                                .with("sampling", Map.of(MpregSystem.RPC, .5))
+                                .build()
                                 .level(MpregSystem.CACHE, MonitorLevel.OFF)
-                                .level(MpregSystem.QUEUE, MonitorLevel.ERRORS)
-                                .sampling(MpregSystem.RPC, .5));
+                                .level(MpregSystem.QUEUE, MonitorLevel.ERRORS));
         assertThat(monitor.watches(MpregSystem.CACHE)).isFalse();
         monitor.record(event(MpregSystem.CACHE, true, 0));
         monitor.record(event(MpregSystem.QUEUE, true, 0));

@@ -8,6 +8,7 @@ import io.mpreg.api.topic.Publication;
 import io.mpreg.api.topic.SlowConsumerPolicy;
 import io.mpreg.api.topic.SubscriptionSpec;
 import io.mpreg.api.topic.TopicClient;
+import io.mpreg.engine.TestSettings;
 import io.mpreg.engine.pubsub.ExchangeFixture.Inbox;
 import io.mpreg.engine.pubsub.spi.Drop;
 import io.mpreg.engine.pubsub.spi.DropReason;
@@ -23,8 +24,7 @@ class DropReportTest {
 
     private static final int BUFFER = 8;
 
-    private final ExchangeFixture fixture =
-            new ExchangeFixture(PubSubSettings.defaults().buffer(BUFFER), 1);
+    private final ExchangeFixture fixture = new ExchangeFixture(TestSettings.buffer(BUFFER), 1);
     private final TopicClient client = fixture.client();
 
     private void deaf(String id) {

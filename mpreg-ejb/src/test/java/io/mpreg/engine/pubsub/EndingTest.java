@@ -7,8 +7,8 @@ import io.mpreg.api.topic.SlowConsumerPolicy;
 import io.mpreg.api.topic.Subscription;
 import io.mpreg.api.topic.SubscriptionSpec;
 import io.mpreg.api.topic.TopicClient;
+import io.mpreg.engine.TestSettings;
 import io.mpreg.engine.pubsub.ExchangeFixture.Inbox;
-import io.mpreg.engine.pubsub.spi.PubSubSettings;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -16,8 +16,7 @@ import org.junit.jupiter.api.Test;
 /** The end of a subscription, as a subscriber in the node's process sees it. */
 class EndingTest {
 
-    private final ExchangeFixture fixture =
-            new ExchangeFixture(PubSubSettings.defaults().buffer(2), 1);
+    private final ExchangeFixture fixture = new ExchangeFixture(TestSettings.buffer(2), 1);
     private final TopicClient client = fixture.client();
     private final Inbox inbox = new Inbox();
     private final List<String> ends = new ArrayList<>();

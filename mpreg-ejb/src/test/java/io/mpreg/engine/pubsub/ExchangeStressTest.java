@@ -7,6 +7,7 @@ import io.mpreg.api.topic.SlowConsumerPolicy;
 import io.mpreg.api.topic.Subscription;
 import io.mpreg.api.topic.SubscriptionSpec;
 import io.mpreg.api.topic.TopicClient;
+import io.mpreg.engine.TestSettings;
 import io.mpreg.engine.monitor.Monitor;
 import io.mpreg.engine.pubsub.spi.PubSubSettings;
 import io.mpreg.engine.route.UnifiedRouter;
@@ -59,9 +60,11 @@ class ExchangeStressTest {
     @Test
     void changingSubscribersSeeNoGapOrDuplicate() throws InterruptedException {
         PubSubSettings settings =
-                PubSubSettings.defaults()
-                        .buffer(PUBLISHERS * MESSAGES)
-                        .backlog(Duration.ofHours(1), 50, 1 << 20);
+                TestSettings.backlog(
+                        TestSettings.buffer(PUBLISHERS * MESSAGES),
+                        Duration.ofHours(1),
+                        50,
+                        1 << 20);
         Exchange exchange = exchange(settings);
         TopicClient client = exchange.client(ExchangeFixture.context(pool));
         CountDownLatch done = new CountDownLatch(PUBLISHERS);
@@ -107,7 +110,7 @@ class ExchangeStressTest {
 
     @Test
     void aBlockingSubscriberGetsEverything() throws InterruptedException {
-        Exchange exchange = exchange(PubSubSettings.defaults().buffer(8));
+        Exchange exchange = exchange(TestSettings.buffer(8));
         TopicClient client = exchange.client(ExchangeFixture.context(pool));
         Watch watch = new Watch();
         client.subscribe(

@@ -10,6 +10,7 @@ import io.mpreg.api.topic.SlowConsumerPolicy;
 import io.mpreg.api.topic.Subscription;
 import io.mpreg.api.topic.SubscriptionSpec;
 import io.mpreg.api.topic.TopicClient;
+import io.mpreg.engine.TestSettings;
 import io.mpreg.engine.pubsub.ExchangeFixture.Inbox;
 import io.mpreg.engine.pubsub.spi.PubSubSettings;
 import java.time.Duration;
@@ -125,7 +126,7 @@ class PersistentNamesTest {
         for (long seed = 0; seed < 100; seed++) {
             Random random = new Random(seed);
             InMemoryDurableStore kept = new InMemoryDurableStore();
-            PubSubSettings settings = PubSubSettings.defaults().buffer(1 + random.nextInt(8));
+            PubSubSettings settings = TestSettings.buffer(1 + random.nextInt(8));
             ExchangeFixture node = new ExchangeFixture(settings, seed, kept);
             SlowConsumerPolicy policy =
                     random.nextBoolean()

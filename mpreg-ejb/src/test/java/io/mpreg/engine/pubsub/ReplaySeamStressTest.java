@@ -7,8 +7,8 @@ import io.mpreg.api.Ulid;
 import io.mpreg.api.topic.Subscription;
 import io.mpreg.api.topic.SubscriptionSpec;
 import io.mpreg.api.topic.TopicClient;
+import io.mpreg.engine.TestSettings;
 import io.mpreg.engine.monitor.Monitor;
-import io.mpreg.engine.pubsub.spi.PubSubSettings;
 import io.mpreg.engine.route.UnifiedRouter;
 import io.mpreg.engine.time.Clock;
 import io.mpreg.engine.time.Platform;
@@ -53,9 +53,11 @@ class ReplaySeamStressTest {
         Clock clock = Clock.system();
         Exchange exchange =
                 new Exchange(
-                        PubSubSettings.defaults()
-                                .buffer(PUBLISHERS * MESSAGES)
-                                .backlog(Duration.ofHours(1), MESSAGES, 1L << 30),
+                        TestSettings.backlog(
+                                TestSettings.buffer(PUBLISHERS * MESSAGES),
+                                Duration.ofHours(1),
+                                MESSAGES,
+                                1L << 30),
                         ExchangeFixture.NODE,
                         new Platform(clock, timers, pool, Thread::new),
                         new UlidSource(clock, ThreadLocalRandom.current()),

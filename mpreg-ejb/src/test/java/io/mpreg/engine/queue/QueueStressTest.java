@@ -11,6 +11,7 @@ import io.mpreg.api.queue.Delivery;
 import io.mpreg.api.queue.QueueClient;
 import io.mpreg.api.queue.QueueMessage;
 import io.mpreg.api.queue.QueueSpec;
+import io.mpreg.engine.TestSettings;
 import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.gate.Gate;
@@ -82,7 +83,7 @@ class QueueStressTest {
     }
 
     private JournalStore journal() {
-        JournalSettings settings = JournalSettings.defaults().sizes(1 << 20, 0).compaction(0.5, 3);
+        JournalSettings settings = TestSettings.compacting(1 << 20, 0.5);
         return new JournalStore(
                 (replay, relocation) ->
                         Journal.open(folder, settings, platform, replay, relocation),

@@ -49,7 +49,6 @@ import io.mpreg.engine.topic.TopicName;
 import io.mpreg.engine.transport.spi.Channel;
 import java.util.ArrayDeque;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
@@ -245,11 +244,6 @@ public final class SessionNode implements AutoCloseable {
         @Override
         public Permissions permissions() {
             return context.permissions();
-        }
-
-        @Override
-        public Map<String, ?> routeStatistics() {
-            return Map.of("routes", 0);
         }
 
         @Override

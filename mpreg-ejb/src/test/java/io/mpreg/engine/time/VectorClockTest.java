@@ -3,7 +3,6 @@ package io.mpreg.engine.time;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.mpreg.engine.time.VectorClock.Order;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -25,19 +24,6 @@ class VectorClockTest {
     }
 
     @Test
-    void knowsHowClocksStandToEachOther() {
-        VectorClock first = VectorClock.ZERO.next("a");
-        VectorClock second = first.next("a");
-        VectorClock beside = first.next("b");
-        assertThat(first.compare(first)).isEqualTo(Order.EQUAL);
-        assertThat(first.compare(second)).isEqualTo(Order.BEFORE);
-        assertThat(second.compare(first)).isEqualTo(Order.AFTER);
-        assertThat(second.compare(beside)).isEqualTo(Order.CONCURRENT);
-        assertThat(VectorClock.ZERO.compare(first)).isEqualTo(Order.BEFORE);
-        assertThat(first.compare(VectorClock.ZERO)).isEqualTo(Order.AFTER);
-    }
-
-    @Test
     void aNodeThatWroteNothingIsNotThere() {
         assertThat(new VectorClock(Map.of("a", 0L))).isEqualTo(VectorClock.ZERO);
         assertThat(VectorClock.ZERO.with("a", 3).with("a", 0)).isEqualTo(VectorClock.ZERO);
@@ -49,7 +35,7 @@ class VectorClockTest {
         Map<String, Long> counts = new HashMap<>(Map.of("a", 1L));
         VectorClock clock = new VectorClock(counts);
         counts.put("a", 2L);
-        VectorClock next = clock.next("a");
+        VectorClock next = clock.with("a", 2);
         assertThat(clock.of("a")).isEqualTo(1);
         assertThat(next.of("a")).isEqualTo(2);
         assertThatThrownBy(() -> clock.counts().put("b", 1L))
@@ -79,32 +65,6 @@ class VectorClockTest {
             assertThat(y.merge(x)).as(where).isEqualTo(merged);
             assertThat(merged.merge(z)).as(where).isEqualTo(x.merge(y.merge(z)));
             assertThat(x.merge(x)).as(where).isEqualTo(x);
-            assertThat(x.compare(merged)).as(where).isIn(Order.EQUAL, Order.BEFORE);
         }
-    }
-
-    @Test
-    void comparingIsAPartialOrder() {
-        long seed = 6;
-        Random random = new Random(seed);
-        for (int i = 0; i < 5_000; i++) {
-            VectorClock x = random(random);
-            VectorClock y = random(random);
-            VectorClock z = random(random);
-            String where = "seed " + seed + ", case " + i + ": " + x + ", " + y + ", " + z;
-            assertThat(x.compare(y) == Order.EQUAL).as(where).isEqualTo(x.equals(y));
-            assertThat(y.compare(x)).as(where).isEqualTo(reversed(x.compare(y)));
-            if (x.compare(y) == Order.BEFORE && y.compare(z) == Order.BEFORE) {
-                assertThat(x.compare(z)).as(where).isEqualTo(Order.BEFORE);
-            }
-        }
-    }
-
-    private static Order reversed(Order order) {
-        return switch (order) {
-            case BEFORE -> Order.AFTER;
-            case AFTER -> Order.BEFORE;
-            case EQUAL, CONCURRENT -> order;
-        };
     }
 }

@@ -37,11 +37,10 @@ public final class SeamWorkload implements Workload {
         int messages = options.number("messages", quick ? 200_000 : 1_000_000);
         int returns = options.number("resubscriptions", 100);
         int each = messages / PUBLISHERS;
-        PubSubSettings kept =
-                PubSubSettings.defaults().backlog(Duration.ofHours(1), 20_000, 256L << 20);
+
         Report report = new Report(each);
         long begun = System.nanoTime();
-        try (LocalPubSub node = new LocalPubSub(kept.buffer(50_000))) {
+        try (LocalPubSub node = new LocalPubSub(settings())) {
             report.run(node, returns);
         }
         double seconds = (System.nanoTime() - begun) / 1e9;
@@ -57,6 +56,28 @@ public final class SeamWorkload implements Workload {
         if (report.lost() + report.doubled.get() + report.disordered.get() > 0) {
             throw new IllegalStateException("the seam leaks: see the lines above");
         }
+    }
+
+    /** Returns the defaults with a larger buffer and a larger backlog. */
+    private static PubSubSettings settings() {
+        PubSubSettings preset = PubSubSettings.defaults();
+        return new PubSubSettings(
+                preset.maxSubscriptions(),
+                preset.maxPatterns(),
+                50_000,
+                preset.bufferBytes(),
+                preset.blockTime(),
+                Duration.ofHours(1),
+                20_000,
+                256L << 20,
+                preset.durableMessages(),
+                preset.durableBytes(),
+                preset.durableTime(),
+                preset.durability(),
+                preset.dropLedger(),
+                preset.quietTime(),
+                preset.dedupeWindow(),
+                preset.onSlow());
     }
 
     /** The messages that the subscriber received over all its subscriptions. */

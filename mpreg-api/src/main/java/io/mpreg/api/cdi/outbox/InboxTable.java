@@ -4,8 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.mpreg.api.Ulid;
 import io.mpreg.wire.Millis;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
+import io.mpreg.wire.Sha256;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -14,7 +13,6 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 
@@ -82,12 +80,7 @@ record InboxTable(InstantSource clock, Duration retention) {
 
     /* No queue's name begins with this sign. */
     private static String digest(String receiver) {
-        try {
-            byte[] hash = MessageDigest.getInstance("SHA-256").digest(receiver.getBytes(UTF_8));
-            return "#" + HexFormat.of().formatHex(hash);
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every JVM has SHA-256", e);
-        }
+        return "#" + Sha256.hex(receiver.getBytes(UTF_8));
     }
 
     private static boolean insert(Connection connection, Dialect dialect, Key key, long expires)

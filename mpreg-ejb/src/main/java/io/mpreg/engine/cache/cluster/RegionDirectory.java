@@ -8,10 +8,10 @@ import io.mpreg.engine.cache.region.Region;
 import io.mpreg.engine.cache.region.RegionDefinition;
 import io.mpreg.engine.cache.region.Regions;
 import io.mpreg.engine.cache.spi.Invalidation;
+import io.mpreg.engine.memory.RecentMap;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashSet;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -41,7 +41,7 @@ final class RegionDirectory {
     private final PeerOutbox outbox;
     private final Object applying = new Object();
     private final Map<String, DatedDefinition> present = new ConcurrentHashMap<>();
-    private final Set<DatedDefinition> removed = new LinkedHashSet<>();
+    private final Set<DatedDefinition> removed = RecentMap.setOfLastAdded(MAX_REMOVALS);
 
     RegionDirectory(Regions regions, InvalidationCascade cascade, PeerOutbox outbox) {
         this.regions = regions;
@@ -165,9 +165,7 @@ final class RegionDirectory {
 
     /** Records a removal, and returns whether it ends a present region. */
     private synchronized boolean bury(DatedDefinition gone) {
-        if (removed.add(gone) && removed.size() > MAX_REMOVALS) {
-            removed.remove(removed.iterator().next());
-        }
+        removed.add(gone);
         boolean ends = present.remove(gone.name(), gone);
         if (ends) {
             outbox.broadcast(new PeerMessage.Definitions(List.of(), List.of(gone), false));

@@ -7,12 +7,12 @@ import io.mpreg.engine.cache.cluster.protocol.WriteContent;
 import io.mpreg.engine.cache.cluster.protocol.WriteRecord;
 import io.mpreg.engine.cache.cluster.protocol.WriteStamp;
 import io.mpreg.engine.cache.region.Region;
+import io.mpreg.engine.memory.RecentMap;
 import io.mpreg.engine.time.VectorClock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -33,7 +33,7 @@ final class StateTransfer {
     private final Region region;
     private final PeerOutbox outbox;
     private final WriteTable records;
-    private final Map<Long, PartialReply> answers = new LinkedHashMap<>();
+    private final Map<Long, PartialReply> answers = RecentMap.lastAdded(MAX_PARTIAL_REPLIES);
     private volatile boolean expecting;
     private volatile long lastSign;
 
@@ -133,9 +133,6 @@ final class StateTransfer {
     /** Records a part and returns whether the reply is now complete. */
     synchronized boolean complete(PeerMessage.State state) {
         PartialReply answer = answers.computeIfAbsent(state.round(), round -> new PartialReply());
-        if (answers.size() > MAX_PARTIAL_REPLIES) {
-            answers.remove(answers.keySet().iterator().next());
-        }
         for (WriteRecord record : state.records()) {
             if (RegionFingerprints.within(state.complete(), record.key())) {
                 answer.seen.computeIfAbsent(record.key(), k -> new HashSet<>()).add(record.stamp());

@@ -3,12 +3,12 @@ package io.mpreg.engine.cache.member;
 import io.mpreg.engine.cache.cluster.PeerCluster;
 import io.mpreg.engine.cache.region.Region;
 import io.mpreg.engine.cache.region.Regions;
+import io.mpreg.engine.memory.RecentMap;
 import io.mpreg.engine.time.Clock;
 import io.mpreg.engine.time.Platform;
 import io.mpreg.engine.time.Timers;
 import java.time.Duration;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -55,7 +55,7 @@ final class AbsenceWatch {
 
     // Guarded by this.
     private final Set<String> ungreeted = new HashSet<>();
-    private final Map<String, Long> goneAt = new LinkedHashMap<>();
+    private final Map<String, Long> goneAt = RecentMap.lastAdded(MAX_GONE);
     private boolean recovering;
     private long absentSince;
     private long deadline;
@@ -120,9 +120,6 @@ final class AbsenceWatch {
     synchronized void left(String peer) {
         ungreeted.remove(peer);
         goneAt.put(peer, clock.nanos());
-        if (goneAt.size() > MAX_GONE) {
-            goneAt.remove(goneAt.keySet().iterator().next());
-        }
     }
 
     private void recover(long since) {

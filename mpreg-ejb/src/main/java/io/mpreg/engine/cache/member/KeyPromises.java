@@ -11,13 +11,13 @@ import io.mpreg.engine.cache.region.Regions;
 import io.mpreg.engine.cache.spi.CachePeers;
 import io.mpreg.engine.cache.spi.KeyRef;
 import io.mpreg.engine.cluster.spi.FrameType;
+import io.mpreg.engine.memory.RecentMap;
 import io.mpreg.engine.time.Clock;
 import io.mpreg.engine.time.VectorClock;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -55,7 +55,7 @@ final class KeyPromises {
     private final Regions regions;
     private final Electorate electorate;
     private final Clock clock;
-    private final Map<KeyRef, Long> promised = new LinkedHashMap<>();
+    private final Map<KeyRef, Long> promised = RecentMap.lastAdded(MAX_PROMISES);
 
     KeyPromises(ClusterPeers peers, Regions regions, Electorate electorate, Clock clock) {
         this.peers = peers;
@@ -216,9 +216,6 @@ final class KeyPromises {
         }
         boolean replaces = promised.remove(id) != null;
         promised.put(id, ballot);
-        if (promised.size() > MAX_PROMISES) {
-            promised.remove(promised.keySet().iterator().next());
-        }
         return replaces;
     }
 

@@ -3,8 +3,8 @@ package io.mpreg.engine.cache.operation;
 import io.mpreg.engine.cache.spi.Invalidation;
 import io.mpreg.engine.cache.spi.KeyRef;
 import io.mpreg.engine.cache.spi.LastInvalidation;
+import io.mpreg.engine.memory.RecentMap;
 import java.time.Instant;
-import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 
@@ -18,16 +18,13 @@ public final class InvalidationLog {
 
     private record Note(long millis, ChangeCause cause) {}
 
-    private final Map<KeyRef, Note> notes = new LinkedHashMap<>();
+    private final Map<KeyRef, Note> notes = RecentMap.lastAdded(MAX_KEYS);
 
     InvalidationLog() {}
 
     synchronized void record(KeyRef id, ChangeCause cause, long millis) {
         notes.remove(id);
         notes.put(id, new Note(millis, cause));
-        if (notes.size() > MAX_KEYS) {
-            notes.remove(notes.keySet().iterator().next());
-        }
     }
 
     public synchronized Optional<LastInvalidation> last(KeyRef id) {

@@ -1,5 +1,7 @@
 package io.mpreg.engine.cache.spi;
 
+import static io.mpreg.engine.SettingRanges.atLeast;
+
 import io.mpreg.api.cache.RegionSpec;
 import io.mpreg.engine.cache.spi.RegionDifferences.Difference;
 import java.time.Duration;
@@ -42,9 +44,9 @@ public record CacheSettings(
         RegionSpec.Conflict conflict) {
 
     public CacheSettings {
-        positive("maxRegions", maxRegions);
-        positive("maxEntries", maxEntries);
-        positive("maxBytes", maxBytes);
+        atLeast("maxRegions", maxRegions, 1);
+        atLeast("maxEntries", maxEntries, 1);
+        atLeast("maxBytes", maxBytes, 1);
         Objects.requireNonNull(timeToLive, "timeToLive");
         Objects.requireNonNull(loadTimeout, "loadTimeout");
         events = Set.copyOf(events);
@@ -123,11 +125,5 @@ public record CacheSettings(
     /** Maps a duration of 0, which means no limit, to empty. */
     public static Optional<Duration> limit(Optional<Duration> duration) {
         return duration.filter(some -> !some.isZero());
-    }
-
-    private static void positive(String name, long value) {
-        if (value < 1) {
-            throw new IllegalArgumentException(name + " must be at least 1, was " + value);
-        }
     }
 }

@@ -1,5 +1,8 @@
 package io.mpreg.engine.cache.spi;
 
+import static io.mpreg.engine.SettingRanges.atLeast;
+import static io.mpreg.engine.SettingRanges.positive;
+
 import java.time.Duration;
 import java.util.Objects;
 
@@ -25,10 +28,7 @@ public record CoordinationSettings(
 
     public CoordinationSettings {
         Objects.requireNonNull(resolver, "resolver");
-        if (maxTombstones < 1) {
-            throw new IllegalArgumentException(
-                    "maxTombstones must be at least 1, was " + maxTombstones);
-        }
+        atLeast("maxTombstones", maxTombstones, 1);
         positive("tombstoneTime", tombstoneTime);
         positive("gossipInterval", gossipInterval);
         positive("analyticsInterval", analyticsInterval);
@@ -44,11 +44,5 @@ public record CoordinationSettings(
                 Duration.ofSeconds(5),
                 Duration.ofSeconds(5),
                 Duration.ofMinutes(5));
-    }
-
-    private static void positive(String name, Duration value) {
-        if (value.isNegative() || value.isZero()) {
-            throw new IllegalArgumentException(name + " must be positive, was " + value);
-        }
     }
 }

@@ -43,16 +43,6 @@ public record Invalidation(By by, String value) {
         return new Invalidation(By.DEPENDENCY, key);
     }
 
-    /** Returns whether the value is valid for its selector. */
-    public boolean valid() {
-        try {
-            check();
-            return true;
-        } catch (MpregRequestException invalid) {
-            return false;
-        }
-    }
-
     /**
      * Validates the value.
      *

@@ -8,7 +8,7 @@ import io.mpreg.engine.federation.core.FederationHost;
 import io.mpreg.engine.federation.durable.StreamReceiver;
 import io.mpreg.engine.federation.protocol.Envelope;
 import io.mpreg.engine.federation.relay.Relay;
-import java.util.LinkedHashSet;
+import io.mpreg.engine.memory.RecentMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -30,7 +30,7 @@ public final class ArrivalHandler {
     private final FederationHost host;
     private final Relay relay;
     private final Map<FederationKind, Function<Envelope, CompletionStage<?>>> carriers;
-    private final Set<Ulid> seen = new LinkedHashSet<>();
+    private final Set<Ulid> seen = RecentMap.setOfLastAdded(MAX_SEEN);
 
     private ArrivalHandler(
             FederationHost host,
@@ -60,9 +60,6 @@ public final class ArrivalHandler {
                 && !seen.add(envelope.message().key())) {
             host.events.dropped(envelope, DropCause.DUPLICATE);
             return;
-        }
-        if (seen.size() > MAX_SEEN) {
-            seen.remove(seen.iterator().next());
         }
         handle(envelope)
                 .whenComplete(

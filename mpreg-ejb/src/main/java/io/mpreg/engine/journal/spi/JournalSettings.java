@@ -1,8 +1,10 @@
 package io.mpreg.engine.journal.spi;
 
+import static io.mpreg.engine.SettingRanges.between;
+import static io.mpreg.engine.SettingRanges.check;
+
 import java.time.Duration;
 import java.util.Objects;
-import java.util.function.Consumer;
 
 /**
  * The sizes and limits of a journal.
@@ -44,20 +46,14 @@ public record JournalSettings(
         between("compactFrom", compactFrom, 2, Integer.MAX_VALUE);
         Objects.requireNonNull(appendWait, "appendWait");
         Objects.requireNonNull(spin, "spin");
-        if (!(liveShare >= 0 && liveShare <= 0.9)) {
-            throw new IllegalArgumentException("liveShare must be 0 to 0.9, was " + liveShare);
-        }
-        if (segmentBytes % 4096 != 0) {
-            throw new IllegalArgumentException(
-                    "segmentBytes must be a multiple of 4096, was " + segmentBytes);
-        }
-        if (maxBytes != 0 && maxBytes < (long) segmentBytes * (RESERVE + 2)) {
-            throw new IllegalArgumentException(
-                    "maxBytes must be 0 or at least "
-                            + (RESERVE + 2)
-                            + " segments, was "
-                            + maxBytes);
-        }
+        check(liveShare >= 0 && liveShare <= 0.9, "liveShare", "be 0 to 0.9", liveShare);
+        check(segmentBytes % 4096 == 0, "segmentBytes", "be a multiple of 4096", segmentBytes);
+        int fewest = RESERVE + 2;
+        check(
+                maxBytes == 0 || maxBytes >= (long) segmentBytes * fewest,
+                "maxBytes",
+                "be 0 or at least " + fewest + " segments",
+                maxBytes);
     }
 
     public static JournalSettings defaults() {
@@ -76,70 +72,21 @@ public record JournalSettings(
 
     /** Returns a copy with another segment size and total size. */
     public JournalSettings sizes(int segment, long most) {
-        return with(
-                next -> {
-                    next.segmentBytes = segment;
-                    next.maxBytes = most;
-                });
-    }
-
-    /** Returns a copy with other limits for pending writes. */
-    public JournalSettings pending(long bytes, int records, Duration wait) {
-        return with(
-                next -> {
-                    next.bufferBytes = (int) Math.min(bufferBytes, bytes);
-                    next.pendingBytes = bytes;
-                    next.pendingRecords = records;
-                    next.appendWait = wait;
-                });
-    }
-
-    /** Returns a copy with other compaction thresholds. */
-    public JournalSettings compaction(double share, int from) {
-        return with(
-                next -> {
-                    next.liveShare = share;
-                    next.compactFrom = from;
-                });
+        return new JournalSettings(
+                segment,
+                most,
+                spareSegments,
+                bufferBytes,
+                pendingBytes,
+                pendingRecords,
+                appendWait,
+                liveShare,
+                compactFrom,
+                spin);
     }
 
     /** Returns the maximum size of a record's header and body together. */
     public int maxRecordBytes() {
         return segmentBytes - 4096 - 256;
-    }
-
-    private static void between(String name, long value, long least, long most) {
-        if (value < least || value > most) {
-            throw new IllegalArgumentException(
-                    name + " must be " + least + " to " + most + ", was " + value);
-        }
-    }
-
-    private JournalSettings with(Consumer<Draft> change) {
-        Draft next = new Draft();
-        change.accept(next);
-        return new JournalSettings(
-                next.segmentBytes,
-                next.maxBytes,
-                spareSegments,
-                next.bufferBytes,
-                next.pendingBytes,
-                next.pendingRecords,
-                next.appendWait,
-                next.liveShare,
-                next.compactFrom,
-                spin);
-    }
-
-    /** A mutable copy of the components that the copy methods change. */
-    private final class Draft {
-        int segmentBytes = segmentBytes();
-        long maxBytes = maxBytes();
-        int bufferBytes = bufferBytes();
-        long pendingBytes = pendingBytes();
-        int pendingRecords = pendingRecords();
-        Duration appendWait = appendWait();
-        double liveShare = liveShare();
-        int compactFrom = compactFrom();
     }
 }

@@ -9,6 +9,7 @@ import io.mpreg.api.queue.QueueMessage;
 import io.mpreg.api.queue.SendReceipt;
 import io.mpreg.api.topic.Publication;
 import io.mpreg.api.topic.PublishReceipt;
+import io.mpreg.concurrent.Futures;
 import io.mpreg.engine.cluster.spi.DefinitionGate;
 import io.mpreg.engine.gate.Action;
 import io.mpreg.engine.gate.ClientContext;
@@ -29,7 +30,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.function.IntSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -128,11 +128,7 @@ public final class GuaranteedPublisher {
 
     private void awaitTurn(CompletableFuture<?> turn) {
         publisher.awaitOthers(turn);
-        try {
-            turn.join();
-        } catch (CompletionException e) {
-            throw e.getCause() instanceof MpregException known ? known : e;
-        }
+        Futures.join(turn);
     }
 
     private CompletableFuture<PublishReceipt> route(

@@ -1,10 +1,12 @@
 package io.mpreg.engine.pubsub.spi;
 
+import static io.mpreg.engine.SettingRanges.atLeast;
+import static io.mpreg.engine.SettingRanges.notNegative;
+
 import io.mpreg.api.queue.Durability;
 import io.mpreg.api.topic.SlowConsumerPolicy;
 import java.time.Duration;
 import java.util.Objects;
-import java.util.function.Consumer;
 
 /**
  * The limits of pub/sub.
@@ -81,64 +83,5 @@ public record PubSubSettings(
                 Duration.ofSeconds(30),
                 Duration.ofMinutes(5),
                 SlowConsumerPolicy.DROP_OLDEST);
-    }
-
-    /** Returns a copy with another buffer capacity in messages. */
-    public PubSubSettings buffer(int messages) {
-        return with(next -> next.buffer = messages);
-    }
-
-    /** Returns a copy with other backlog limits. */
-    public PubSubSettings backlog(Duration time, int messages, long bytes) {
-        return with(
-                next -> {
-                    next.backlogTime = time;
-                    next.backlogMessages = messages;
-                    next.backlogBytes = bytes;
-                });
-    }
-
-    private static void atLeast(String name, long value, long least) {
-        if (value < least) {
-            throw new IllegalArgumentException(
-                    name + " must be at least " + least + ", was " + value);
-        }
-    }
-
-    private static void notNegative(String name, Duration value) {
-        Objects.requireNonNull(value, name);
-        if (value.isNegative()) {
-            throw new IllegalArgumentException(name + " must not be negative, was " + value);
-        }
-    }
-
-    private PubSubSettings with(Consumer<Draft> change) {
-        Draft next = new Draft();
-        change.accept(next);
-        return new PubSubSettings(
-                maxSubscriptions,
-                maxPatterns,
-                next.buffer,
-                bufferBytes,
-                blockTime,
-                next.backlogTime,
-                next.backlogMessages,
-                next.backlogBytes,
-                durableMessages,
-                durableBytes,
-                durableTime,
-                durability,
-                dropLedger,
-                quietTime,
-                dedupeWindow,
-                onSlow);
-    }
-
-    /** A mutable copy of the components that the copy methods change. */
-    private final class Draft {
-        int buffer = buffer();
-        Duration backlogTime = backlogTime();
-        int backlogMessages = backlogMessages();
-        long backlogBytes = backlogBytes();
     }
 }

@@ -3,6 +3,7 @@ package io.mpreg.engine.queue.replica;
 import io.mpreg.engine.consensus.spi.Attachment;
 import io.mpreg.engine.consensus.spi.MachineImage;
 import io.mpreg.engine.consensus.spi.UnknownFormat;
+import io.mpreg.engine.memory.RecentMap;
 import io.mpreg.engine.queue.spi.StoredCopies;
 import io.mpreg.engine.queue.spi.StoredMark;
 import io.mpreg.engine.queue.spi.StoredQueue;
@@ -12,7 +13,6 @@ import io.mpreg.wire.bin.BinaryWriter;
 import java.util.ArrayDeque;
 import java.util.BitSet;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -40,7 +40,7 @@ final class ReplicatedState {
     private final UnfinishedMessages messages = new UnfinishedMessages();
     private final Map<Long, StoredCopies> copies = new HashMap<>();
     private final Map<Integer, ArrayDeque<StoredMark>> marks = new TreeMap<>();
-    private final Map<String, RecentSends> origins = new LinkedHashMap<>(4, 0.75f, true);
+    private final Map<String, RecentSends> origins = RecentMap.lastUsed(MAX_ORIGINS);
     private int highestNumber;
     private long time;
 
@@ -120,11 +120,7 @@ final class ReplicatedState {
     }
 
     private RecentSends origin(String node) {
-        RecentSends sends = origins.computeIfAbsent(node, key -> new RecentSends());
-        if (origins.size() > MAX_ORIGINS) {
-            origins.remove(origins.keySet().iterator().next());
-        }
-        return sends;
+        return origins.computeIfAbsent(node, key -> new RecentSends());
     }
 
     private void finish(long ref) {

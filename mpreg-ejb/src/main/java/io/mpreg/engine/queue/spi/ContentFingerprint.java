@@ -2,10 +2,10 @@ package io.mpreg.engine.queue.spi;
 
 import io.mpreg.api.Headers;
 import io.mpreg.api.monitor.TraceContext;
+import io.mpreg.wire.Sha256;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -18,7 +18,7 @@ public final class ContentFingerprint {
     private ContentFingerprint() {}
 
     public static DedupeKey of(MessageContent content) {
-        MessageDigest digest = sha256();
+        MessageDigest digest = Sha256.digest();
         text(digest, content.topic().orElse(""));
         text(digest, content.payload().contentType());
         digest.update(length(content.payload().size()));
@@ -45,13 +45,5 @@ public final class ContentFingerprint {
 
     private static byte[] length(int length) {
         return ByteBuffer.allocate(4).putInt(length).array();
-    }
-
-    private static MessageDigest sha256() {
-        try {
-            return MessageDigest.getInstance("SHA-256");
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java platform has SHA-256", e);
-        }
     }
 }

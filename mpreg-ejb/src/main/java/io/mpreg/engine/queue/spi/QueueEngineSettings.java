@@ -1,5 +1,8 @@
 package io.mpreg.engine.queue.spi;
 
+import static io.mpreg.engine.SettingRanges.atLeast;
+import static io.mpreg.engine.SettingRanges.notNegative;
+
 import io.mpreg.api.Guarantee;
 import io.mpreg.api.queue.Dedupe;
 import io.mpreg.api.queue.Durability;
@@ -93,20 +96,6 @@ public record QueueEngineSettings(
                 ReplicaSettings.PRESET,
                 OwnerSettings.PRESET,
                 SendDefaults.PRESET);
-    }
-
-    private static void atLeast(String name, long value, long least) {
-        if (value < least) {
-            throw new IllegalArgumentException(
-                    name + " must be at least " + least + ", was " + value);
-        }
-    }
-
-    private static void notNegative(String name, Duration value) {
-        Objects.requireNonNull(value, name);
-        if (value.isNegative()) {
-            throw new IllegalArgumentException(name + " must not be negative, was " + value);
-        }
     }
 
     /** The options of a send that names none. */

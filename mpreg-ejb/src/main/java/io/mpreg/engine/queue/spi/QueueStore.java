@@ -2,9 +2,9 @@ package io.mpreg.engine.queue.spi;
 
 import io.mpreg.api.MpregException;
 import io.mpreg.api.queue.Durability;
+import io.mpreg.concurrent.Futures;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -148,11 +148,7 @@ public interface QueueStore extends AutoCloseable {
                             stored.completeExceptionally(reason);
                         }
                     });
-            try {
-                refs[i] = stored.join();
-            } catch (CompletionException e) {
-                throw e.getCause() instanceof MpregException known ? known : e;
-            }
+            refs[i] = Futures.join(stored);
         }
         return refs;
     }

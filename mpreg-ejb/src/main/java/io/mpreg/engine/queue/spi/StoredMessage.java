@@ -32,11 +32,6 @@ public record StoredMessage(
         return new StoredMessage(head.to(who), content, replaced, origin);
     }
 
-    /** Returns this message with an origin, by which a replicated queue recognises a repeat. */
-    public StoredMessage from(SendOrigin sender) {
-        return new StoredMessage(head, content, replaced, sender);
-    }
-
     /**
      * A copy of a stored message.
      *

@@ -3,9 +3,9 @@ package io.mpreg.engine.rpc.provider;
 import io.mpreg.api.Payload;
 import io.mpreg.engine.memory.MemoryAccount;
 import io.mpreg.engine.time.Clock;
+import io.mpreg.wire.Sha256;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
@@ -118,18 +118,14 @@ final class IdempotencyWindow {
     }
 
     private static byte[] digest(Invocation invocation) {
-        try {
-            MessageDigest sha = MessageDigest.getInstance("SHA-256");
-            // A user who repeats the request id of another must not get that result.
-            add(sha, invocation.principal(), Payload.NULL);
-            for (Payload arg : invocation.args()) {
-                add(sha, "", arg);
-            }
-            invocation.kwargs().forEach((name, arg) -> add(sha, name, arg));
-            return sha.digest();
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java platform has SHA-256", e);
+        MessageDigest sha = Sha256.digest();
+        // A user who repeats the request id of another must not get that result.
+        add(sha, invocation.principal(), Payload.NULL);
+        for (Payload arg : invocation.args()) {
+            add(sha, "", arg);
         }
+        invocation.kwargs().forEach((name, arg) -> add(sha, name, arg));
+        return sha.digest();
     }
 
     private static void add(MessageDigest sha, String name, Payload arg) {

@@ -41,37 +41,6 @@ public record Invocation(
         Headers headers,
         boolean measured) {
 
-    /** Creates an unmeasured invocation without headers. */
-    public Invocation(
-            String requestId,
-            String command,
-            String function,
-            String correlationId,
-            String principal,
-            Set<String> roles,
-            boolean repeatable,
-            boolean acceptsCached,
-            List<Payload> args,
-            Map<String, Payload> kwargs,
-            Priority priority,
-            long deadline) {
-        this(
-                requestId,
-                command,
-                function,
-                correlationId,
-                principal,
-                roles,
-                repeatable,
-                acceptsCached,
-                args,
-                kwargs,
-                priority,
-                deadline,
-                Headers.NONE,
-                false);
-    }
-
     /** Returns the idempotency key, which is the same for all attempts of a command. */
     String key() {
         return requestId + ":" + command;

@@ -2,7 +2,7 @@ package io.mpreg.engine.rpc.run;
 
 import io.mpreg.api.rpc.CommandProgress;
 import io.mpreg.engine.gate.Permissions;
-import java.util.LinkedHashMap;
+import io.mpreg.engine.memory.RecentMap;
 import java.util.Map;
 import java.util.Optional;
 
@@ -18,15 +18,11 @@ final class RecentProgress {
 
     private record Owned(CommandProgress progress, String owner) {}
 
-    private final LinkedHashMap<String, Owned> ended = new LinkedHashMap<>();
+    private final Map<String, Owned> ended = RecentMap.lastAdded(MAX_COMMANDS);
 
     synchronized void ended(CommandProgress progress, String owner) {
         ended.remove(progress.commandId());
         ended.put(progress.commandId(), new Owned(progress, owner));
-        if (ended.size() > MAX_COMMANDS) {
-            Map.Entry<String, Owned> oldest = ended.entrySet().iterator().next();
-            ended.remove(oldest.getKey());
-        }
     }
 
     synchronized Optional<CommandProgress> of(String commandId, Permissions reader) {

@@ -1,7 +1,9 @@
 package io.mpreg.engine.rpc.spi;
 
+import static io.mpreg.engine.SettingRanges.atLeast;
+import static io.mpreg.engine.SettingRanges.positive;
+
 import java.time.Duration;
-import java.util.Objects;
 
 /**
  * The limits of durable requests.
@@ -19,31 +21,14 @@ public record DurableSettings(
     public static final Duration MAX_LIFETIME = Duration.ofDays(14);
 
     public DurableSettings {
-        atLeastOne("maxCalls", maxCalls);
-        atLeastOne("maxResults", maxResults);
-        atLeastOne("parallel", parallel);
-        positive("lifetime", lifetime);
-        if (lifetime.compareTo(MAX_LIFETIME) > 0) {
-            throw new IllegalArgumentException(
-                    "lifetime must be at most " + MAX_LIFETIME + ", was " + lifetime);
-        }
+        atLeast("maxCalls", maxCalls, 1);
+        atLeast("maxResults", maxResults, 1);
+        atLeast("parallel", parallel, 1);
+        positive("lifetime", lifetime, MAX_LIFETIME);
         positive("resultTime", resultTime);
     }
 
     public static DurableSettings defaults() {
         return new DurableSettings(10_000, 10_000, 64, Duration.ofDays(1), Duration.ofDays(1));
-    }
-
-    private static void atLeastOne(String name, int value) {
-        if (value < 1) {
-            throw new IllegalArgumentException(name + " must be at least 1, was " + value);
-        }
-    }
-
-    private static void positive(String name, Duration value) {
-        Objects.requireNonNull(value, name);
-        if (value.isNegative() || value.isZero()) {
-            throw new IllegalArgumentException(name + " must be positive, was " + value);
-        }
     }
 }

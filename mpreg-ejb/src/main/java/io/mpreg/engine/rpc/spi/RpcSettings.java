@@ -1,5 +1,8 @@
 package io.mpreg.engine.rpc.spi;
 
+import static io.mpreg.engine.SettingRanges.atLeast;
+import static io.mpreg.engine.SettingRanges.positive;
+
 import io.mpreg.api.rpc.RpcRequest;
 import java.time.Duration;
 import java.util.Objects;
@@ -46,16 +49,16 @@ public record RpcSettings(
         atLeast("maxParallel", maxParallel, 1);
         atLeast("maxCommands", maxCommands, 1);
         atLeast("maxRequests", maxRequests, 1);
-        positive("requestTimeout", requestTimeout);
-        positive("commandTimeout", commandTimeout);
+        positive("requestTimeout", requestTimeout, MAX_DURATION);
+        positive("commandTimeout", commandTimeout, MAX_DURATION);
         atLeast("maxAttempts", maxAttempts, 1);
         atLeast("concurrency", concurrency, 1);
         atLeast("maxWaiting", maxWaiting, 0);
         atLeast("keyWindow", keyWindow, 0);
-        positive("keyTime", keyTime);
-        positive("progressInterval", progressInterval);
+        positive("keyTime", keyTime, MAX_DURATION);
+        positive("progressInterval", progressInterval, MAX_DURATION);
         atLeast("maxEventWaits", maxEventWaits, 0);
-        positive("eventTimeout", eventTimeout);
+        positive("eventTimeout", eventTimeout, MAX_DURATION);
         Objects.requireNonNull(durable, "durable");
     }
 
@@ -86,23 +89,5 @@ public record RpcSettings(
     /** Caps a caller's duration at one year. */
     public static Duration bounded(Duration chosen) {
         return chosen.compareTo(MAX_DURATION) > 0 ? MAX_DURATION : chosen;
-    }
-
-    private static void atLeast(String name, int value, int least) {
-        if (value < least) {
-            throw new IllegalArgumentException(
-                    name + " must be at least " + least + ", was " + value);
-        }
-    }
-
-    private static void positive(String name, Duration value) {
-        Objects.requireNonNull(value, name);
-        if (value.isNegative() || value.isZero()) {
-            throw new IllegalArgumentException(name + " must be positive, was " + value);
-        }
-        if (value.compareTo(MAX_DURATION) > 0) {
-            throw new IllegalArgumentException(
-                    name + " must be at most " + MAX_DURATION + ", was " + value);
-        }
     }
 }

@@ -11,7 +11,6 @@ import io.mpreg.engine.pubsub.Burst;
 import io.mpreg.engine.queue.spi.client.NodeQueueClient;
 import io.mpreg.engine.route.MessageKind;
 import io.mpreg.engine.route.Router;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -70,9 +69,6 @@ public interface SessionClient extends MpregClient {
 
     /** Explains the routing of a message with the given guarantee. */
     Explanation explain(String topic, Optional<MessageKind> kind, Guarantee guarantee);
-
-    /** Returns the router's counters as JSON values by name. */
-    Map<String, ?> routeStatistics();
 
     /** Reports the end of the session, which leaves its open transactions undecided. */
     default void disconnected() {}

@@ -15,6 +15,7 @@ import io.mpreg.api.topic.SlowConsumerPolicy;
 import io.mpreg.api.topic.Subscription;
 import io.mpreg.api.topic.SubscriptionSpec;
 import io.mpreg.api.topic.TopicClient;
+import io.mpreg.engine.TestSettings;
 import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.gate.Gate;
@@ -48,8 +49,7 @@ import org.junit.jupiter.api.io.TempDir;
 class JournalDurablesTest {
 
     private static final NodeInfo NODE = new NodeInfo("n1", "c1", "test");
-    private static final JournalSettings SMALL =
-            JournalSettings.defaults().sizes(64 << 10, 0).compaction(0.6, 3);
+    private static final JournalSettings SMALL = TestSettings.compacting(64 << 10, 0.6);
 
     @TempDir private Path folder;
     private final ThreadTimers timers = new ThreadTimers(Thread::new);

@@ -2,6 +2,7 @@ package io.mpreg.engine.rpc.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.mpreg.api.Headers;
 import io.mpreg.api.Payload;
 import io.mpreg.api.Priority;
 import io.mpreg.engine.cluster.spi.BodyCodec;
@@ -66,7 +67,9 @@ class CallFramesTest {
                         List.of(one),
                         Map.of("n", new Payload("a/b", new byte[] {9})),
                         Priority.CRITICAL,
-                        105);
+                        105,
+                        Headers.NONE,
+                        false);
         fixed(
                 "07 0170 03 00 05 0172 0163 0166 016b 0175 01016f 010231 01016e0303612f6209",
                 new CallFrames.Invoke(7, "p", invocation),

@@ -62,11 +62,6 @@ public record OwnerContext(
         return new ClientContext(caller, Codecs.plain(), gate, workers());
     }
 
-    /** Runs a task on a worker. */
-    public void execute(Runnable task) {
-        workers().execute(task);
-    }
-
     /** Runs a task on a worker after a delay. */
     public Timers.Timer schedule(Duration delay, Runnable task) {
         return workers().after(delay, task);
