@@ -145,6 +145,10 @@ public final class BinaryReader {
         return in[at++] & 0xFF;
     }
 
+    public boolean flag() {
+        return octet() != 0;
+    }
+
     /** Returns the next byte without consuming it. */
     int peek() {
         need(1);
@@ -183,11 +187,13 @@ public final class BinaryReader {
     }
 
     public Ulid ulid() {
-        need(16);
+
         return new Ulid(fixed(), fixed());
     }
 
-    private long fixed() {
+    /** Reads 64 bits from eight bytes. */
+    public long fixed() {
+        need(8);
         long value = 0;
         for (int i = 0; i < 8; i++) {
             value = value << 8 | (in[at++] & 0xFF);

@@ -28,7 +28,7 @@ public final class BinaryWriter {
     private byte[] out;
     private int at;
     private int body;
-    private final JsonWriter json = new JsonWriter();
+    private @Nullable JsonWriter json;
     private @Nullable LastWrittenPush lastPush;
     private @Nullable Publication lastPublication;
     private boolean refers;
@@ -159,6 +159,9 @@ public final class BinaryWriter {
 
     /** Writes a message that holds an object of the JSON protocol. */
     public BinaryWriter json(Consumer<JsonWriter> object) {
+        if (json == null) {
+            json = new JsonWriter();
+        }
         json.truncate(0);
         object.accept(json);
         return json(json.toBytes());
@@ -173,6 +176,10 @@ public final class BinaryWriter {
         ensure(1);
         out[at++] = (byte) value;
         return this;
+    }
+
+    public BinaryWriter flag(boolean value) {
+        return octet(value ? 1 : 0);
     }
 
     /** Writes a non-negative number of variable length. */
@@ -191,16 +198,16 @@ public final class BinaryWriter {
     }
 
     public BinaryWriter ulid(Ulid id) {
-        fixed(id.high());
-        fixed(id.low());
-        return this;
+        return fixed(id.high()).fixed(id.low());
     }
 
-    private void fixed(long value) {
+    /** Writes any 64 bits in eight bytes. */
+    public BinaryWriter fixed(long value) {
         ensure(8);
         for (int shift = 56; shift >= 0; shift -= 8) {
             out[at++] = (byte) (value >>> shift);
         }
+        return this;
     }
 
     public BinaryWriter text(String text) {

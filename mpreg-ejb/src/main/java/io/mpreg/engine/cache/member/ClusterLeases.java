@@ -1,11 +1,14 @@
 package io.mpreg.engine.cache.member;
 
 import io.mpreg.api.MpregTimeoutException;
+import io.mpreg.engine.cache.cluster.protocol.WriteRecordCodec;
 import io.mpreg.engine.cache.region.KeyLeases;
+import io.mpreg.engine.cluster.spi.BodyCodec;
 import io.mpreg.engine.cluster.spi.FrameType;
 import io.mpreg.engine.cluster.spi.Member;
-import java.io.DataInputStream;
-import java.io.IOException;
+import io.mpreg.engine.cluster.spi.MemberQuestion;
+import io.mpreg.wire.bin.BinaryReader;
+import io.mpreg.wire.bin.BinaryWriter;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.Comparator;
@@ -19,10 +22,27 @@ import java.util.concurrent.atomic.AtomicLong;
  * <p><b>Threads.</b> Thread-safe.
  */
 final class ClusterLeases {
-    private static final Duration RELEASE_TIMEOUT = Duration.ofMinutes(1);
+
     private static final int ACQUIRE = 0;
     private static final int RELEASE = 1;
     private static final int REVOKE = 2;
+
+    private record Request(int action, String name, long ticket) {
+        void write(BinaryWriter out) {
+            WriteRecordCodec.writeKey(out.octet(action), name).number(ticket);
+        }
+
+        static Request read(BinaryReader in) {
+            return new Request(in.octet(), WriteRecordCodec.key(in), in.number());
+        }
+    }
+
+    /** The answer to {@link #ACQUIRE} is the previous holder. */
+    private static final MemberQuestion<Request, String> LEASE =
+            ClusterPeers.question(
+                    FrameType.CACHE_LEASE,
+                    BodyCodec.binary(Request::write, Request::read),
+                    BodyCodec.binary((holder, out) -> out.text(holder), BinaryReader::text));
 
     /**
      * A request for a lease, which the caller must always release.
@@ -38,9 +58,7 @@ final class ClusterLeases {
 
     ClusterLeases(ClusterPeers peers) {
         this.peers = peers;
-        peers.onRequest(
-                FrameType.CACHE_LEASE,
-                (from, body) -> CacheFrames.read(body, in -> answer(from, in)));
+        peers.answer(LEASE, this::answer);
     }
 
     Lease acquire(String name, Duration patience) {
@@ -48,24 +66,23 @@ final class ClusterLeases {
                 Collections.max(peers.all(), Comparator.comparingLong(id -> weight(id, name)));
         long ticket = tickets.incrementAndGet();
         CompletableFuture<String> granted =
-                peers.ask(home, FrameType.CACHE_LEASE, request(ACQUIRE, name, ticket), patience)
+                peers.ask(home, LEASE.within(patience), new Request(ACQUIRE, name, ticket))
                         .whenComplete(
                                 (reply, failure) -> {
                                     if (failure instanceof MpregTimeoutException) {
-                                        tell(home, request(REVOKE, name, ticket));
+                                        tell(home, new Request(REVOKE, name, ticket));
                                     }
-                                })
-                        .thenApply(reply -> CacheFrames.read(reply, in -> in.readUTF()));
-        return new Lease(granted, () -> tell(home, request(RELEASE, name, ticket)));
+                                });
+        return new Lease(granted, () -> tell(home, new Request(RELEASE, name, ticket)));
     }
 
     void lost(String peer) {
         queues.releaseAll(peer);
     }
 
-    private void tell(String home, byte[] request) {
+    private void tell(String home, Request request) {
         // A home that loses this node releases its tickets.
-        var unused = peers.ask(home, FrameType.CACHE_LEASE, request, RELEASE_TIMEOUT);
+        var unused = peers.ask(home, LEASE, request);
     }
 
     private static long weight(String id, String name) {
@@ -73,28 +90,16 @@ final class ClusterLeases {
         return (hash ^ hash >>> 29) * 0xBF58476D1CE4E5B9L;
     }
 
-    private static byte[] request(int action, String name, long ticket) {
-        return CacheFrames.write(
-                out -> {
-                    out.writeByte(action);
-                    out.writeUTF(name);
-                    out.writeLong(ticket);
-                });
-    }
-
-    private CompletableFuture<byte[]> answer(Member from, DataInputStream in) throws IOException {
-        int action = in.readByte();
-        String name = in.readUTF();
-        KeyLeases.Ticket ticket = new KeyLeases.Ticket(from.toString(), in.readLong());
-        if (action == ACQUIRE) {
-            return queues.acquire(name, ticket)
-                    .thenApply(previous -> CacheFrames.write(out -> out.writeUTF(previous)));
+    private CompletableFuture<String> answer(Member from, Request request) {
+        KeyLeases.Ticket ticket = new KeyLeases.Ticket(from.toString(), request.ticket);
+        if (request.action == ACQUIRE) {
+            return queues.acquire(request.name, ticket);
         }
-        if (action == REVOKE) {
-            queues.revoke(name);
+        if (request.action == REVOKE) {
+            queues.revoke(request.name);
         } else {
-            queues.release(name, ticket);
+            queues.release(request.name, ticket);
         }
-        return CompletableFuture.completedFuture(CacheFrames.EMPTY);
+        return CompletableFuture.completedFuture("");
     }
 }

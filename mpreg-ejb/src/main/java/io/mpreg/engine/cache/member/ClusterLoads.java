@@ -12,10 +12,11 @@ import io.mpreg.engine.cache.region.SharedRegionState;
 import io.mpreg.engine.cache.spi.KeyRef;
 import io.mpreg.engine.cache.store.EntryAttributes;
 import io.mpreg.engine.cache.store.RegionEntry;
+import io.mpreg.engine.cluster.spi.BodyCodec;
 import io.mpreg.engine.cluster.spi.FrameType;
-import io.mpreg.engine.time.VectorClock;
-import java.io.DataInputStream;
-import java.io.IOException;
+import io.mpreg.engine.cluster.spi.MemberQuestion;
+import io.mpreg.wire.bin.BinaryReader;
+import io.mpreg.wire.bin.BinaryWriter;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -35,12 +36,29 @@ import org.jspecify.annotations.Nullable;
 final class ClusterLoads {
     private static final Duration FETCH_TIMEOUT = Duration.ofSeconds(2);
 
+    /** The entry of a source: its writes in a replicated region, and otherwise its copy. */
+    private record Fetched(List<WriteRecord> writes, @Nullable WriteContent copy) {
+        void write(BinaryWriter out, long now) {
+            WriteRecordCodec.write(out, writes, now);
+            out.flag(copy != null);
+            if (copy != null) {
+                WriteRecordCodec.write(out, copy, now);
+            }
+        }
+
+        static Fetched read(BinaryReader in, long now) {
+            return new Fetched(
+                    WriteRecordCodec.records(in, now),
+                    in.flag() ? WriteRecordCodec.content(in, now) : null);
+        }
+    }
+
     private final ClusterPeers peers;
     private final ClusterLeases leases;
     private final Regions regions;
     private final SharedRegionState shared;
-
     private final Executor workers;
+    private final MemberQuestion<EntryRequest, Fetched> fetch;
 
     ClusterLoads(
             ClusterPeers peers, ClusterLeases leases, Regions regions, SharedRegionState shared) {
@@ -48,14 +66,19 @@ final class ClusterLoads {
         this.leases = leases;
         this.regions = regions;
         this.shared = shared;
-
         this.workers = peers.cluster().workers();
-        peers.onRequest(
-                FrameType.CACHE_FETCH,
-                (from, body) ->
-                        CacheFrames.read(
-                                body,
-                                in -> answer(CacheFrames.key(in), WriteRecordCodec.clock(in))));
+        BodyCodec<Fetched> answer =
+                BodyCodec.binary(
+                        (entry, out) -> entry.write(out, shared.clock().nanos()),
+                        in -> Fetched.read(in, shared.clock().nanos()));
+        this.fetch =
+                ClusterPeers.question(FrameType.CACHE_FETCH, EntryRequest.CODEC, answer)
+                        .within(FETCH_TIMEOUT);
+        peers.answer(
+                fetch,
+                (from, request) ->
+                        peers.whenApplied(request.after())
+                                .thenApply(current -> entry(request.id(), current)));
     }
 
     CompletableFuture<Optional<Payload>> turn(Region region, InFlightLoad load, Duration patience) {
@@ -78,23 +101,15 @@ final class ClusterLoads {
             String source, Region region, InFlightLoad load) {
         return CompletableFuture.supplyAsync(
                         () -> shared.betweenInvalidations(peers::begun), workers)
-                .thenApply(
-                        begun ->
-                                CacheFrames.write(
-                                        load.id(), out -> WriteRecordCodec.write(out, begun)))
-                .thenCompose(
-                        request -> peers.ask(source, FrameType.CACHE_FETCH, request, FETCH_TIMEOUT))
-                .thenApply(reply -> CacheFrames.read(reply, in -> fetched(in, region, load)));
+                .thenCompose(begun -> peers.ask(source, fetch, new EntryRequest(load.id(), begun)))
+                .thenApply(entry -> fetched(entry, region, load));
     }
 
-    private Optional<Payload> fetched(DataInputStream in, Region region, InFlightLoad load)
-            throws IOException {
-        long now = shared.clock().nanos();
-        List<WriteRecord> writes = WriteRecordCodec.records(in, now);
+    private static Optional<Payload> fetched(Fetched entry, Region region, InFlightLoad load) {
+        WriteContent content = entry.copy();
         if (region.isReplicated()) {
-            PeerCluster.keys(region).merge(writes);
-        } else if (in.readBoolean()) {
-            WriteContent content = WriteRecordCodec.content(in, now);
+            PeerCluster.keys(region).merge(entry.writes());
+        } else if (content != null) {
             EntryAttributes attributes = content.attributes();
             // The invalidation of another tag or input would not have marked this load.
             if (load.tags().containsAll(attributes.tags())
@@ -106,26 +121,14 @@ final class ClusterLoads {
         return stored(region, load);
     }
 
-    private CompletableFuture<byte[]> answer(KeyRef id, VectorClock begun) {
-        return peers.whenApplied(begun)
-                .thenApply(current -> entry(id, current ? regions.find(id.region()) : null));
-    }
-
-    private byte[] entry(KeyRef id, @Nullable Region region) {
-        List<WriteRecord> writes =
-                region != null && region.isReplicated()
-                        ? PeerCluster.keys(region).writes(id.key())
-                        : List.of();
-        RegionEntry entry = region == null || region.isReplicated() ? null : region.peek(id.key());
-        long now = shared.clock().nanos();
-        return CacheFrames.write(
-                out -> {
-                    WriteRecordCodec.write(out, writes, now);
-                    out.writeBoolean(entry != null);
-                    if (entry != null) {
-                        WriteRecordCodec.write(
-                                out, new WriteContent(entry.value(), entry.attributes()), now);
-                    }
-                });
+    private Fetched entry(KeyRef id, boolean current) {
+        Region region = current ? regions.find(id.region()) : null;
+        if (region != null && region.isReplicated()) {
+            return new Fetched(PeerCluster.keys(region).writes(id.key()), null);
+        }
+        RegionEntry entry = region == null ? null : region.peek(id.key());
+        return new Fetched(
+                List.of(),
+                entry == null ? null : new WriteContent(entry.value(), entry.attributes()));
     }
 }

@@ -7,20 +7,23 @@ import io.mpreg.api.Payload;
 import io.mpreg.engine.cache.cluster.protocol.PeerMessageCodec;
 import io.mpreg.engine.cache.spi.CachePeers;
 import io.mpreg.engine.cluster.Cluster;
+import io.mpreg.engine.cluster.Questions;
+import io.mpreg.engine.cluster.spi.BodyCodec;
 import io.mpreg.engine.cluster.spi.FrameType;
+import io.mpreg.engine.cluster.spi.Lane;
 import io.mpreg.engine.cluster.spi.Member;
-import io.mpreg.engine.cluster.spi.RequestHandler;
+import io.mpreg.engine.cluster.spi.MemberQuestion;
 import io.mpreg.engine.memory.MemoryAccount;
 import io.mpreg.engine.memory.MemoryBudget;
 import io.mpreg.engine.time.Timers;
 import io.mpreg.engine.time.VectorClock;
 import io.mpreg.wire.bin.BinaryReader;
+import io.mpreg.wire.form.Nothing;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -37,7 +40,11 @@ import java.util.function.Supplier;
  */
 public final class ClusterPeers implements CachePeers {
     private static final String KIND = "cache";
-    private static final Duration BARRIER_TIMEOUT = Duration.ofMinutes(1);
+    private static final byte[] EMPTY = {};
+    private static final MemberQuestion<Nothing, Nothing> BARRIER =
+            question(FrameType.CACHE_BARRIER, BodyCodec.NOTHING, BodyCodec.NOTHING);
+    private static final MemberQuestion<Nothing, Nothing> GREET =
+            question(FrameType.CACHE_GREET, BodyCodec.NOTHING, BodyCodec.NOTHING);
     private static final Duration LAG_PAUSE = Duration.ofMillis(5);
     private static final int LAG_PAUSES = 50;
 
@@ -61,7 +68,7 @@ public final class ClusterPeers implements CachePeers {
     private final MemoryAccount memory;
     private final LongAdder dropped = new LongAdder();
     private final Map<String, Peer> peers = new ConcurrentHashMap<>();
-    private final Map<FrameType, RequestHandler> handlers = new ConcurrentHashMap<>();
+
     private volatile BiConsumer<String, Payload> receiver = (from, message) -> {};
     private long broadcasts;
 
@@ -83,21 +90,13 @@ public final class ClusterPeers implements CachePeers {
             this.listener = listener;
             link = new PeerLink(cluster, member, memory, dropped, this::greet);
             transfers = new RegionTransfers(cluster, member, memory);
-            barrier =
-                    new DeliveryBarrier(
-                            () ->
-                                    ask(
-                                            id,
-                                            FrameType.CACHE_BARRIER,
-                                            CacheFrames.EMPTY,
-                                            BARRIER_TIMEOUT),
-                            timers);
+            barrier = new DeliveryBarrier(() -> ask(id, BARRIER, Nothing.VALUE), timers);
         }
 
         void greet() {
             listener.greet(id);
             synchronized (ClusterPeers.this) {
-                link.send(new PeerPacket(PeerPacket.GREETED, broadcasts, "", CacheFrames.EMPTY));
+                link.send(new PeerPacket(PeerPacket.GREETED, broadcasts, "", EMPTY));
             }
         }
 
@@ -149,14 +148,12 @@ public final class ClusterPeers implements CachePeers {
                         peer.receive(PeerPacket.read(kind, in));
                     }
                 });
-        onRequest(
-                FrameType.CACHE_BARRIER,
-                (from, body) -> CompletableFuture.completedFuture(CacheFrames.EMPTY));
-        onRequest(
-                FrameType.CACHE_GREET,
-                (from, body) -> {
+        answer(BARRIER, (from, nothing) -> CompletableFuture.completedFuture(nothing));
+        answer(
+                GREET,
+                (from, nothing) -> {
                     peer(from, listener).greet();
-                    return CompletableFuture.completedFuture(CacheFrames.EMPTY);
+                    return CompletableFuture.completedFuture(nothing);
                 });
         cluster.catalog()
                 .watch(
@@ -167,7 +164,7 @@ public final class ClusterPeers implements CachePeers {
                             }
                         });
         cluster.onLost(member -> lost(member, listener));
-        cluster.catalog().put(KIND, "peer", CacheFrames.EMPTY);
+        cluster.catalog().put(KIND, "peer", EMPTY);
     }
 
     /* Calls for one member are serial, because its frames cause them. */
@@ -251,40 +248,42 @@ public final class ClusterPeers implements CachePeers {
         this.receiver = receiver;
     }
 
-    void onRequest(FrameType type, RequestHandler handler) {
-        handlers.put(type, handler);
-        cluster.onRequest(type, handler);
+    /** Declares a question in the lane of the messages, with a minute for its answer. */
+    static <Q, A> MemberQuestion<Q, A> question(
+            FrameType type, BodyCodec<Q> request, BodyCodec<A> answer) {
+        return new MemberQuestion<>(
+                type, request, answer, Lane.INVALIDATION, Duration.ofMinutes(1));
     }
 
-    /** Sends a request to this node or to a peer, which gets it after all earlier messages. */
-    CompletableFuture<byte[]> ask(String id, FrameType type, byte[] body, Duration timeout) {
-        CompletableFuture<byte[]> reply =
-                id.equals(self)
-                        ? CompletableFuture.completedFuture(body)
-                                .thenCompose(
-                                        own ->
-                                                Objects.requireNonNull(handlers.get(type))
-                                                        .answer(cluster.self(), own))
-                        : new CompletableFuture<>();
+    /** Answers a question in order with the messages of its sender. */
+    <Q, A> void answer(MemberQuestion<Q, A> question, Questions.Handler<Q, A> handler) {
+        cluster.questions().answerLater(question, handler);
+    }
+
+    /** Asks this node, or a peer, which gets the question after all earlier messages. */
+    <Q, A> CompletableFuture<A> ask(String id, MemberQuestion<Q, A> question, Q request) {
+        if (id.equals(self)) {
+            return cluster.questions().ask(cluster.self(), question, request);
+        }
         Peer peer = peers.get(id);
-        if (peer != null) {
-            peer.link.ask(type, body, timeout, reply);
-        } else if (!id.equals(self)) {
-            fail(reply, ErrorCode.UNAVAILABLE, id, "has left");
+        if (peer == null) {
+            return CompletableFuture.failedFuture(error(ErrorCode.UNAVAILABLE, id, "has left"));
         }
-        if (!reply.isDone()) {
-            Timers.Timer timer =
-                    timers.schedule(
-                            timeout,
-                            () -> fail(reply, ErrorCode.TIMED_OUT, id, "did not answer in time"));
-            var unused = reply.whenComplete((answer, failure) -> timer.cancel());
-        }
+        CompletableFuture<A> reply = new CompletableFuture<>();
+        // The time in the outbox counts too.
+        Timers.Timer timer =
+                timers.schedule(
+                        question.timeout(),
+                        () ->
+                                reply.completeExceptionally(
+                                        error(ErrorCode.TIMED_OUT, id, "did not answer in time")));
+        var unused = reply.whenComplete((answer, failure) -> timer.cancel());
+        peer.link.ask(question, request, reply);
         return reply;
     }
 
-    private static void fail(CompletableFuture<?> reply, ErrorCode code, String id, String reason) {
-        reply.completeExceptionally(
-                MpregException.of(code, "node '" + CachePeers.node(id) + "' " + reason));
+    private static MpregException error(ErrorCode code, String id, String reason) {
+        return MpregException.of(code, "node '" + CachePeers.node(id) + "' " + reason);
     }
 
     /** Completes when all peers have applied the messages so far, or are silent. */
@@ -298,7 +297,7 @@ public final class ClusterPeers implements CachePeers {
     /** Asks all peers for a greeting. A peer that has excluded this node greets at its return. */
     void askForGreetings() {
         for (String id : peers.keySet()) {
-            var unused = ask(id, FrameType.CACHE_GREET, CacheFrames.EMPTY, BARRIER_TIMEOUT);
+            var unused = ask(id, GREET, Nothing.VALUE);
         }
     }
 

@@ -108,7 +108,7 @@ final class KeyAgreement<R> {
         long time = services.peers().time();
         long fingerprint = keys.fingerprint(id.key());
         return services.promises()
-                .prepare(nodes, id, time, fingerprint, services.timeout())
+                .prepare(nodes, id, time, fingerprint)
                 .thenCompose(promises -> gather(keys, promises))
                 .thenCompose(
                         promises -> {
@@ -125,7 +125,7 @@ final class KeyAgreement<R> {
                                             .orElseThrow(KeyPromises::overtaken);
                             wrote = changed.written() != null;
                             return services.promises()
-                                    .confirm(nodes, id, time, wrote || rewrites, services.timeout())
+                                    .confirm(nodes, id, time, wrote || rewrites)
                                     .thenApply(confirmed -> changed);
                         });
     }
@@ -145,11 +145,7 @@ final class KeyAgreement<R> {
                                         keys.fingerprint(id.key()) != 0
                                                 ? CompletableFuture.completedFuture(null)
                                                 : services.promises()
-                                                        .share(
-                                                                holder.node(),
-                                                                id,
-                                                                promises,
-                                                                services.timeout())
+                                                        .share(holder.node(), id, promises)
                                                         .thenAccept(keys::merge));
             }
         }

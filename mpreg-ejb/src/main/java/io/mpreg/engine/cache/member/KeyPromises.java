@@ -10,14 +10,16 @@ import io.mpreg.engine.cache.region.Region;
 import io.mpreg.engine.cache.region.Regions;
 import io.mpreg.engine.cache.spi.CachePeers;
 import io.mpreg.engine.cache.spi.KeyRef;
+import io.mpreg.engine.cluster.spi.BodyCodec;
 import io.mpreg.engine.cluster.spi.FrameType;
+import io.mpreg.engine.cluster.spi.MemberQuestion;
 import io.mpreg.engine.memory.RecentMap;
 import io.mpreg.engine.time.Clock;
 import io.mpreg.engine.time.VectorClock;
-import java.io.DataInputStream;
-import java.io.IOException;
+import io.mpreg.wire.bin.BinaryReader;
+import io.mpreg.wire.bin.BinaryWriter;
+import io.mpreg.wire.form.Nothing;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -49,126 +51,142 @@ final class KeyPromises {
             long broadcasts,
             boolean hasCopy,
             boolean unfinished,
-            List<WriteRecord> writes) {}
+            List<WriteRecord> writes) {
+        void write(BinaryWriter out, long now) {
+            out.text(node).number(broadcasts).flag(hasCopy).flag(unfinished);
+            WriteRecordCodec.write(out, writes, now);
+        }
+
+        static Promise read(BinaryReader in, long now) {
+            return new Promise(
+                    in.text(),
+                    in.number(),
+                    in.flag(),
+                    in.flag(),
+                    WriteRecordCodec.records(in, now));
+        }
+    }
+
+    private record Prepare(KeyRef id, long ballot, long fingerprint, List<String> nodes) {
+        void write(BinaryWriter out) {
+            WriteRecordCodec.write(out, id).fixed(ballot).fixed(fingerprint).texts(nodes);
+        }
+
+        static Prepare read(BinaryReader in) {
+            return new Prepare(
+                    WriteRecordCodec.keyRef(in),
+                    in.fixed(),
+                    in.fixed(),
+                    in.list(BinaryReader::text));
+        }
+    }
+
+    private record Confirm(KeyRef id, long ballot, boolean wrote) {
+        void write(BinaryWriter out) {
+            WriteRecordCodec.write(out, id).fixed(ballot).flag(wrote);
+        }
+
+        static Confirm read(BinaryReader in) {
+            return new Confirm(WriteRecordCodec.keyRef(in), in.fixed(), in.flag());
+        }
+    }
 
     private final ClusterPeers peers;
     private final Regions regions;
     private final Electorate electorate;
-    private final Clock clock;
+    private final MemberQuestion<Prepare, Promise> prepare;
+    private final MemberQuestion<EntryRequest, List<WriteRecord>> share;
+    private final MemberQuestion<Confirm, Nothing> confirm;
     private final Map<KeyRef, Long> promised = RecentMap.lastAdded(MAX_PROMISES);
 
-    KeyPromises(ClusterPeers peers, Regions regions, Electorate electorate, Clock clock) {
+    /** Creates the promises of a node, which waits up to a timeout for each answer of another. */
+    KeyPromises(
+            ClusterPeers peers,
+            Regions regions,
+            Electorate electorate,
+            Clock clock,
+            Duration timeout) {
         this.peers = peers;
         this.regions = regions;
         this.electorate = electorate;
-        this.clock = clock;
-        peers.onRequest(
-                FrameType.CACHE_PREPARE,
-                (from, body) ->
-                        CompletableFuture.completedFuture(
-                                CacheFrames.read(body, this::answerPrepare)));
-        peers.onRequest(
-                FrameType.CACHE_CONFIRM,
-                (from, body) ->
-                        CompletableFuture.completedFuture(
-                                CacheFrames.read(body, this::answerConfirm)));
-        peers.onRequest(
-                FrameType.CACHE_SHARE, (from, body) -> CacheFrames.read(body, this::answerShare));
+        BodyCodec<Promise> promise =
+                BodyCodec.binary(
+                        (one, out) -> one.write(out, clock.nanos()),
+                        in -> Promise.read(in, clock.nanos()));
+        BodyCodec<List<WriteRecord>> writes =
+                BodyCodec.binary(
+                        (all, out) -> WriteRecordCodec.write(out, all, clock.nanos()),
+                        in -> WriteRecordCodec.records(in, clock.nanos()));
+        prepare =
+                ClusterPeers.question(
+                                FrameType.CACHE_PREPARE,
+                                BodyCodec.binary(Prepare::write, Prepare::read),
+                                promise)
+                        .within(timeout);
+        share =
+                ClusterPeers.question(FrameType.CACHE_SHARE, EntryRequest.CODEC, writes)
+                        .within(timeout);
+        confirm =
+                ClusterPeers.question(
+                                FrameType.CACHE_CONFIRM,
+                                BodyCodec.binary(Confirm::write, Confirm::read),
+                                BodyCodec.NOTHING)
+                        .within(timeout);
+        peers.answer(
+                prepare,
+                (from, request) -> CompletableFuture.completedFuture(answerPrepare(request)));
+        peers.answer(
+                share,
+                (from, request) ->
+                        peers.whenApplied(request.after())
+                                .thenApply(applied -> answerShare(request.id(), applied)));
+        peers.answer(
+                confirm,
+                (from, request) -> CompletableFuture.completedFuture(answerConfirm(request)));
     }
 
     /** Asks nodes for their promises; fails unless all give one. */
     CompletableFuture<List<Promise>> prepare(
-            List<String> nodes, KeyRef id, long ballot, long fingerprint, Duration timeout) {
-        byte[] request =
-                CacheFrames.write(
-                        id,
-                        out -> {
-                            out.writeLong(ballot);
-                            out.writeLong(fingerprint);
-                            out.writeInt(nodes.size());
-                            for (String node : nodes) {
-                                out.writeUTF(node);
-                            }
-                        });
-        return each(
-                nodes,
-                node ->
-                        peers.ask(node, FrameType.CACHE_PREPARE, request, timeout)
-                                .thenApply(reply -> readPromise(node, reply)));
-    }
-
-    private Promise readPromise(String node, byte[] reply) {
-        return CacheFrames.read(
-                reply,
-                in ->
-                        new Promise(
-                                node,
-                                in.readLong(),
-                                in.readBoolean(),
-                                in.readBoolean(),
-                                WriteRecordCodec.records(in, clock.nanos())));
+            List<String> nodes, KeyRef id, long ballot, long fingerprint) {
+        Prepare request = new Prepare(id, ballot, fingerprint, nodes);
+        return each(nodes, node -> peers.ask(node, prepare, request));
     }
 
     /**
      * Asks a node to replicate its copy of a key, and yields its writes. The node first applies the
      * invalidations that preceded the promises, so a stale copy is gone by then.
      */
-    CompletableFuture<List<WriteRecord>> share(
-            String node, KeyRef id, List<Promise> promises, Duration timeout) {
+    CompletableFuture<List<WriteRecord>> share(String node, KeyRef id, List<Promise> promises) {
         VectorClock sent =
                 new VectorClock(
                         promises.stream()
                                 .collect(Collectors.toMap(Promise::node, Promise::broadcasts)));
-        return peers.ask(
-                        node,
-                        FrameType.CACHE_SHARE,
-                        CacheFrames.write(id, out -> WriteRecordCodec.write(out, sent)),
-                        timeout)
-                .thenApply(
-                        reply ->
-                                CacheFrames.read(
-                                        reply, in -> WriteRecordCodec.records(in, clock.nanos())));
+        return peers.ask(node, share, new EntryRequest(id, sent));
     }
 
-    private CompletableFuture<byte[]> answerShare(DataInputStream in) throws IOException {
-        KeyRef id = CacheFrames.key(in);
-        return peers.whenApplied(WriteRecordCodec.clock(in))
-                .thenApply(
-                        applied -> {
-                            if (!applied) {
-                                throw MpregException.of(
-                                        ErrorCode.UNAVAILABLE,
-                                        "node '"
-                                                + CachePeers.node(peers.self())
-                                                + "' has the entry, but lags behind the invalidations; try again");
-                            }
-                            Optional<ReplicatedKeys> keys = keys(id);
-                            keys.ifPresent(
-                                    found -> found.share(id.key(), electorate.provisional()));
-                            List<WriteRecord> writes =
-                                    keys.map(found -> found.writes(id.key())).orElse(List.of());
-                            return CacheFrames.write(
-                                    out -> WriteRecordCodec.write(out, writes, clock.nanos()));
-                        });
+    private List<WriteRecord> answerShare(KeyRef id, boolean applied) {
+        if (!applied) {
+            throw MpregException.of(
+                    ErrorCode.UNAVAILABLE,
+                    "node '"
+                            + CachePeers.node(peers.self())
+                            + "' has the entry, but lags behind the invalidations; try again");
+        }
+        Optional<ReplicatedKeys> keys = keys(id);
+        keys.ifPresent(found -> found.share(id.key(), electorate.provisional()));
+        return keys.map(found -> found.writes(id.key())).orElse(List.of());
     }
 
     /**
      * Waits for all nodes; fails unless a majority has kept its promise and has the write, if there
      * is one.
      */
-    CompletableFuture<Void> confirm(
-            List<String> nodes, KeyRef id, long ballot, boolean wrote, Duration timeout) {
-        byte[] request =
-                CacheFrames.write(
-                        id,
-                        out -> {
-                            out.writeLong(ballot);
-                            out.writeBoolean(wrote);
-                        });
+    CompletableFuture<Void> confirm(List<String> nodes, KeyRef id, long ballot, boolean wrote) {
+        Confirm request = new Confirm(id, ballot, wrote);
         return each(
                         nodes,
                         node ->
-                                peers.ask(node, FrameType.CACHE_CONFIRM, request, timeout)
+                                peers.ask(node, confirm, request)
                                         .handle((reply, failure) -> failure == null ? node : ""))
                 .thenAccept(electorate::requireMajority);
     }
@@ -180,17 +198,12 @@ final class KeyPromises {
                 .thenApply(all -> replies.stream().map(CompletableFuture::join).toList());
     }
 
-    private byte[] answerPrepare(DataInputStream in) throws IOException {
-        KeyRef id = CacheFrames.key(in);
-        long ballot = in.readLong();
-        long fingerprint = in.readLong();
-        List<String> nodes = new ArrayList<>();
-        for (int i = in.readInt(); i > 0; i--) {
-            nodes.add(in.readUTF());
-        }
+    private Promise answerPrepare(Prepare request) {
+        KeyRef id = request.id;
+        long fingerprint = request.fingerprint;
         // A requester that has just started does not know of the nodes that are cut off.
-        electorate.requireMajority(nodes);
-        boolean unfinished = promise(id, ballot);
+        electorate.requireMajority(request.nodes);
+        boolean unfinished = promise(id, request.ballot);
         // Before the writes: a copy that is shared meanwhile is then among them.
         boolean hasCopy = keys(id).filter(keys -> keys.hasCopy(id.key())).isPresent();
         List<WriteRecord> writes =
@@ -200,13 +213,7 @@ final class KeyPromises {
                                                 || keys.fingerprint(id.key()) != fingerprint)
                         .map(keys -> keys.writes(id.key()))
                         .orElse(List.of());
-        return CacheFrames.write(
-                out -> {
-                    out.writeLong(peers.broadcasts());
-                    out.writeBoolean(hasCopy);
-                    out.writeBoolean(unfinished);
-                    WriteRecordCodec.write(out, writes, clock.nanos());
-                });
+        return new Promise(peers.self(), peers.broadcasts(), hasCopy, unfinished, writes);
     }
 
     /** Returns whether the promise replaces another. */
@@ -219,16 +226,15 @@ final class KeyPromises {
         return replaces;
     }
 
-    private synchronized byte[] answerConfirm(DataInputStream in) throws IOException {
-        KeyRef id = CacheFrames.key(in);
-        long ballot = in.readLong();
+    private synchronized Nothing answerConfirm(Confirm request) {
+        KeyRef id = request.id;
+        long ballot = request.ballot;
         boolean missesWrite =
-                in.readBoolean()
-                        && keys(id).filter(keys -> keys.time(id.key()) >= ballot).isEmpty();
+                request.wrote && keys(id).filter(keys -> keys.time(id.key()) >= ballot).isEmpty();
         if (missesWrite || !promised.remove(id, ballot)) {
             throw overtaken();
         }
-        return CacheFrames.EMPTY;
+        return Nothing.VALUE;
     }
 
     private Optional<ReplicatedKeys> keys(KeyRef id) {

@@ -14,10 +14,14 @@ import io.mpreg.engine.cache.region.SharedRegionState;
 import io.mpreg.engine.cache.spi.CoordinationSettings;
 import io.mpreg.engine.cache.spi.KeyRef;
 import io.mpreg.engine.cache.store.RegionEntry;
+import io.mpreg.engine.cluster.spi.BodyCodec;
 import io.mpreg.engine.cluster.spi.FrameType;
+import io.mpreg.engine.cluster.spi.MemberQuestion;
 import io.mpreg.engine.cluster.spi.Standing;
 import io.mpreg.engine.time.Platform;
 import io.mpreg.engine.time.Timers;
+import io.mpreg.wire.form.FieldTypes;
+import io.mpreg.wire.form.Nothing;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
@@ -37,6 +41,10 @@ public final class MemberCache implements KeyCoordination {
     private static final Duration STARTING = Duration.ofMinutes(1);
 
     private static final Duration GOODBYE_TIME = Duration.ofSeconds(1);
+    private static final MemberQuestion<Boolean, Nothing> VOTES =
+            ClusterPeers.question(
+                            FrameType.CACHE_VOTER, BodyCodec.of(FieldTypes.FLAG), BodyCodec.NOTHING)
+                    .within(GOODBYE_TIME);
 
     private final ClusterPeers peers;
     private final Timers timers;
@@ -71,25 +79,21 @@ public final class MemberCache implements KeyCoordination {
         leases = new ClusterLeases(peers);
         loads = new ClusterLoads(peers, leases, regions, shared);
         localLoads = new LocalLoadQueue(timers);
-        KeyPromises promises = new KeyPromises(peers, regions, electorate, platform.clock());
+        Duration stepTime = settings.checkTimeout().multipliedBy(2);
+        KeyPromises promises =
+                new KeyPromises(peers, regions, electorate, platform.clock(), stepTime);
         agreement =
-                new KeyAgreement.Services(
-                        peers,
-                        leases,
-                        promises,
-                        electorate,
-                        platform,
-                        settings.checkTimeout().multipliedBy(2));
+                new KeyAgreement.Services(peers, leases, promises, electorate, platform, stepTime);
         timers.schedule(STARTING, () -> joined.complete(false));
-        peers.onRequest(
-                FrameType.CACHE_VOTER,
-                (from, body) -> {
-                    if (body[0] == 0) {
-                        electorate.resigned(from.toString());
-                    } else {
+        peers.answer(
+                VOTES,
+                (from, votes) -> {
+                    if (votes) {
                         electorate.joined(from.toString());
+                    } else {
+                        electorate.resigned(from.toString());
                     }
-                    return CompletableFuture.completedFuture(CacheFrames.EMPTY);
+                    return CompletableFuture.completedFuture(Nothing.VALUE);
                 });
         peers.open(new PeerEvents(coordinators));
     }
@@ -234,16 +238,10 @@ public final class MemberCache implements KeyCoordination {
     }
 
     private CompletableFuture<Void> announce(boolean votes) {
-        byte[] body = {(byte) (votes ? 1 : 0)};
+
         return CompletableFuture.allOf(
                         peers.all().stream()
-                                .map(
-                                        node ->
-                                                peers.ask(
-                                                        node,
-                                                        FrameType.CACHE_VOTER,
-                                                        body,
-                                                        GOODBYE_TIME))
+                                .map(node -> peers.ask(node, VOTES, votes))
                                 .toArray(CompletableFuture<?>[]::new))
                 .exceptionally(silent -> null);
     }

@@ -1,6 +1,7 @@
 package io.mpreg.engine.cache.member;
 
 import io.mpreg.api.MpregLimitException;
+import io.mpreg.concurrent.Futures;
 import io.mpreg.engine.cluster.Cluster;
 import io.mpreg.engine.cluster.link.MemberOutbox;
 import io.mpreg.engine.cluster.link.OutboxFrame;
@@ -9,9 +10,9 @@ import io.mpreg.engine.cluster.spi.CheckReturnValue;
 import io.mpreg.engine.cluster.spi.FrameType;
 import io.mpreg.engine.cluster.spi.Lane;
 import io.mpreg.engine.cluster.spi.Member;
+import io.mpreg.engine.cluster.spi.MemberQuestion;
 import io.mpreg.engine.cluster.spi.SendResult;
 import io.mpreg.engine.memory.MemoryAccount;
-import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.LongAdder;
 
@@ -73,7 +74,7 @@ final class PeerLink {
     }
 
     /** Sends a request behind all earlier messages, unless its reply is given up before that. */
-    void ask(FrameType type, byte[] body, Duration timeout, CompletableFuture<byte[]> reply) {
+    <Q, A> void ask(MemberQuestion<Q, A> question, Q request, CompletableFuture<A> reply) {
         outbox.send(
                 new OutboxFrame() {
                     @Override
@@ -83,18 +84,19 @@ final class PeerLink {
 
                     @Override
                     public SendResult send(Member to) {
-                        return follow(
-                                cluster.ask(to, Lane.INVALIDATION, type, body, timeout), reply);
+                        return follow(cluster.questions().ask(to, question, request), reply);
                     }
                 });
     }
 
     /** Passes the outcome of a request on to its reply, unless the request has found no room. */
     @CheckReturnValue
-    private static SendResult follow(
-            CompletableFuture<byte[]> asked, CompletableFuture<byte[]> reply) {
-        if (asked.handle((answer, failure) -> failure instanceof MpregLimitException)
-                .getNow(false)) {
+    private static <A> SendResult follow(CompletableFuture<A> asked, CompletableFuture<A> reply) {
+        if (asked.isCompletedExceptionally()
+                && asked.handle(
+                                (answer, failure) ->
+                                        Futures.unwrap(failure) instanceof MpregLimitException)
+                        .join()) {
             return SendResult.FULL;
         }
         var unused =
@@ -102,7 +104,7 @@ final class PeerLink {
                         (answer, failure) ->
                                 failure == null
                                         ? reply.complete(answer)
-                                        : reply.completeExceptionally(failure));
+                                        : reply.completeExceptionally(Futures.unwrap(failure)));
         return SendResult.QUEUED;
     }
 }

@@ -12,7 +12,7 @@ import io.mpreg.wire.bin.BinaryReader;
 import io.mpreg.wire.bin.BinaryWriter;
 
 /**
- * One message in a frame of the type {@link CacheFrames#MESSAGES}.
+ * One message in a frame of the type {@link FrameType#CACHE_MESSAGES}.
  *
  * @param number the count of the sender's broadcasts
  * @param correlation the correlation id; empty for none

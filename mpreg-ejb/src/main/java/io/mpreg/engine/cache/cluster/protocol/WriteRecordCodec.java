@@ -4,156 +4,123 @@ import io.mpreg.api.Payload;
 import io.mpreg.engine.cache.spi.KeyRef;
 import io.mpreg.engine.cache.store.EntryAttributes;
 import io.mpreg.engine.time.VectorClock;
-import java.io.DataInputStream;
-import java.io.DataOutputStream;
-import java.io.IOException;
+import io.mpreg.wire.bin.BinaryReader;
+import io.mpreg.wire.bin.BinaryWriter;
+import io.mpreg.wire.json.Json;
+import io.mpreg.wire.json.Utf8;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Binary encoding of write records and vector clocks. */
+/**
+ * Binary encoding of write records and their parts. Deadlines are sent as remaining time, because
+ * the monotonic clocks of two nodes cannot be compared.
+ */
 public final class WriteRecordCodec {
+    private static final List<WriteRecord.State> STATES = List.of(WriteRecord.State.values());
 
     private WriteRecordCodec() {}
 
-    public static void write(DataOutputStream out, VectorClock clock) throws IOException {
-        out.writeInt(clock.counts().size());
-        for (Map.Entry<String, Long> count : clock.counts().entrySet()) {
-            out.writeUTF(count.getKey());
-            out.writeLong(count.getValue());
-        }
+    /** Writes a key, tag or pattern. It may hold half a surrogate pair, which only JSON keeps. */
+    public static BinaryWriter writeKey(BinaryWriter out, String key) {
+        return Utf8.hasLoneSurrogate(key)
+                ? out.flag(true).sized(Json.write(key))
+                : out.flag(false).text(key);
     }
 
-    public static VectorClock clock(DataInputStream in) throws IOException {
-        int size = in.readInt();
+    public static String key(BinaryReader in) {
+        return in.flag() ? String.valueOf(Json.parse(in.sized())) : in.text();
+    }
+
+    public static BinaryWriter write(BinaryWriter out, KeyRef id) {
+        return writeKey(out.text(id.region()), id.key());
+    }
+
+    public static KeyRef keyRef(BinaryReader in) {
+        return new KeyRef(in.text(), key(in));
+    }
+
+    public static BinaryWriter write(BinaryWriter out, VectorClock clock) {
+        return out.list(
+                clock.counts().entrySet(),
+                (count, to) -> to.text(count.getKey()).number(count.getValue()));
+    }
+
+    public static VectorClock clock(BinaryReader in) {
         Map<String, Long> counts = new HashMap<>();
-        for (int i = 0; i < size; i++) {
-            counts.put(in.readUTF(), in.readLong());
+        for (long left = in.number(); left > 0; left--) {
+            counts.put(in.text(), in.number());
         }
         return new VectorClock(counts);
     }
 
-    static void write(DataOutputStream out, WriteRecord record, long now) throws IOException {
-        out.writeUTF(record.key());
-        out.writeByte(record.state().ordinal());
+    public static void write(BinaryWriter out, List<WriteRecord> records, long now) {
+        out.list(records, (record, to) -> write(to, record, now));
+    }
+
+    public static List<WriteRecord> records(BinaryReader in, long now) {
+        return in.list(from -> record(from, now));
+    }
+
+    static void write(BinaryWriter out, WriteRecord record, long now) {
         WriteStamp stamp = record.stamp();
-        out.writeUTF(stamp.owner());
-        out.writeLong(stamp.sequence());
-        write(out, stamp.clock());
-        out.writeLong(stamp.time());
-        out.writeDouble(stamp.quality());
-        out.writeBoolean(stamp.agreed());
-        out.writeLong(stamp.provisional());
-        WriteContent content = record.content();
-        if (content != null) {
-            write(out, content, now);
+        writeKey(out, record.key()).text(stamp.owner()).number(stamp.sequence());
+        write(out, stamp.clock())
+                .fixed(stamp.time())
+                .fixed(Double.doubleToLongBits(stamp.quality()))
+                .flag(stamp.agreed())
+                .fixed(stamp.provisional())
+                .octet(record.state().ordinal());
+        if (record.content() != null) {
+            write(out, record.content(), now);
         }
     }
 
-    public static void write(DataOutputStream out, WriteContent content, long now)
-            throws IOException {
-        out.writeUTF(content.value().contentType());
-        out.writeInt(content.value().size());
-        out.write(content.value().bytes());
-        write(out, content.attributes(), now);
-    }
-
-    public static void write(DataOutputStream out, List<WriteRecord> records, long now)
-            throws IOException {
-        out.writeInt(records.size());
-        for (WriteRecord record : records) {
-            write(out, record, now);
-        }
-    }
-
-    static WriteRecord record(DataInputStream in, long now) throws IOException {
-        String key = in.readUTF();
-        WriteRecord.State state = constant(in, WriteRecord.State.values());
+    static WriteRecord record(BinaryReader in, long now) {
+        String key = key(in);
         WriteStamp stamp =
                 new WriteStamp(
-                        in.readUTF(),
-                        in.readLong(),
+                        in.text(),
+                        in.number(),
                         clock(in),
-                        in.readLong(),
-                        in.readDouble(),
-                        in.readBoolean(),
-                        in.readLong());
-        return state == WriteRecord.State.LIVE
-                ? WriteRecord.live(key, stamp, content(in, now))
-                : new WriteRecord(key, stamp, state, null);
+                        in.fixed(),
+                        Double.longBitsToDouble(in.fixed()),
+                        in.flag(),
+                        in.fixed());
+        WriteRecord.State state = STATES.get(in.octet());
+        return new WriteRecord(
+                key, stamp, state, state == WriteRecord.State.LIVE ? content(in, now) : null);
     }
 
-    public static List<WriteRecord> records(DataInputStream in, long now) throws IOException {
-        int count = in.readInt();
-        List<WriteRecord> records = new ArrayList<>();
-        for (int i = 0; i < count; i++) {
-            records.add(record(in, now));
-        }
-        return records;
-    }
-
-    static <E> E constant(DataInputStream in, E[] values) throws IOException {
-        int ordinal = in.readUnsignedByte();
-        if (ordinal >= values.length) {
-            throw new IOException(
-                    "ordinal " + ordinal + " exceeds " + values.length + " constants");
-        }
-        return values[ordinal];
-    }
-
-    private static void write(DataOutputStream out, EntryAttributes attributes, long now)
-            throws IOException {
-        out.writeInt(attributes.tags().size());
-        for (String tag : attributes.tags()) {
-            out.writeUTF(tag);
-        }
-        out.writeInt(attributes.inputs().size());
-        for (KeyRef input : attributes.inputs()) {
-            out.writeUTF(input.region());
-            out.writeUTF(input.key());
-        }
-        out.writeLong(EntryAttributes.nanos(attributes.cost()));
-        out.writeInt(attributes.weight());
-        out.writeDouble(attributes.quality());
-        out.writeBoolean(attributes.expires());
+    public static void write(BinaryWriter out, WriteContent content, long now) {
+        EntryAttributes attributes = content.attributes();
+        out.text(content.value().contentType())
+                .sized(content.value().bytes())
+                .flag(attributes.expires())
+                .list(attributes.tags(), (tag, to) -> writeKey(to, tag))
+                .list(attributes.inputs(), (input, to) -> write(to, input))
+                .number(EntryAttributes.nanos(attributes.cost()))
+                .number(Integer.toUnsignedLong(attributes.weight()))
+                .fixed(Double.doubleToLongBits(attributes.quality()));
         if (attributes.expires()) {
-            out.writeLong(attributes.lifeAt(now));
+            out.number(attributes.lifeAt(now));
         }
     }
 
-    public static WriteContent content(DataInputStream in, long now) throws IOException {
-        String type = in.readUTF();
-        int size = in.readInt();
-        if (size < 0 || size > in.available()) {
-            throw new IOException("a value of " + size + " bytes is truncated");
-        }
-        Payload value = new Payload(type, in.readNBytes(size));
-        Set<String> tags = new HashSet<>();
-        for (int i = in.readInt(); i > 0; i--) {
-            tags.add(in.readUTF());
-        }
-        Set<KeyRef> inputs = new HashSet<>();
-        for (int i = in.readInt(); i > 0; i--) {
-            inputs.add(new KeyRef(in.readUTF(), in.readUTF()));
-        }
-        Duration cost = Duration.ofNanos(in.readLong());
-        int weight = in.readInt();
-        double quality = in.readDouble();
-        boolean ends = in.readBoolean();
-        long deadline = ends ? now + in.readLong() : 0;
+    public static WriteContent content(BinaryReader in, long now) {
+        Payload value = new Payload(in.text(), in.sized());
+        boolean expires = in.flag();
         return new WriteContent(
                 value,
                 new EntryAttributes(
-                        Set.copyOf(tags),
-                        Set.copyOf(inputs),
-                        cost,
-                        weight,
-                        quality,
-                        ends,
-                        deadline));
+                        Set.copyOf(in.list(WriteRecordCodec::key)),
+                        Set.copyOf(in.list(WriteRecordCodec::keyRef)),
+                        Duration.ofNanos(in.number()),
+                        (int) in.number(),
+                        Double.longBitsToDouble(in.fixed()),
+                        expires,
+                        expires ? now + in.number() : 0));
     }
 }
