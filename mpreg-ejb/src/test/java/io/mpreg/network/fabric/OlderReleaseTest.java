@@ -22,9 +22,12 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** A node of handshake version 1, played with that version's frames, cannot be a member. */
+/**
+ * A node of an earlier handshake version, played with that version's frames, cannot be a member.
+ */
 class OlderReleaseTest {
 
     private static final String REMEDY =
@@ -39,8 +42,9 @@ class OlderReleaseTest {
         nodes.close();
     }
 
-    @Test
-    void aCallerOfVersionOneIsToldWhatToDo() throws IOException {
+    @ParameterizedTest
+    @ValueSource(shorts = {1, 2})
+    void aCallerOfAnEarlierVersionIsToldWhatToDo(short version) throws IOException {
         Node node = nodes.start("new");
         List<byte[]> answers = new ArrayList<>();
         try (ReadingSocket older = new ReadingSocket(Optional.empty(), Optional.empty())) {
@@ -54,8 +58,8 @@ class OlderReleaseTest {
             older.write(
                     ByteBuffer.allocate(37)
                             .put(CHALLENGE)
-                            .putShort((short) 1)
-                            .putShort((short) 1)
+                            .putShort(version)
+                            .putShort(version)
                             .array());
             while (answers.isEmpty()) {
                 older.read();
@@ -66,13 +70,17 @@ class OlderReleaseTest {
         expectRefusal(node);
     }
 
-    @Test
-    void theRefusalOfASeedOfVersionOneIsLoggedWithWhatToDo() throws IOException {
+    @ParameterizedTest
+    @ValueSource(strings = {"1 to 1", "2 to 2"})
+    void theRefusalOfASeedOfAnEarlierVersionIsLoggedWithWhatToDo(String versions)
+            throws IOException {
         ByteArrayOutputStream refusal = new ByteArrayOutputStream();
         DataOutputStream out = new DataOutputStream(refusal);
         out.writeByte(REFUSAL);
         out.writeUTF(
-                "the fabric versions 1 to 1 and 2 to 2 have none in common; upgrade one release at a time");
+                "the fabric versions "
+                        + versions
+                        + " and 3 to 3 have none in common; upgrade one release at a time");
         out.writeBoolean(false);
         LoopbackEndpoint older = nodes.endpoint();
         older.serve(channel -> answering(channel, refusal.toByteArray()), 1);

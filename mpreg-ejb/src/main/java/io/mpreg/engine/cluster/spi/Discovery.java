@@ -9,7 +9,8 @@ import java.util.List;
  * @param sufficient true if its view has enough of them to found a registry
  * @param expected the number of nodes that are named, this one included
  * @param missing the addresses and sources that have not led to a member
- * @param olderRelease true if a node of a release without a registry has answered since the start
+ * @param olderRelease true if a node of an earlier release, which cannot be a member, has answered
+ *     since the start
  * @param idTaken true if the others keep this node out, because another one has its id
  */
 public record Discovery(

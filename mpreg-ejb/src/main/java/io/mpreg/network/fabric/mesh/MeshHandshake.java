@@ -24,13 +24,10 @@ import org.jspecify.annotations.Nullable;
  */
 final class MeshHandshake {
     /** The version of the frames, which includes the layout of JGroups' headers. */
-    static final int VERSION = 2;
+    static final int VERSION = 3;
 
     /** The oldest version that this node can still speak. */
-    static final int OLDEST = 2;
-
-    /** The version of the releases without a registry. */
-    private static final int WITHOUT_REGISTRY = 1;
+    static final int OLDEST = 3;
 
     private static final int NONCE_BYTES = 32;
     private static final SecureRandom RANDOM = new SecureRandom();
@@ -79,10 +76,10 @@ final class MeshHandshake {
         DataInput in = MeshFrames.open(MeshFrames.CHALLENGE, frame);
         int version = in.readUnsignedShort();
         int oldest = in.readUnsignedShort();
-        if (version == WITHOUT_REGISTRY) {
+        if (version < OLDEST) {
             throw PeerRefusedException.olderRelease();
         }
-        if (oldest > VERSION || version < OLDEST) {
+        if (oldest > VERSION) {
             throw new PeerRefusedException(
                     "the fabric versions "
                             + OLDEST

@@ -2,6 +2,7 @@ package io.mpreg.network.fabric.mesh;
 
 import java.io.DataInput;
 import java.io.IOException;
+import java.util.regex.Pattern;
 
 /** The refusal of a handshake, by either side. Both sides log its text. */
 final class PeerRefusedException extends IOException {
@@ -9,10 +10,12 @@ final class PeerRefusedException extends IOException {
     private static final int MAX_TEXT = 1_000;
 
     private static final String OLDER_RELEASE =
-            "one of the two nodes runs a release of MPREG without a registry, and they cannot share a cluster; stop all nodes of that release, upgrade them, and start them again with their data folders";
+            "one of the two nodes runs an earlier release of MPREG, and they cannot share a cluster; stop all nodes of that release, upgrade them, and start them again with their data folders";
 
     /** The words in which such a release refuses this one. */
-    private static final String BY_OLDER_RELEASE = "the fabric versions 1 to 1 and ";
+    /** The refusal by such a release, whose advice to upgrade one release at a time is no help. */
+    private static final Pattern BY_OLDER_RELEASE =
+            Pattern.compile("the fabric versions [12] to [12] and ");
 
     private final boolean mayPass;
 
@@ -71,7 +74,7 @@ final class PeerRefusedException extends IOException {
     static PeerRefusedException read(byte[] frame) throws IOException {
         DataInput in = MeshFrames.open(MeshFrames.REFUSAL, frame);
         String reason = in.readUTF();
-        return reason.startsWith(BY_OLDER_RELEASE)
+        return BY_OLDER_RELEASE.matcher(reason).lookingAt()
                 ? olderRelease()
                 : new PeerRefusedException(reason, in.readBoolean());
     }

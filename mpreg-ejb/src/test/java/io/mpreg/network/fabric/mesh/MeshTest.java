@@ -167,11 +167,11 @@ class MeshTest {
                 .array();
     }
 
-    /* Written out field by field, so that a change of version 2's layout fails here. */
+    /* Written out field by field, so that a change of version 3's layout fails here. */
     @Test
     void theNextVersionJoinsWithLongerFrames() throws Exception {
         Call call = new Call();
-        call.node.frame(challenge(3, 2));
+        call.node.frame(challenge(4, 3));
         byte[] claim =
                 MeshFrames.of(
                         (byte) 4,
@@ -193,7 +193,7 @@ class MeshTest {
                                         (byte) 4,
                                         out -> {
                                             out.writeUTF("mpreg fabric dialler");
-                                            MeshFrames.writeBlock(out, challenge(3, 2));
+                                            MeshFrames.writeBlock(out, challenge(4, 3));
                                             MeshFrames.writeBlock(out, call.answers.get(0));
                                             out.write(claim);
                                         }));
@@ -215,8 +215,8 @@ class MeshTest {
     @Test
     void aVersionThatHasDroppedThisOneIsToldSo() throws IOException {
         Call call = new Call();
-        call.node.frame(challenge(4, 3));
-        assertThat(call.refusal()).contains("2 to 2 and 3 to 4", "one release at a time");
+        call.node.frame(challenge(5, 4));
+        assertThat(call.refusal()).contains("3 to 3 and 4 to 5", "one release at a time");
     }
 
     @Test
