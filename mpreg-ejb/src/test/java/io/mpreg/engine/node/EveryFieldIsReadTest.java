@@ -3,7 +3,8 @@ package io.mpreg.engine.node;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.mpreg.engine.node.DocumentedOperation.Field;
+import io.mpreg.engine.session.DocumentedOperation;
+import io.mpreg.engine.session.DocumentedOperation.Field;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;

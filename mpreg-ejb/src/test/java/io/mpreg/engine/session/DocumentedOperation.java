@@ -1,4 +1,4 @@
-package io.mpreg.engine.node;
+package io.mpreg.engine.session;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -11,20 +11,21 @@ import java.util.regex.Pattern;
 /**
  * An operation of the protocol as the reference has it.
  *
- * @param fields its fields, with those of the objects inside it
+ * @param fields the fields of its request, with those of the objects inside it
+ * @param reply the fields of its reply, likewise
  */
-record DocumentedOperation(String name, List<Field> fields) {
+public record DocumentedOperation(String name, List<Field> fields, List<Field> reply) {
 
     /**
-     * A field of a request.
+     * A field of a request or a reply.
      *
      * @param path its place, as in {@code commands[0].name}
      * @param form the value as the reference writes it; empty if it says nothing
      */
-    record Field(String path, boolean isOptional, String form) {
+    public record Field(String path, boolean isOptional, String form) {
 
         /** The name without its place. */
-        String name() {
+        public String name() {
             return path.substring(path.lastIndexOf('.') + 1);
         }
     }
@@ -36,19 +37,46 @@ record DocumentedOperation(String name, List<Field> fields) {
     private static final Pattern SAME = Pattern.compile("`([a-zA-Z.]+)` as `([a-zA-Z.]+)`");
 
     /** All operations in the tables of the reference. */
-    static List<DocumentedOperation> all() throws IOException {
+    public static List<DocumentedOperation> all() throws IOException {
         List<DocumentedOperation> all = new ArrayList<>();
         for (String line : Files.readAllLines(REFERENCE)) {
             if (line.startsWith("| `")) {
-                String cell = line.substring(1).split("(?<!\\\\)\\|")[0];
+                String[] cells = line.substring(1).split("(?<!\\\\)\\|", -1);
+                String cell = cells[0];
+                List<Field> reply = firstObject(cells[1]);
                 Matcher same = SAME.matcher(cell);
                 while (same.find()) {
-                    all.add(new DocumentedOperation(same.group(1), find(all, same.group(2))));
+                    all.add(
+                            new DocumentedOperation(
+                                    same.group(1), find(all, same.group(2)), reply));
                 }
-                all.addAll(row(same.replaceAll("")));
+                all.addAll(row(same.replaceAll(""), reply));
             }
         }
         return all;
+    }
+
+    List<String> requestNames() {
+        return topLevel(fields);
+    }
+
+    List<String> replyNames() {
+        return topLevel(reply);
+    }
+
+    private static List<String> topLevel(List<Field> fields) {
+        return fields.stream().map(Field::path).filter(path -> !path.contains(".")).toList();
+    }
+
+    private static List<Field> firstObject(String cell) {
+        List<Field> fields = new ArrayList<>();
+        CODE.matcher(cell.replace("\\|", "|"))
+                .results()
+                .map(code -> code.group(1))
+                .filter(text -> text.startsWith("{"))
+                .findFirst()
+                .ifPresent(object -> fields("", object, fields));
+        return fields;
     }
 
     private static List<Field> find(List<DocumentedOperation> all, String name) {
@@ -60,7 +88,7 @@ record DocumentedOperation(String name, List<Field> fields) {
     }
 
     /* A request is one or several names, and the object that all of them take. */
-    private static List<DocumentedOperation> row(String cell) {
+    private static List<DocumentedOperation> row(String cell, List<Field> reply) {
         List<DocumentedOperation> all = new ArrayList<>();
         List<String> names = new ArrayList<>();
         Matcher code = CODE.matcher(cell.replace("\\|", "|"));
@@ -71,7 +99,7 @@ record DocumentedOperation(String name, List<Field> fields) {
             } else if (text.startsWith("{")) {
                 List<Field> fields = new ArrayList<>();
                 fields("", text, fields);
-                names.forEach(name -> all.add(new DocumentedOperation(name, fields)));
+                names.forEach(name -> all.add(new DocumentedOperation(name, fields, reply)));
                 names.clear();
             }
         }
@@ -81,7 +109,10 @@ record DocumentedOperation(String name, List<Field> fields) {
     private static void fields(String place, String object, List<Field> found) {
         String last = "";
         for (String part : parts(object.substring(1, object.length() - 1))) {
-            if (part.startsWith("...") || part.startsWith("\"") || part.isEmpty()) {
+            if (part.startsWith("...")
+                    || part.startsWith("\"")
+                    || part.isEmpty()
+                    || part.equals("false")) {
                 continue;
             }
             int colon = part.indexOf(':');
