@@ -25,7 +25,6 @@ import io.mpreg.client.connection.PushHandler;
 import io.mpreg.client.connection.RegistrationIds;
 import io.mpreg.client.link.Connector;
 import io.mpreg.client.monitor.RemoteMonitor;
-import io.mpreg.client.queue.QueueFrames;
 import io.mpreg.client.queue.RemoteQueues;
 import io.mpreg.client.queue.RemoteReplicas;
 import io.mpreg.client.request.ClientFailures;
@@ -110,7 +109,7 @@ final class ProtocolClient implements RemoteMpregClient {
             case "message" -> topics.message(frame);
             case "subscription.ended" -> topics.ended(frame);
             case "consumer.ended" -> queues.ended(frame);
-            case "delivery" -> queues.delivery(QueueFrames.delivery(frame));
+            case "delivery" -> queues.delivery(frame);
             case "rpc.invoke" -> providers.invoke(frame);
             case "rpc.cancelled" -> providers.cancelled(frame);
             case "error" ->

@@ -295,6 +295,21 @@ public final class RemoteQueues implements QueueClient {
         live.values().forEach(RemoteConsumer::flush);
     }
 
+    /** Handles a delivery in JSON. */
+    public void delivery(Fields push) {
+        delivery(
+                new QueueForm.Pushed(
+                        push.text("consumer"),
+                        push.text("queue"),
+                        push.text("delivery"),
+                        push.ulid("messageId"),
+                        push.optionalText("topic"),
+                        push.payload("payload"),
+                        push.headers(),
+                        push.integer("attempt"),
+                        push.instant("timestamp")));
+    }
+
     public void delivery(QueueForm.Pushed push) {
         RemoteConsumer<?> consumer = live.get(push.consumer());
         if (consumer != null) {

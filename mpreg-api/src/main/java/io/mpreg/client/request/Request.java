@@ -238,10 +238,6 @@ public final class Request {
         return values.isEmpty() ? this : with(name, values);
     }
 
-    public Request flag(String name, boolean value) {
-        return value ? with(name, true) : this;
-    }
-
     public Map<String, @Nullable Object> fields() {
         Map<String, @Nullable Object> all = fields;
         if (all == null) {

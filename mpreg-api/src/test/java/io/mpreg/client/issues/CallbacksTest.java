@@ -21,7 +21,6 @@ import io.mpreg.client.connection.PushHandler;
 import io.mpreg.client.connection.RegistrationIds;
 import io.mpreg.client.link.Connector;
 import io.mpreg.client.link.Link;
-import io.mpreg.client.queue.QueueFrames;
 import io.mpreg.client.queue.RemoteQueues;
 import io.mpreg.client.rpc.RemoteProviders;
 import io.mpreg.client.rpc.RemoteRpc;
@@ -170,7 +169,7 @@ class CallbacksTest {
                             TIME,
                             "headers",
                             Map.of("correlationId", id));
-            queues.delivery(QueueFrames.delivery(new Fields(push)));
+            queues.delivery(new Fields(push));
         }
         runTasks();
     }

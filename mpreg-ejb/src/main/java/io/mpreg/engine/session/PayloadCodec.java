@@ -3,9 +3,12 @@ package io.mpreg.engine.session;
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.Payload;
+import io.mpreg.api.Value;
 import io.mpreg.api.codec.ValueCodec;
-import io.mpreg.engine.session.core.WireValues;
+import io.mpreg.wire.json.Json;
+import io.mpreg.wire.json.JsonException;
 import java.lang.reflect.Type;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,7 +20,18 @@ public final class PayloadCodec implements ValueCodec {
 
     @Override
     public Payload encode(@Nullable Object value) {
-        return WireValues.payload(value);
+        if (value instanceof Payload payload) {
+            return payload;
+        }
+        if (value instanceof Value carried) {
+            return carried.payload();
+        }
+        try {
+            return Payload.json(Json.write(value));
+        } catch (JsonException e) {
+            throw MpregException.of(
+                    ErrorCode.CONVERSION, String.valueOf(e.getMessage()), Map.of(), e);
+        }
     }
 
     @Override

@@ -1,12 +1,8 @@
 package io.mpreg.engine.session.core;
 
-import io.mpreg.api.ErrorCode;
-import io.mpreg.api.MpregException;
 import io.mpreg.api.Payload;
 import io.mpreg.api.Value;
 import io.mpreg.wire.Payloads;
-import io.mpreg.wire.json.Json;
-import io.mpreg.wire.json.JsonException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -72,26 +68,6 @@ public final class WireValues {
                     wanted.toMillis());
         } else {
             all.put(setting, object("has", has, "asked", asked));
-        }
-    }
-
-    public static long millis(Duration time) {
-        return time.toMillis();
-    }
-
-    /** Converts a JSON tree to a payload; payloads pass unchanged. */
-    public static Payload payload(@Nullable Object value) {
-        if (value instanceof Payload payload) {
-            return payload;
-        }
-        if (value instanceof Value carried) {
-            return carried.payload();
-        }
-        try {
-            return Payload.json(Json.write(value));
-        } catch (JsonException e) {
-            throw MpregException.of(
-                    ErrorCode.CONVERSION, String.valueOf(e.getMessage()), Map.of(), e);
         }
     }
 }

@@ -43,7 +43,7 @@ public final class ConsumerOperations {
 
     public static void operations(OperationRows<ConsumerOperations> rows) {
         // By hand, because the reply must precede the first delivery.
-        rows.addByHand(ConsumerForms.CONSUME.name(), CONSUME, WORKER, ConsumerOperations::consume);
+        rows.addByHand(ConsumerForms.CONSUME, CONSUME, WORKER, ConsumerOperations::consume);
 
         OperationRows<ConsumerOperations> finishing = rows.breaker(UNLESS_FORCED);
         finishing.addVoid(ConsumerForms.CANCEL, CONSUME, WORKER, ConsumerOperations::cancel);
