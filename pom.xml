@@ -15,8 +15,11 @@
     <module>mpreg-api</module>
     <module>mpreg-ejb</module>
     <module>mpreg-web</module>
+    <module>mpreg-ear/packaging</module>
     <module>mpreg-ear</module>
     <module>liberty-config</module>
+    <module>mpreg-ejb/test-kit</module>
+    <module>mpreg-ejb/cli</module>
     <module>it</module>
   </modules>
 
@@ -391,6 +394,11 @@
         </plugin>
         <plugin>
           <groupId>org.codehaus.mojo</groupId>
+          <artifactId>build-helper-maven-plugin</artifactId>
+          <version>3.6.0</version>
+        </plugin>
+        <plugin>
+          <groupId>org.codehaus.mojo</groupId>
           <artifactId>exec-maven-plugin</artifactId>
           <version>3.5.1</version>
         </plugin>
@@ -521,9 +529,12 @@
         </pluginManagement>
       </build>
     </profile>
-    <!-- Makes it/release/target/mpreg-VERSION.zip. -->
+    <!-- Makes mpreg-ear/release/target/mpreg-VERSION.zip. -->
     <profile>
       <id>release</id>
+      <modules>
+        <module>mpreg-ear/release</module>
+      </modules>
       <build>
         <defaultGoal>package</defaultGoal>
       </build>

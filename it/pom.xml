@@ -13,11 +13,8 @@
   <name>MPREG :: Integration</name>
   <modules>
     <module>history</module>
-    <module>packaging</module>
     <module>sample</module>
     <module>orders</module>
-    <module>test</module>
-    <module>cli</module>
     <module>bench</module>
     <module>contract</module>
     <module>liberty</module>
@@ -34,12 +31,6 @@
       </activation>
       <modules>
         <module>coverage</module>
-      </modules>
-    </profile>
-    <profile>
-      <id>release</id>
-      <modules>
-        <module>release</module>
       </modules>
     </profile>
   </profiles>

@@ -140,6 +140,24 @@
 
   <build>
     <plugins>
+      <!-- The engine's tests use the test kit, which depends on this module. So they compile its sources. -->
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>build-helper-maven-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>test-kit</id>
+            <goals>
+              <goal>add-test-source</goal>
+            </goals>
+            <configuration>
+              <sources>
+                <source>test-kit/src/main/java</source>
+              </sources>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
@@ -166,21 +184,6 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>
         <executions>
-          <!-- The test kit, which it/test packs as mpreg-test. -->
-          <execution>
-            <id>kit</id>
-            <goals>
-              <goal>test-jar</goal>
-            </goals>
-            <configuration>
-              <skip>false</skip>
-              <includes>
-                <include>io/mpreg/test/**</include>
-                <include>io/mpreg/engine/time/VirtualTime*</include>
-                <include>io/mpreg/engine/queue/MemoryStore*</include>
-              </includes>
-            </configuration>
-          </execution>
           <execution>
             <id>health</id>
             <goals>

@@ -1,1 +1,1 @@
-@java %MPREG_JAVA_OPTS% -jar "%~dp0mpreg-cli.jar" %*
+@java %MPREG_JAVA_OPTS% -jar "%~dp0..\..\mpreg-ejb\cli\target\mpreg-cli.jar" %*

@@ -23,7 +23,13 @@ class SourceRulesTest {
     void everyPackageIsDocumentedAndNullMarked() throws IOException {
         List<String> wrong = new ArrayList<>();
         for (Path folder : sources().stream().map(Path::getParent).distinct().toList()) {
-            Path info = folder.resolve("package-info.java");
+            // The test kit adds a class to two packages of the engine, which describes them.
+            String own =
+                    folder.toString()
+                            .replace(
+                                    "test-kit/src/main/java/io/mpreg/engine",
+                                    "src/main/java/io/mpreg/engine");
+            Path info = Path.of(own, "package-info.java");
             if (!Files.exists(info)) {
                 wrong.add(ROOT.relativize(folder) + ": no package-info.java");
                 continue;

@@ -6,8 +6,9 @@
 
   <parent>
     <groupId>io.mpreg</groupId>
-    <artifactId>mpreg-it</artifactId>
+    <artifactId>mpreg</artifactId>
     <version>0.1.0-SNAPSHOT</version>
+    <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>mpreg-cli</artifactId>
   <name>MPREG :: Command line</name>

@@ -108,14 +108,14 @@ public final class ThirdPartyNotices {
 
     private static IllegalStateException missing(BundledLibrary library, String key) {
         return new IllegalStateException(
-                "%s is bundled; read its licence, and add %s.%s to %s in it/packaging"
+                "%s is bundled; read its licence, and add %s.%s to %s in mpreg-ear/packaging"
                         .formatted(library.location(), library.name(), key, CATALOG));
     }
 
     private static String resource(String name) throws IOException {
         try (InputStream in = ThirdPartyNotices.class.getResourceAsStream("/licences/" + name)) {
             if (in == null) {
-                throw new IOException("it/packaging has no resource licences/" + name);
+                throw new IOException("mpreg-ear/packaging has no resource licences/" + name);
             }
             return new String(in.readAllBytes(), UTF_8);
         }

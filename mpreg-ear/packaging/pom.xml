@@ -5,8 +5,9 @@
   <modelVersion>4.0.0</modelVersion>
   <parent>
     <groupId>io.mpreg</groupId>
-    <artifactId>mpreg-it</artifactId>
+    <artifactId>mpreg</artifactId>
     <version>0.1.0-SNAPSHOT</version>
+    <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>mpreg-packaging</artifactId>
   <name>MPREG :: Packaging tools</name>

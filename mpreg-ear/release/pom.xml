@@ -6,8 +6,9 @@
 
   <parent>
     <groupId>io.mpreg</groupId>
-    <artifactId>mpreg-it</artifactId>
+    <artifactId>mpreg</artifactId>
     <version>0.1.0-SNAPSHOT</version>
+    <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>mpreg-release</artifactId>
   <packaging>pom</packaging>
@@ -56,7 +57,7 @@
                 <copy file="${io.mpreg:mpreg-api:jar}" tofile="${folder}/mpreg-api.jar"/>
                 <copy file="${root}/mpreg-api/target/mpreg-api-${project.version}-javadoc.jar" tofile="${folder}/mpreg-api-javadoc.jar"/>
                 <copy todir="${folder}/bin" flatten="true">
-                  <fileset dir="../cli" includes="mpreg,mpreg.cmd,target/mpreg-cli.jar"/>
+                  <fileset dir="${root}/mpreg-ejb/cli" includes="mpreg,mpreg.cmd,target/mpreg-cli.jar"/>
                 </copy>
                 <copy todir="${folder}">
                   <fileset dir="${root}/liberty-config/src/main"/>

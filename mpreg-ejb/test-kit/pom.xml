@@ -6,8 +6,9 @@
 
   <parent>
     <groupId>io.mpreg</groupId>
-    <artifactId>mpreg-it</artifactId>
+    <artifactId>mpreg</artifactId>
     <version>0.1.0-SNAPSHOT</version>
+    <relativePath>../../pom.xml</relativePath>
   </parent>
 
   <artifactId>mpreg-test</artifactId>
@@ -15,14 +16,6 @@
   <description>A node in memory, on virtual time, for JUnit 5</description>
 
   <dependencies>
-    <!-- The kit's classes. They are in mpreg-ejb/src/test/java/io/mpreg/test, so that the engine's tests can use them without a cycle. -->
-    <dependency>
-      <groupId>io.mpreg</groupId>
-      <artifactId>mpreg-ejb</artifactId>
-      <version>${project.version}</version>
-      <type>test-jar</type>
-      <optional>true</optional>
-    </dependency>
     <dependency>
       <groupId>io.mpreg</groupId>
       <artifactId>mpreg-ejb</artifactId>
@@ -55,36 +48,4 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
-
-  <build>
-    <plugins>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-shade-plugin</artifactId>
-        <executions>
-          <execution>
-            <goals>
-              <goal>shade</goal>
-            </goals>
-            <configuration>
-              <createDependencyReducedPom>false</createDependencyReducedPom>
-              <artifactSet>
-                <includes>
-                  <include>io.mpreg:mpreg-ejb:test-jar:tests</include>
-                </includes>
-              </artifactSet>
-              <filters>
-                <filter>
-                  <artifact>io.mpreg:mpreg-ejb</artifact>
-                  <excludes>
-                    <exclude>META-INF/**</exclude>
-                  </excludes>
-                </filter>
-              </filters>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-    </plugins>
-  </build>
 </project>

@@ -1,0 +1,1 @@
+@java %MPREG_JAVA_OPTS% -jar "%~dp0mpreg-cli.jar" %*
