@@ -22,6 +22,13 @@
       <groupId>io.mpreg</groupId>
       <artifactId>mpreg-api</artifactId>
     </dependency>
+    <!-- For the application that injects the systems. -->
+    <dependency>
+      <groupId>io.mpreg</groupId>
+      <artifactId>mpreg-ejb</artifactId>
+      <type>ejb</type>
+      <scope>provided</scope>
+    </dependency>
     <dependency>
       <groupId>jakarta.platform</groupId>
       <artifactId>jakarta.jakartaee-api</artifactId>

@@ -28,6 +28,9 @@ import io.mpreg.engine.time.Clock;
 import io.mpreg.engine.time.Platform;
 import java.io.IOException;
 import java.lang.System.Logger;
+import java.nio.file.DirectoryIteratorException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Optional;
@@ -120,6 +123,25 @@ public final class Journal implements AutoCloseable {
         Journal journal = open(disk, settings, platform, replay, relocation);
         journal.threads.start();
         return journal;
+    }
+
+    /**
+     * Checks that no journal in the subfolders of a folder is open. Other faults are left to {@link
+     * #open}.
+     *
+     * @throws io.mpreg.api.MpregStorageException {@code MPREG-3003} if one is open
+     */
+    public static void checkNoneOpen(Path parent) {
+        try (DirectoryStream<Path> folders = Files.newDirectoryStream(parent)) {
+            for (Path folder : folders) {
+                FolderDisk disk = new FolderDisk(folder);
+                if (disk.isLocked()) {
+                    throw JournalErrors.locked(disk);
+                }
+            }
+        } catch (IOException | DirectoryIteratorException e) {
+            LOG.log(Logger.Level.DEBUG, "cannot check the locks in " + parent, e);
+        }
     }
 
     /**

@@ -26,9 +26,15 @@ import io.mpreg.engine.session.PayloadCodec;
 import io.mpreg.engine.session.Session;
 import io.mpreg.engine.session.Sessions;
 import io.mpreg.engine.session.spi.SessionClient;
+import io.mpreg.engine.system.CacheSystem;
+import io.mpreg.engine.system.CallSystem;
+import io.mpreg.engine.system.NodeServices;
 import io.mpreg.engine.system.NodeSettings;
 import io.mpreg.engine.system.NodeStores;
 import io.mpreg.engine.system.OpenParts;
+import io.mpreg.engine.system.QueueSystem;
+import io.mpreg.engine.system.RouterSystem;
+import io.mpreg.engine.system.TopicSystem;
 import io.mpreg.engine.time.Platform;
 import io.mpreg.engine.time.Trampoline;
 import io.mpreg.wire.ws.CloseCode;
@@ -108,6 +114,21 @@ public final class LocalNode implements MpregNode, AutoCloseable {
     /** Starts a node that joins a cluster through a group, which it starts and closes. */
     public static LocalNode start(NodeSettings settings, Platform platform, Group group) {
         return new LocalNode(settings, platform, Optional.empty(), Optional.of(group));
+    }
+
+    /** Starts a node over open systems. Their owners close them after the node. */
+    public static LocalNode over(
+            NodeServices services,
+            RouterSystem routing,
+            CacheSystem cache,
+            QueueSystem queues,
+            TopicSystem topics,
+            CallSystem calls) {
+        return OpenParts.allOrNone(
+                parts ->
+                        new LocalNode(
+                                new Systems(
+                                        services, routing, cache, queues, topics, calls, parts)));
     }
 
     @Override

@@ -107,7 +107,7 @@ final class Systems implements AutoCloseable {
                 parts -> {
                     NodeServices node =
                             parts.add(NodeServices.open(settings, platform, stores, group));
-                    RouterSystem routing = RouterSystem.open(node);
+                    RouterSystem routing = parts.add(RouterSystem.open(node));
                     CacheSystem cache = parts.add(CacheSystem.open(node, routing));
                     QueueSystem queues = parts.add(QueueSystem.open(node, routing));
                     TopicSystem topics = parts.add(TopicSystem.open(node, routing, queues));

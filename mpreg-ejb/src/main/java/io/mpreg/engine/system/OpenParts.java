@@ -51,6 +51,20 @@ public final class OpenParts implements AutoCloseable {
         return part;
     }
 
+    /** Adds an action that undoes a step of the opening. */
+    public void onClose(Runnable action) {
+        open.push(action::run);
+    }
+
+    /** Closes one part ahead of the others, and returns false if it is closed already. */
+    public boolean close(AutoCloseable part) {
+        boolean wasOpen = open.remove(part);
+        if (wasOpen) {
+            closeAll(part);
+        }
+        return wasOpen;
+    }
+
     @Override
     public void close() {
         for (AutoCloseable part = open.poll(); part != null; part = open.poll()) {

@@ -8,15 +8,15 @@ import io.mpreg.engine.time.Clock;
 import java.util.Optional;
 
 /**
- * The router of a node, in which all other systems register their interests. It holds no thread and
- * no file, so there is nothing to close.
+ * The router of a node, in which all other systems register their interests.
  *
  * @param policies the routing policies, which the registry stores
  * @param federation the observer of the interests that the systems restore; empty unless federation
  *     is configured
  */
 public record RouterSystem(
-        UnifiedRouter router, Policies policies, Optional<FederationEngine.Starting> federation) {
+        UnifiedRouter router, Policies policies, Optional<FederationEngine.Starting> federation)
+        implements AutoCloseable {
 
     /** Creates the router and restores its policies. */
     public static RouterSystem open(NodeServices node) {
@@ -31,5 +31,11 @@ public record RouterSystem(
                 router,
                 new Policies(book, node.registry(), node.cluster(), clock, node.ulids()),
                 federation);
+    }
+
+    /** Drops the cached routes, which refer to the applications' listeners. */
+    @Override
+    public void close() {
+        router.letGo();
     }
 }

@@ -5,6 +5,8 @@ import io.mpreg.it.probe.AnnotatedServlet;
 import io.mpreg.it.probe.CallServlet;
 import io.mpreg.it.probe.ProbeServlet;
 import io.mpreg.it.probe.Scenario;
+import io.mpreg.it.probe.own.CacheBean;
+import io.mpreg.it.probe.own.SystemsServlet;
 import java.io.File;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -89,7 +91,7 @@ public final class Artefacts {
         built.getContent(path -> path.get().startsWith("/lib/") && path.get().endsWith(".jar"))
                 .forEach((path, node) -> own.add(node.getAsset(), path));
         own.addAsLibrary(built("mpreg.test.api"), "mpreg-api.jar");
-        own.addAsModule(probe("own.war"));
+        own.addAsModule(probe("own.war").addClasses(SystemsServlet.class, CacheBean.class));
         own.setApplicationXML(
                 new StringAsset(
                         "<application xmlns=\"https://jakarta.ee/xml/ns/jakartaee\" version=\"10\">"

@@ -1,5 +1,7 @@
 package io.mpreg.it.contract;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.util.Map;
 import org.jboss.arquillian.container.test.api.Deployment;
 import org.jboss.arquillian.junit5.ArquillianExtension;
@@ -20,5 +22,10 @@ public class OwnEarIT {
     void theNodeIsReachedByMethodCalls() throws Exception {
         Map<String, Object> seen = Node.json("/own/probe?name=ownProbe");
         Findings.assertRight(seen, "ownProbe", "SHARED");
+    }
+
+    @Test
+    void routerQueuesAndCacheAreInjected() throws Exception {
+        assertThat(Node.get("/own/systems")).isEqualTo("router true, queues true, cache true");
     }
 }

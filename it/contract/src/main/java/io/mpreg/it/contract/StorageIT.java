@@ -2,9 +2,12 @@ package io.mpreg.it.contract;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -56,6 +59,17 @@ public class StorageIT {
                 "mpreg.node.data-dir="
                         + DATA
                         + "\nio.mpreg.ejb.storage.StorageOpening/open/Retry/maxRetries=0\n");
+    }
+
+    @Deployment(name = "listening", managed = false, testable = false)
+    public static EnterpriseArchive listening() {
+        return Artefacts.configured(
+                "listening.ear",
+                "mpreg.node.data-dir="
+                        + DATA
+                        + "\nmpreg.transport.tcp="
+                        + Node.tcpAddress()
+                        + "\n");
     }
 
     @BeforeEach
@@ -112,6 +126,23 @@ public class StorageIT {
                     .hasStackTraceContaining("impatient");
         }
         assertThat(complaints()).isEqualTo(before + 1);
+    }
+
+    @Test
+    void aStartThatFailsAtTheLastBeanReleasesTheData() throws Exception {
+        URI address = URI.create("tcp://" + Node.tcpAddress());
+        try (ServerSocket other =
+                new ServerSocket(address.getPort(), 1, InetAddress.getLoopbackAddress())) {
+            assertThat(other.isBound()).isTrue();
+            assertThatThrownBy(() -> deployer.deploy("listening"))
+                    .hasStackTraceContaining("listening");
+        }
+        assertThat(Path.of(System.getProperty("mpreg.test.log")))
+                .content()
+                .containsPattern("MPREG does not start: [^$]*a free port");
+        heldByAnother().close();
+        // Open Liberty keeps a failed application, and is not ready while it does.
+        catchThrowable(() -> deployer.undeploy("listening"));
     }
 
     @Test

@@ -46,6 +46,16 @@ public final class FolderDisk implements Disk {
         return FolderLock.of(folder);
     }
 
+    /** Returns whether a journal holds the folder's lock. It creates no file. */
+    public boolean isLocked() throws IOException {
+        if (!Files.exists(folder.resolve(FolderLock.FILE))) {
+            return false;
+        }
+        try (Lock probe = lock()) {
+            return probe == null;
+        }
+    }
+
     @Override
     public List<String> list() throws IOException {
         try (Stream<Path> files = Files.list(folder)) {

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class FolderLock implements Disk.Lock {
 
-    private static final String FILE = "journal.lock";
+    static final String FILE = "journal.lock";
     private static final String PROPERTY = "io.mpreg.journal.open.";
 
     /**

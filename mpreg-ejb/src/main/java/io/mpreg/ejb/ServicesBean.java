@@ -1,0 +1,160 @@
+package io.mpreg.ejb;
+
+import io.mpreg.api.cdi.config.Configuration;
+import io.mpreg.config.NodeConfiguration;
+import io.mpreg.ejb.cluster.Dialler;
+import io.mpreg.ejb.cluster.DiallerPolicy;
+import io.mpreg.ejb.cluster.FabricAcceptor;
+import io.mpreg.ejb.federation.FederationAcceptor;
+import io.mpreg.ejb.session.TcpTransport;
+import io.mpreg.ejb.storage.StorageInUseException;
+import io.mpreg.ejb.storage.StorageOpening;
+import io.mpreg.engine.cluster.spi.ClusterSettings;
+import io.mpreg.engine.monitor.NodeMonitor;
+import io.mpreg.engine.system.NodeServices;
+import io.mpreg.engine.system.OpenParts;
+import io.mpreg.engine.time.Platform;
+import io.mpreg.executor.ServerPlatform;
+import io.mpreg.executor.WorkerPool;
+import io.mpreg.network.fabric.Fabric;
+import io.mpreg.network.fabric.FabricSettings;
+import jakarta.annotation.PostConstruct;
+import jakarta.annotation.PreDestroy;
+import jakarta.annotation.Resource;
+import jakarta.annotation.security.PermitAll;
+import jakarta.ejb.ConcurrencyManagement;
+import jakarta.ejb.ConcurrencyManagementType;
+import jakarta.ejb.Singleton;
+import jakarta.ejb.Startup;
+import jakarta.ejb.TransactionManagement;
+import jakarta.ejb.TransactionManagementType;
+import jakarta.enterprise.concurrent.ManagedThreadFactory;
+import jakarta.enterprise.inject.Produces;
+import jakarta.inject.Inject;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.util.Optional;
+import org.eclipse.microprofile.config.ConfigProvider;
+
+/**
+ * The host of what all systems share: configuration, threads, memory budget, monitor, registry and
+ * the links to other nodes.
+ */
+@Singleton
+@Startup
+@PermitAll
+@ConcurrencyManagement(ConcurrencyManagementType.BEAN)
+@TransactionManagement(TransactionManagementType.BEAN)
+public class ServicesBean {
+
+    private static final Logger LOG = System.getLogger(ServicesBean.class.getName());
+
+    @Resource ManagedThreadFactory threads;
+    @Inject NodeLifecycle lifecycle;
+    @Inject StorageOpening storage;
+    @Inject Dialler dialler;
+    @Inject FabricAcceptor members;
+    @Inject FederationAcceptor gateways;
+    @Inject TcpTransport tcp;
+
+    private Opened opened;
+
+    private record Opened(
+            Configuration source,
+            NodeConfiguration configuration,
+            WorkerPool workers,
+            Optional<Fabric> fabric,
+            NodeServices shared,
+            OpenParts parts)
+            implements AutoCloseable {
+        @Override
+        public void close() {
+            parts.close();
+        }
+    }
+
+    @PostConstruct
+    void open() {
+        opened = lifecycle.open(() -> OpenParts.allOrNone(this::open));
+    }
+
+    @PreDestroy
+    void close() {
+        if (lifecycle.close(opened)) {
+            LOG.log(Level.INFO, "node {0} has stopped", shared().info().node());
+        }
+    }
+
+    private Opened open(OpenParts parts) {
+        Configuration source = Configuration.of(ConfigProvider.getConfig());
+        NodeConfiguration configuration = NodeConfiguration.read(source, source.names());
+        configuration.notices().forEach(notice -> LOG.log(Level.WARNING, "{0}", notice));
+        configuration.unknown(source.names()).forEach(key -> LOG.log(Level.WARNING, "{0}", key));
+        ServerPlatform server = parts.add(new ServerPlatform(configuration.workers(), threads));
+        // TransportBean opens the ports. They close here, after the systems have said goodbye.
+        parts.onClose(tcp::shut);
+        Optional<Fabric> fabric = fabric(configuration, server.platform()).map(parts::add);
+        parts.onClose(members::shut);
+        parts.onClose(gateways::shut);
+        try {
+            NodeServices shared =
+                    parts.add(
+                            storage.open(
+                                    configuration.node(),
+                                    server.platform(),
+                                    fabric.map(Fabric::group)));
+            return new Opened(source, configuration, server.workers(), fabric, shared, parts);
+        } catch (StorageInUseException e) {
+            throw e.problem();
+        }
+    }
+
+    private Optional<Fabric> fabric(NodeConfiguration configuration, Platform platform) {
+        FabricSettings settings = configuration.fabric();
+        if (settings.isClustered()) {
+            return Optional.of(
+                    new Fabric(
+                            settings,
+                            configuration.node().identity(),
+                            configuration.socket().secured(),
+                            configuration.tcp().isOn(),
+                            platform,
+                            new DiallerPolicy(dialler)));
+        }
+        if (!settings.equals(FabricSettings.defaults())
+                || !configuration.node().cluster().equals(ClusterSettings.defaults())) {
+            LOG.log(
+                    Level.WARNING,
+                    "the keys mpreg.cluster.* have no effect without mpreg.cluster.url; the node is alone");
+        }
+        return Optional.empty();
+    }
+
+    public NodeServices shared() {
+        return opened.shared();
+    }
+
+    public NodeConfiguration configuration() {
+        return opened.configuration();
+    }
+
+    /** Returns the keys as the server has them, with their origins. */
+    public Configuration source() {
+        return opened.source();
+    }
+
+    public WorkerPool workers() {
+        return opened.workers();
+    }
+
+    /** Returns the links to the other members; empty for a node that is alone. */
+    public Optional<Fabric> fabric() {
+        return opened.fabric();
+    }
+
+    /** Produces the monitor for injection, without a proxy. */
+    @Produces
+    public NodeMonitor monitor() {
+        return shared().monitor();
+    }
+}
