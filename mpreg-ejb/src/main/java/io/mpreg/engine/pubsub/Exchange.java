@@ -8,8 +8,6 @@ import io.mpreg.api.topic.MessageListener;
 import io.mpreg.api.topic.SubscriptionSpec;
 import io.mpreg.api.topic.TopicClient;
 import io.mpreg.concurrent.Futures;
-import io.mpreg.engine.cluster.Cluster;
-import io.mpreg.engine.cluster.spi.DefinitionGate;
 import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.memory.MemoryBudget;
@@ -36,10 +34,8 @@ import io.mpreg.engine.pubsub.spi.PubSubSettings;
 import io.mpreg.engine.pubsub.spi.PublicationExport;
 import io.mpreg.engine.pubsub.spi.SubscriptionTerms;
 import io.mpreg.engine.pubsub.spi.SubscriptionView;
-import io.mpreg.engine.registry.spi.SharedRegistry;
 import io.mpreg.engine.route.Router;
 import io.mpreg.engine.route.UnifiedMessage;
-import io.mpreg.engine.route.UnifiedRouter;
 import io.mpreg.engine.time.Platform;
 import io.mpreg.engine.time.UlidSource;
 import io.mpreg.engine.topic.TopicPattern;
@@ -80,8 +76,8 @@ public final class Exchange implements AutoCloseable {
     private final GuaranteedPublisher guaranteed;
     private final Burst burst;
     private final MemoryPressure pressure;
-    private volatile @Nullable ClusterTopics others;
-    private volatile @Nullable Function<ClientContext, QueueClient> queues;
+    private final @Nullable ClusterTopics others;
+    private final @Nullable Function<ClientContext, QueueClient> queues;
 
     public Exchange(
             PubSubSettings settings,
@@ -98,7 +94,8 @@ public final class Exchange implements AutoCloseable {
                 router,
                 monitor,
                 DurableStore.NONE,
-                MemoryBudget.unlimited());
+                MemoryBudget.unlimited(),
+                ExchangeNeighbours.NONE);
     }
 
     /**
@@ -115,7 +112,9 @@ public final class Exchange implements AutoCloseable {
             Router router,
             Monitor monitor,
             DurableStore store,
-            MemoryBudget memory) {
+            MemoryBudget memory,
+            ExchangeNeighbours neighbours) {
+        this.queues = neighbours.queues().orElse(null);
         this.shared = new ExchangeContext(settings, node, platform, ulids, router, monitor, memory);
         this.backlog = new Backlog(settings, platform.clock(), shared.sequencer, memory);
         this.subscriptions = new Subscriptions(shared);
@@ -125,46 +124,30 @@ public final class Exchange implements AutoCloseable {
         this.guaranteed = new GuaranteedPublisher(shared, publisher);
         this.burst = new Burst(publisher);
         durables.restore();
+        this.others = neighbours.members().map(members -> join(members, memory)).orElse(null);
         sweepLater();
     }
 
-    /**
-     * Connects the queues, so that guaranteed publications reach those bound to their topics. Call
-     * it once, before there are clients.
-     *
-     * @param client creates a queue client that does not create queues by sending to them
-     */
-    public void keepPublicationsIn(Function<ClientContext, QueueClient> client) {
-        queues = client;
-    }
-
-    /**
-     * Extends pub/sub to the other nodes. Call it once, before the cluster starts.
-     *
-     * @param gate the gate at which guaranteed publications wait while the node is not current
-     * @return the metrics of the traffic between nodes, by name
-     */
-    public Map<String, LongSupplier> join(
-            Cluster cluster,
-            SharedRegistry registry,
-            DefinitionGate gate,
-            UnifiedRouter router,
-            MemoryBudget memory) {
+    private ClusterTopics join(ExchangeNeighbours.Members members, MemoryBudget memory) {
         ClusterTopics joined =
                 new ClusterTopics(
-                        cluster,
-                        registry,
-                        router,
+                        members.cluster(),
+                        members.registry(),
+                        members.router(),
                         new LocalExchange(shared, backlog, pressure, guaranteed),
                         durables,
                         memory);
         publisher.join(joined.forwarder());
-        guaranteed.awaitReceiversAt(gate, joined.forwarder());
+        guaranteed.awaitReceiversAt(members.gate(), joined.forwarder());
         shared.join(joined);
-        router.join(joined);
+        members.router().join(joined);
         subscriptions.stream().forEach(joined::changed);
-        others = joined;
-        return joined.metrics();
+        return joined;
+    }
+
+    /** Returns the metrics of the traffic between nodes, by name. */
+    public Map<String, LongSupplier> clusterMetrics() {
+        return others == null ? Map.of() : others.metrics();
     }
 
     /**
@@ -172,9 +155,8 @@ public final class Exchange implements AutoCloseable {
      * sessions.
      */
     public void receiveIn(Executor context) {
-        ClusterTopics joined = others;
-        if (joined != null) {
-            joined.receiveIn(context);
+        if (others != null) {
+            others.receiveIn(context);
         }
     }
 
@@ -251,20 +233,18 @@ public final class Exchange implements AutoCloseable {
     public void close() {
         shared.close();
         subscriptions.closeAll();
-        ClusterTopics joined = others;
-        if (joined != null) {
-            joined.close();
+        if (others != null) {
+            others.close();
         }
         durables.close();
     }
 
     /** Creates a queue client for a publisher; empty if the node has no queues. */
     Optional<QueueClient> queues(ClientContext context) {
-        Function<ClientContext, QueueClient> known = queues;
-        return known == null
+        return queues == null
                 ? Optional.empty()
                 : Optional.of(
-                        known.apply(
+                        queues.apply(
                                 new ClientContext(
                                         Caller.NODE,
                                         context.codec(),

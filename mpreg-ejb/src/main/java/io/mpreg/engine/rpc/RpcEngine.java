@@ -4,8 +4,6 @@ import io.mpreg.api.NodeInfo;
 import io.mpreg.api.rpc.FunctionReport;
 import io.mpreg.api.rpc.RpcClient;
 import io.mpreg.api.rpc.RpcRequest;
-import io.mpreg.api.topic.TopicClient;
-import io.mpreg.engine.cluster.Cluster;
 import io.mpreg.engine.gate.CallRights;
 import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.gate.ClientContext;
@@ -16,7 +14,6 @@ import io.mpreg.engine.metric.Metric;
 import io.mpreg.engine.metric.MetricSink;
 import io.mpreg.engine.monitor.Activity;
 import io.mpreg.engine.monitor.Monitor;
-import io.mpreg.engine.queue.QueueLeaders;
 import io.mpreg.engine.queue.spi.client.NodeQueueClient;
 import io.mpreg.engine.route.Router;
 import io.mpreg.engine.rpc.await.EventWaitRegistry;
@@ -31,7 +28,6 @@ import io.mpreg.engine.rpc.provider.Providers;
 import io.mpreg.engine.rpc.run.OpenRequests;
 import io.mpreg.engine.rpc.spi.CallView;
 import io.mpreg.engine.rpc.spi.ForeignCalls;
-import io.mpreg.engine.rpc.spi.ResultCache;
 import io.mpreg.engine.rpc.spi.RpcHost;
 import io.mpreg.engine.rpc.spi.RpcSettings;
 import io.mpreg.engine.rpc.trigger.TopicTriggers;
@@ -43,7 +39,6 @@ import java.util.Random;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -71,10 +66,11 @@ public final class RpcEngine implements AutoCloseable {
     private final TopicTriggers topics;
     private final WaitingResults waitingResults;
     private final LongAdder droppedResults = new LongAdder();
+    private final @Nullable ClusterRpc cluster;
+    // Not final, because the stored requests may reach the triggers while they are resumed.
     private volatile DurableCalls durable = DurableCalls.NONE;
-    private volatile ResultCache resultCache = ResultCache.NONE;
-    private volatile @Nullable ClusterRpc cluster;
 
+    /** Creates an engine without other systems, limits of memory or rules of access. */
     public RpcEngine(
             RpcSettings settings,
             NodeInfo node,
@@ -82,18 +78,6 @@ public final class RpcEngine implements AutoCloseable {
             UlidSource ulids,
             Router router,
             Monitor monitor) {
-        this(settings, node, platform, ulids, router, monitor, MemoryBudget.unlimited());
-    }
-
-    /** Creates an engine whose requests and results count against a memory budget. */
-    public RpcEngine(
-            RpcSettings settings,
-            NodeInfo node,
-            Platform platform,
-            UlidSource ulids,
-            Router router,
-            Monitor monitor,
-            MemoryBudget memory) {
         this(
                 settings,
                 node,
@@ -101,11 +85,17 @@ public final class RpcEngine implements AutoCloseable {
                 ulids,
                 router,
                 monitor,
-                memory,
-                new Gate(GateSettings.defaults()));
+                MemoryBudget.unlimited(),
+                new Gate(GateSettings.defaults()),
+                RpcNeighbours.NONE);
     }
 
-    /** Creates an engine whose stored and triggered calls are subject to the rules of a gate. */
+    /**
+     * Creates an engine, and resumes the durable requests that were stored before a restart.
+     *
+     * @param memory the budget for requests and results
+     * @param gate the rules for stored and triggered calls
+     */
     public RpcEngine(
             RpcSettings settings,
             NodeInfo node,
@@ -114,7 +104,8 @@ public final class RpcEngine implements AutoCloseable {
             Router router,
             Monitor monitor,
             MemoryBudget memory,
-            Gate gate) {
+            Gate gate,
+            RpcNeighbours neighbours) {
         Random random = new Random(ulids.next().low());
         providers = new Providers(router);
         host =
@@ -135,21 +126,41 @@ public final class RpcEngine implements AutoCloseable {
                         host,
                         new ProviderSelector(router, node, providers, random),
                         waits,
-                        () -> resultCache);
+                        neighbours.results());
         own =
                 new ClientContext(
                         Caller.NODE,
                         new TreeCodec(),
                         gate.withoutPayloadLimit(),
                         platform.workers());
-        topics = new TopicTriggers(host, requests, () -> durable, own);
+        topics = new TopicTriggers(host, requests, () -> durable, neighbours.topics(), own);
         new BuiltIns(host)
                 .register(new ClientFunctions(host, requests, providers, topics, own, null));
+        Optional<KeptCalls> kept = neighbours.queues().map(clients -> keep(clients.apply(own)));
+        kept.ifPresent(calls -> durable = calls);
+        cluster =
+                neighbours.members().map(members -> join(members, kept.orElseThrow())).orElse(null);
+    }
+
+    private KeptCalls keep(NodeQueueClient queues) {
+        return new KeptCalls(
+                new CallServices(
+                        host,
+                        requests,
+                        queues,
+                        topics::publish,
+                        own,
+                        waitingResults,
+                        droppedResults));
+    }
+
+    private ClusterRpc join(RpcNeighbours.Members members, KeptCalls kept) {
+        return new ClusterRpc(
+                host, members.cluster(), providers, kept, members.leaders(), topics, own);
     }
 
     /** Creates the RPC operations of one client, which owns the functions it registers. */
     public RpcClient client(ClientContext context) {
-        ClusterRpc peers = cluster;
         return new NodeRpcClient(
                 host.router(),
                 requests,
@@ -159,68 +170,25 @@ public final class RpcEngine implements AutoCloseable {
                         providers,
                         topics,
                         context,
-                        peers == null ? null : peers.functions()),
+                        cluster == null ? null : cluster.functions()),
                 providers,
                 () -> durable,
                 context,
-                peers);
+                cluster);
     }
 
     /**
-     * Connects topic triggers to pub/sub. Call it once, before creating clients and before {@link
-     * #keepRequestsIn}.
-     *
-     * @param clients creates a pub/sub client for a context
-     * @param enabled whether publications call functions; if not, route explanations give the
-     *     reason
-     * @param maxHops the number of calls after which a circle is stopped
+     * Reports the metrics of triggers, durable results, progress events and the cluster, each with
+     * its name.
      */
-    public void callFrom(
-            Function<ClientContext, TopicClient> clients, boolean enabled, int maxHops) {
-        topics.from(clients, enabled, maxHops);
-    }
-
-    /** Reports the metrics of triggers, durable results and progress events, each with its name. */
     public void gauges(BiConsumer<String, Supplier<? extends Number>> registry) {
         topics.gauges(registry);
         registry.accept("rpc.results.dropped", droppedResults::sum);
         registry.accept("rpc.results.waitingBytes", waitingResults::bytes);
         registry.accept("rpc.progress.refused", requests.callerTopics()::refused);
-    }
-
-    /**
-     * Enables durable requests and resumes any that were stored before a restart. Call it once,
-     * before creating clients.
-     *
-     * @param queues creates a queue client for a context
-     */
-    public void keepRequestsIn(Function<ClientContext, NodeQueueClient> queues) {
-        durable =
-                new KeptCalls(
-                        new CallServices(
-                                host,
-                                requests,
-                                queues.apply(own),
-                                topics::publish,
-                                own,
-                                waitingResults,
-                                droppedResults));
-    }
-
-    /**
-     * Connects RPC to the other nodes. Call it once, after {@link #keepRequestsIn} and before the
-     * cluster starts or clients are created.
-     *
-     * @param metrics takes each metric with its name
-     */
-    public void join(
-            Cluster members,
-            QueueLeaders leaders,
-            BiConsumer<String, Supplier<? extends Number>> metrics) {
-        ClusterRpc joined =
-                new ClusterRpc(host, members, providers, (KeptCalls) durable, leaders, topics, own);
-        joined.metrics(metrics);
-        cluster = joined;
+        if (cluster != null) {
+            cluster.metrics(registry);
+        }
     }
 
     /**
@@ -244,7 +212,7 @@ public final class RpcEngine implements AutoCloseable {
 
     /** Returns the port for calls between clusters. */
     public ForeignCalls foreignCalls() {
-        return new FederatedRpc(host, providers, () -> resultCache);
+        return new FederatedRpc(host, providers, requests.resultCache());
     }
 
     /** Publishes the end of every command from now on, even if its request has progress off. */
@@ -256,11 +224,6 @@ public final class RpcEngine implements AutoCloseable {
     public void checkSubmission(ClientContext context, RpcRequest request) {
         CallRights.authorizeCall(context.permissions(), request, true);
         durable.check(request, context);
-    }
-
-    /** Sets the cache for results of cacheable functions. Without one, no result is cached. */
-    public void keepResultsIn(ResultCache cache) {
-        resultCache = cache;
     }
 
     @Override

@@ -7,6 +7,9 @@ import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.monitor.NodeMonitor;
 import io.mpreg.engine.queue.QueueEngine;
 import io.mpreg.engine.rpc.RpcEngine;
+import io.mpreg.engine.rpc.RpcNeighbours;
+import io.mpreg.engine.rpc.spi.TriggerTopics;
+import java.util.Optional;
 
 /**
  * The calls of a node. Topics trigger them, queues store the durable ones, and the cache keeps
@@ -24,6 +27,20 @@ public record CallSystem(RpcEngine engine) implements AutoCloseable {
         NodeSettings settings = node.settings();
         NodeMonitor monitor = node.monitor();
         QueueEngine queues = queueing.engine();
+        RpcNeighbours neighbours =
+                new RpcNeighbours(
+                        new TriggerTopics(
+                                topics.exchange()::client,
+                                settings.router().topicRpc(),
+                                settings.router().maxHops()),
+                        Optional.of(queues::client),
+                        new CachedResults(
+                                cache.engine(), node.context(Caller.NODE, Codecs.plain())),
+                        node.cluster()
+                                .map(
+                                        members ->
+                                                new RpcNeighbours.Members(
+                                                        members, queues.leaders())));
         RpcEngine engine =
                 new RpcEngine(
                         settings.rpc(),
@@ -33,18 +50,11 @@ public record CallSystem(RpcEngine engine) implements AutoCloseable {
                         routing.router(),
                         monitor,
                         node.memory(),
-                        node.gate());
-        engine.callFrom(
-                topics.exchange()::client,
-                settings.router().topicRpc(),
-                settings.router().maxHops());
-        engine.keepRequestsIn(queues::client);
-        engine.keepResultsIn(
-                new CachedResults(cache.engine(), node.context(Caller.NODE, Codecs.plain())));
+                        node.gate(),
+                        neighbours);
         if (settings.cache().triggers().stream().anyMatch(InvalidationTrigger::isOfCommands)) {
             engine.publishCommandEnds();
         }
-        node.cluster().ifPresent(members -> engine.join(members, queues.leaders(), monitor::gauge));
         engine.gauges(monitor::gauge);
         monitor.activities().add(MpregSystem.RPC, engine::activities);
         return new CallSystem(engine);

@@ -21,6 +21,9 @@ final class PubSubGauges {
         gauge(monitor, exchange, "ids.evicted", ExchangeStatistics::evictedIds);
         gauge(monitor, exchange, "backlog.messages", ExchangeStatistics::backlogMessages);
         gauge(monitor, exchange, "backlog.bytes", ExchangeStatistics::backlogBytes);
+        exchange.clusterMetrics()
+                .forEach(
+                        (name, count) -> monitor.gauge("pubsub.cluster." + name, count::getAsLong));
         for (DropReason reason : DropReason.values()) {
             gauge(
                     monitor,

@@ -3,6 +3,8 @@ package io.mpreg.engine.system;
 import io.mpreg.engine.journal.spi.JournalStatus;
 import io.mpreg.engine.monitor.NodeMonitor;
 import io.mpreg.engine.pubsub.Exchange;
+import io.mpreg.engine.pubsub.ExchangeNeighbours;
+import io.mpreg.engine.pubsub.ExchangeNeighbours.Members;
 import io.mpreg.engine.pubsub.spi.DurableStore;
 import io.mpreg.engine.pubsub.store.LazyDurables;
 import io.mpreg.engine.queue.QueueEngine;
@@ -28,30 +30,27 @@ public record TopicSystem(Exchange exchange, DurableStore durables) implements A
             NodeServices node, UnifiedRouter router, QueueEngine queues, OpenParts parts) {
         NodeMonitor monitor = node.monitor();
         DurableStore durables =
-                node.stores().map(NodeStores::durables).orElseGet(() -> journal(node));
+                parts.add(node.stores().map(NodeStores::durables).orElseGet(() -> journal(node)));
+        Optional<Members> members =
+                node.cluster()
+                        .map(
+                                cluster ->
+                                        new Members(
+                                                cluster,
+                                                node.sharedRegistry().orElseThrow(),
+                                                queues.ownership().gate().orElseThrow(),
+                                                router));
         Exchange exchange =
-                parts.add(
-                        new Exchange(
-                                node.settings().pubSub(),
-                                node.info(),
-                                node.platform(),
-                                node.ulids(),
-                                router,
-                                monitor,
-                                durables,
-                                node.memory()));
-        exchange.keepPublicationsIn(queues::existing);
-        if (node.cluster().isPresent()) {
-            exchange.join(
-                            node.cluster().get(),
-                            node.sharedRegistry().orElseThrow(),
-                            queues.ownership().gate().orElseThrow(),
-                            router,
-                            node.memory())
-                    .forEach(
-                            (name, count) ->
-                                    monitor.gauge("pubsub.cluster." + name, count::getAsLong));
-        }
+                new Exchange(
+                        node.settings().pubSub(),
+                        node.info(),
+                        node.platform(),
+                        node.ulids(),
+                        router,
+                        monitor,
+                        durables,
+                        node.memory(),
+                        new ExchangeNeighbours(Optional.of(queues::existing), members));
         PubSubGauges.register(monitor, exchange);
         return new TopicSystem(exchange, durables);
     }

@@ -17,13 +17,18 @@ import io.mpreg.engine.memory.MemoryBudget;
 import io.mpreg.engine.monitor.MonitorSettings;
 import io.mpreg.engine.monitor.NodeMonitor;
 import io.mpreg.engine.pubsub.Exchange;
+import io.mpreg.engine.pubsub.ExchangeNeighbours;
+import io.mpreg.engine.pubsub.spi.DurableStore;
 import io.mpreg.engine.pubsub.spi.PubSubSettings;
 import io.mpreg.engine.queue.QueueEngine;
 import io.mpreg.engine.queue.spi.QueueEngineSettings;
 import io.mpreg.engine.queue.spi.QueueStore;
 import io.mpreg.engine.route.UnifiedRouter;
 import io.mpreg.engine.rpc.RpcEngine;
+import io.mpreg.engine.rpc.RpcNeighbours;
+import io.mpreg.engine.rpc.spi.ResultCache;
 import io.mpreg.engine.rpc.spi.RpcSettings;
+import io.mpreg.engine.rpc.spi.TriggerTopics;
 import io.mpreg.engine.time.Platform;
 import io.mpreg.engine.time.UlidSource;
 import io.mpreg.engine.time.VirtualTime;
@@ -31,6 +36,7 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.RejectedExecutionException;
 
@@ -55,7 +61,6 @@ final class CallNode {
 
     /** Starts a node; {@code topicRpc} enables topic triggers. */
     CallNode(QueueStore store, boolean topicRpc) {
-        exchange = new Exchange(PubSubSettings.defaults(), NODE, platform, ulids, router, monitor);
         queueing =
                 new QueueEngine(
                         QueueEngineSettings.defaults(),
@@ -66,10 +71,32 @@ final class CallNode {
                         monitor,
                         store,
                         MemoryBudget.unlimited());
-        exchange.keepPublicationsIn(queueing::existing);
-        engine = new RpcEngine(RpcSettings.defaults(), NODE, platform, ulids, router, monitor);
-        engine.callFrom(exchange::client, topicRpc, 10);
-        engine.keepRequestsIn(queueing::client);
+        exchange =
+                new Exchange(
+                        PubSubSettings.defaults(),
+                        NODE,
+                        platform,
+                        ulids,
+                        router,
+                        monitor,
+                        DurableStore.NONE,
+                        MemoryBudget.unlimited(),
+                        new ExchangeNeighbours(Optional.of(queueing::existing), Optional.empty()));
+        engine =
+                new RpcEngine(
+                        RpcSettings.defaults(),
+                        NODE,
+                        platform,
+                        ulids,
+                        router,
+                        monitor,
+                        MemoryBudget.unlimited(),
+                        new Gate(GateSettings.defaults()),
+                        new RpcNeighbours(
+                                new TriggerTopics(exchange::client, topicRpc, 10),
+                                Optional.of(queueing::client),
+                                ResultCache.NONE,
+                                Optional.empty()));
         ClientContext context = context("test");
         rpc = engine.client(context);
         topics = exchange.client(context);

@@ -19,13 +19,17 @@ import io.mpreg.engine.queue.QueueEngine;
 import io.mpreg.engine.queue.spi.QueueEngineSettings;
 import io.mpreg.engine.route.UnifiedRouter;
 import io.mpreg.engine.rpc.RpcEngine;
+import io.mpreg.engine.rpc.RpcNeighbours;
 import io.mpreg.engine.rpc.SurvivingStore;
+import io.mpreg.engine.rpc.spi.ResultCache;
 import io.mpreg.engine.rpc.spi.RpcSettings;
+import io.mpreg.engine.rpc.spi.TriggerTopics;
 import io.mpreg.engine.time.Platform;
 import io.mpreg.engine.time.UlidSource;
 import io.mpreg.engine.time.VirtualTime;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.Optional;
 import java.util.Random;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
@@ -70,8 +74,19 @@ class ResultLookupTest {
                         MemoryBudget.unlimited());
         RpcEngine rpc =
                 new RpcEngine(
-                        RpcSettings.defaults(), NODE, platform, ulids, router, Monitor.OFF, memory);
-        rpc.keepRequestsIn(queues::client);
+                        RpcSettings.defaults(),
+                        NODE,
+                        platform,
+                        ulids,
+                        router,
+                        Monitor.OFF,
+                        memory,
+                        new Gate(GateSettings.defaults()),
+                        new RpcNeighbours(
+                                TriggerTopics.NONE,
+                                Optional.of(queues::client),
+                                ResultCache.NONE,
+                                Optional.empty()));
         client =
                 rpc.client(
                         new ClientContext(

@@ -22,6 +22,7 @@ import io.mpreg.engine.memory.MemoryAccount;
 import io.mpreg.engine.memory.MemoryBudget;
 import io.mpreg.engine.monitor.Monitor;
 import io.mpreg.engine.pubsub.Exchange;
+import io.mpreg.engine.pubsub.ExchangeNeighbours;
 import io.mpreg.engine.pubsub.spi.DropReason;
 import io.mpreg.engine.pubsub.spi.DurableStore;
 import io.mpreg.engine.pubsub.spi.PubSubSettings;
@@ -62,7 +63,8 @@ class WaitingMessagesInMemoryTest {
                     new UnifiedRouter(new NodeInfo("n", "c", "test")),
                     Monitor.OFF,
                     DurableStore.NONE,
-                    memory);
+                    memory,
+                    ExchangeNeighbours.NONE);
     private final TopicClient client =
             exchange.client(
                     new ClientContext(

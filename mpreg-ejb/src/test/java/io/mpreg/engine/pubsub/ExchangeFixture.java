@@ -54,7 +54,17 @@ public final class ExchangeFixture {
         Platform platform = new Platform(time, time, tasks::add, Thread::new);
         UlidSource ulids = new UlidSource(time, new Random(seed + 1));
         monitor = new NodeMonitor(MonitorSettings.defaults(), NODE, platform, ulids);
-        exchange = new Exchange(settings, NODE, platform, ulids, router, monitor, store, memory);
+        exchange =
+                new Exchange(
+                        settings,
+                        NODE,
+                        platform,
+                        ulids,
+                        router,
+                        monitor,
+                        store,
+                        memory,
+                        ExchangeNeighbours.NONE);
     }
 
     public ExchangeFixture() {

@@ -10,10 +10,6 @@ import io.mpreg.api.rpc.RpcContext;
 import io.mpreg.api.rpc.RpcRequest;
 import io.mpreg.api.rpc.RpcResult;
 import io.mpreg.engine.cache.CacheEngine;
-import io.mpreg.engine.cache.spi.CacheSettings;
-import io.mpreg.engine.monitor.Monitor;
-import io.mpreg.engine.system.CachedResults;
-import io.mpreg.engine.time.Platform;
 import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -23,22 +19,14 @@ import org.junit.jupiter.api.Test;
 /** Results of cacheable functions are reused until they expire or are invalidated. */
 class CachedResultTest {
 
-    private final RpcFixture fixture = new RpcFixture(1);
-    private final CacheEngine cache =
-            new CacheEngine(
-                    CacheSettings.defaults(),
-                    RpcFixture.NODE,
-                    new Platform(fixture.time, fixture.time, fixture.scheduler, Thread::new),
-                    fixture.ulids,
-                    fixture.router,
-                    Monitor.OFF);
+    private final RpcFixture fixture = RpcFixture.caching(1);
+    private final CacheEngine cache = fixture.cache;
     private final CacheClient results = cache.client(fixture.context("app"), Cacheability.REGION);
     private final CacheClient prices = cache.client(fixture.context("app"), "prices");
     private long runs;
 
     @BeforeEach
     void register() {
-        fixture.engine.keepResultsIn(new CachedResults(cache, fixture.context("node")));
         FunctionSpec spec =
                 FunctionSpec.named("total")
                         .cacheable(

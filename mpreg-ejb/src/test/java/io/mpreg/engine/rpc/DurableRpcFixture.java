@@ -12,11 +12,14 @@ import io.mpreg.engine.monitor.Monitor;
 import io.mpreg.engine.queue.QueueEngine;
 import io.mpreg.engine.queue.spi.QueueEngineSettings;
 import io.mpreg.engine.route.UnifiedRouter;
+import io.mpreg.engine.rpc.spi.ResultCache;
 import io.mpreg.engine.rpc.spi.RpcSettings;
+import io.mpreg.engine.rpc.spi.TriggerTopics;
 import io.mpreg.engine.time.Platform;
 import io.mpreg.engine.time.UlidSource;
 import io.mpreg.engine.time.VirtualTime;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.Random;
 import org.jspecify.annotations.Nullable;
 
@@ -71,8 +74,21 @@ final class DurableRpcFixture {
                         Monitor.OFF,
                         journal == null ? store : journal.store(),
                         MemoryBudget.unlimited());
-        rpc = new RpcEngine(RpcSettings.defaults(), NODE, platform, ulids, router, Monitor.OFF);
-        rpc.keepRequestsIn(queues::client);
+        rpc =
+                new RpcEngine(
+                        RpcSettings.defaults(),
+                        NODE,
+                        platform,
+                        ulids,
+                        router,
+                        Monitor.OFF,
+                        MemoryBudget.unlimited(),
+                        new Gate(GateSettings.defaults()),
+                        new RpcNeighbours(
+                                TriggerTopics.NONE,
+                                Optional.of(queues::client),
+                                ResultCache.NONE,
+                                Optional.empty()));
         client = rpc.client(context(Caller.local("app")));
     }
 

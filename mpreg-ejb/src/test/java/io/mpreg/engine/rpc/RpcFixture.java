@@ -7,14 +7,20 @@ import io.mpreg.api.rpc.Command;
 import io.mpreg.api.rpc.RpcClient;
 import io.mpreg.api.rpc.RpcRequest;
 import io.mpreg.api.rpc.RpcResult;
+import io.mpreg.engine.cache.CacheEngine;
+import io.mpreg.engine.cache.spi.CacheSettings;
 import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.gate.Gate;
 import io.mpreg.engine.gate.GateSettings;
+import io.mpreg.engine.memory.MemoryBudget;
 import io.mpreg.engine.monitor.Event;
 import io.mpreg.engine.monitor.Monitor;
 import io.mpreg.engine.route.UnifiedRouter;
+import io.mpreg.engine.rpc.spi.ResultCache;
 import io.mpreg.engine.rpc.spi.RpcSettings;
+import io.mpreg.engine.rpc.spi.TriggerTopics;
+import io.mpreg.engine.system.CachedResults;
 import io.mpreg.engine.time.Clock;
 import io.mpreg.engine.time.Platform;
 import io.mpreg.engine.time.UlidSource;
@@ -22,6 +28,7 @@ import io.mpreg.engine.time.VirtualTime;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -45,6 +52,7 @@ public final class RpcFixture {
     public Consumer<Event> onEvent = event -> {};
 
     public final UlidSource ulids;
+    public final CacheEngine cache;
     public final RpcEngine engine;
     public final RpcClient client;
 
@@ -53,8 +61,29 @@ public final class RpcFixture {
     }
 
     public RpcFixture(long seed, RpcSettings settings) {
+        this(seed, settings, false);
+    }
+
+    /** Creates a fixture that keeps the results of cacheable functions in {@link #cache}. */
+    public static RpcFixture caching(long seed) {
+        return new RpcFixture(seed, RpcSettings.defaults(), true);
+    }
+
+    private RpcFixture(long seed, RpcSettings settings, boolean caching) {
         scheduler = new SeededScheduler(seed);
         ulids = new UlidSource(clock(), new Random(seed));
+        cache =
+                caching
+                        ? new CacheEngine(
+                                CacheSettings.defaults(),
+                                NODE,
+                                new Platform(time, time, scheduler, Thread::new),
+                                ulids,
+                                router,
+                                Monitor.OFF)
+                        : null;
+        ResultCache results =
+                caching ? new CachedResults(cache, context("node")) : ResultCache.NONE;
         engine =
                 new RpcEngine(
                         settings,
@@ -62,7 +91,11 @@ public final class RpcFixture {
                         new Platform(clock(), time, scheduler, Thread::new),
                         ulids,
                         router,
-                        monitor());
+                        monitor(),
+                        MemoryBudget.unlimited(),
+                        new Gate(GateSettings.defaults()),
+                        new RpcNeighbours(
+                                TriggerTopics.NONE, Optional.empty(), results, Optional.empty()));
         client = engine.client(context("app"));
     }
 

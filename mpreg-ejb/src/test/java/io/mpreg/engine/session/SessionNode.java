@@ -27,6 +27,8 @@ import io.mpreg.engine.node.NodeRouting;
 import io.mpreg.engine.policy.Policies;
 import io.mpreg.engine.pubsub.Burst;
 import io.mpreg.engine.pubsub.Exchange;
+import io.mpreg.engine.pubsub.ExchangeNeighbours;
+import io.mpreg.engine.pubsub.spi.DurableStore;
 import io.mpreg.engine.pubsub.spi.PubSubSettings;
 import io.mpreg.engine.queue.MemoryStore;
 import io.mpreg.engine.queue.QueueEngine;
@@ -99,7 +101,6 @@ public final class SessionNode implements AutoCloseable {
                         time,
                         ulids);
         monitor = new NodeMonitor(MonitorSettings.defaults(), NODE, platform, ulids);
-        exchange = new Exchange(pubSub, NODE, platform, ulids, router, monitor);
         rpc = new RpcEngine(RpcSettings.defaults(), NODE, platform, ulids, router, monitor);
         cache = new CacheEngine(CacheSettings.defaults(), NODE, platform, ulids, router, monitor);
         queues =
@@ -112,7 +113,17 @@ public final class SessionNode implements AutoCloseable {
                         monitor,
                         new MemoryStore(),
                         MemoryBudget.unlimited());
-        exchange.keepPublicationsIn(queues::existing);
+        exchange =
+                new Exchange(
+                        pubSub,
+                        NODE,
+                        platform,
+                        ulids,
+                        router,
+                        monitor,
+                        DurableStore.NONE,
+                        MemoryBudget.unlimited(),
+                        new ExchangeNeighbours(Optional.of(queues::existing), Optional.empty()));
         sessions = new Sessions(settings, NODE, platform, ulids, monitor, memory, Client::new);
     }
 

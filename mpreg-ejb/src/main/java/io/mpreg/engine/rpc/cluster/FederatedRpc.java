@@ -35,7 +35,6 @@ import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -50,10 +49,10 @@ public final class FederatedRpc implements ForeignCalls {
     private final RpcHost host;
     private final Providers providers;
     private final ProviderSelector selector;
-    private final Supplier<ResultCache> cache;
+    private final ResultCache cache;
     private final AtomicInteger serving = new AtomicInteger();
 
-    public FederatedRpc(RpcHost host, Providers providers, Supplier<ResultCache> cache) {
+    public FederatedRpc(RpcHost host, Providers providers, ResultCache cache) {
         this.host = host;
         this.providers = providers;
         this.cache = cache;
@@ -229,12 +228,11 @@ public final class FederatedRpc implements ForeignCalls {
                 return false;
             }
             ResultCache.Key key = offer.cacheKey(whole.invocation());
-            Optional<Payload> cached = cache.get().find(key);
+            Optional<Payload> cached = cache.find(key);
             cached.ifPresentOrElse(
                     value -> end(new AttemptEnd.Returned(value)),
                     () ->
-                            cache.get()
-                                    .reserve(key, rules.get())
+                            cache.reserve(key, rules.get())
                                     .ifPresent(
                                             place -> {
                                                 reservation = place;

@@ -49,7 +49,7 @@ final class IncomingCalls {
     private final Cluster cluster;
     private final MemberOutboxes outboxes;
     private final Providers providers;
-    private final Supplier<ResultCache> cache;
+    private final ResultCache cache;
     private final Map<Key, Call> open = new ConcurrentHashMap<>();
     private final AtomicBoolean sweeping = new AtomicBoolean();
     private final LongAdder received = new LongAdder();
@@ -62,7 +62,7 @@ final class IncomingCalls {
             Cluster cluster,
             MemberOutboxes outboxes,
             Providers providers,
-            Supplier<ResultCache> cache) {
+            ResultCache cache) {
         this.host = host;
         this.cluster = cluster;
         this.outboxes = outboxes;
@@ -219,12 +219,12 @@ final class IncomingCalls {
             Optional<Cacheability> rules = provider.offer().spec().cacheable();
             if (rules.isPresent() && attempt.invocation().acceptsCached()) {
                 ResultCache.Key entry = provider.offer().cacheKey(attempt.invocation());
-                Optional<Payload> cached = cache.get().find(entry);
+                Optional<Payload> cached = cache.find(entry);
                 if (cached.isPresent()) {
                     attempt.end(new AttemptEnd.Returned(cached.get()));
                     return;
                 }
-                reservation = cache.get().reserve(entry, rules.get()).orElse(null);
+                reservation = cache.reserve(entry, rules.get()).orElse(null);
                 if (reservation != null) {
                     attempt.onCancel(reservation::close);
                 }

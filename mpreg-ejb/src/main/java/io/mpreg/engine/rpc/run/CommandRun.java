@@ -342,7 +342,7 @@ final class CommandRun implements Attempt.Listener {
         if (rules.isEmpty()) {
             return false;
         }
-        ResultCache cache = services.resultCache().get();
+        ResultCache cache = services.resultCache();
         ResultCache.Key key = next.offer().cacheKey(invocation);
         Optional<Payload> cached = cache.find(key);
         if (cached.isEmpty()) {

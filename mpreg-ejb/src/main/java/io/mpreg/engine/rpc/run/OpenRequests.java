@@ -36,7 +36,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -57,7 +56,7 @@ public final class OpenRequests {
             RpcHost host,
             ProviderSelector selector,
             EventWaitRegistry waits,
-            Supplier<ResultCache> resultCache) {
+            ResultCache resultCache) {
         this.services =
                 new RequestServices(
                         host,
@@ -87,7 +86,7 @@ public final class OpenRequests {
         return services.callerTopics();
     }
 
-    public Supplier<ResultCache> resultCache() {
+    public ResultCache resultCache() {
         return services.resultCache();
     }
 

@@ -9,7 +9,6 @@ import io.mpreg.engine.rpc.spi.RpcHost;
 import io.mpreg.engine.rpc.spi.RpcSettings;
 import io.mpreg.engine.time.Clock;
 import java.util.function.BiFunction;
-import java.util.function.Supplier;
 
 /** The collaborators that all requests share. */
 record RequestServices(
@@ -18,7 +17,7 @@ record RequestServices(
         FunctionMeters meters,
         EventWaitRegistry waits,
         RecentProgress recent,
-        Supplier<ResultCache> resultCache,
+        ResultCache resultCache,
         CallTimeouts timeouts,
         CommandDetails details,
         CallerTopics callerTopics,

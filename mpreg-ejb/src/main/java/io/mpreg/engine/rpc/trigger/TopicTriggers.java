@@ -1,7 +1,5 @@
 package io.mpreg.engine.rpc.trigger;
 
-import io.mpreg.api.ErrorCode;
-import io.mpreg.api.MpregException;
 import io.mpreg.api.MpregRequestException;
 import io.mpreg.api.Payload;
 import io.mpreg.api.topic.GroupChoice;
@@ -19,6 +17,7 @@ import io.mpreg.engine.rpc.durable.ResultPublication;
 import io.mpreg.engine.rpc.provider.FunctionOffer;
 import io.mpreg.engine.rpc.run.OpenRequests;
 import io.mpreg.engine.rpc.spi.RpcHost;
+import io.mpreg.engine.rpc.spi.TriggerTopics;
 import io.mpreg.engine.time.Timers;
 import io.mpreg.engine.topic.TopicPattern;
 import java.lang.System.Logger;
@@ -34,10 +33,8 @@ import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.BiConsumer;
-import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The node's topic triggers. The providers of a function share the messages of its topics, and each
@@ -61,9 +58,7 @@ public final class TopicTriggers {
     private final Supplier<DurableCalls> durable;
     private final ClientContext own;
     private final RetryMemory retries;
-    private volatile @Nullable Function<ClientContext, TopicClient> topics;
-    private volatile boolean enabled;
-    private volatile int maxHops;
+    private final TriggerTopics topics;
     private final LongAdder lost = new LongAdder();
     private final LongAdder circles = new LongAdder();
     private volatile Predicate<String> providedElsewhere = function -> false;
@@ -94,26 +89,15 @@ public final class TopicTriggers {
             RpcHost host,
             OpenRequests requests,
             Supplier<DurableCalls> durable,
+            TriggerTopics topics,
             ClientContext own) {
+        this.topics = topics;
         this.own = own;
         this.host = host;
         this.retries = new RetryMemory(host.requestMemory(), host.memory().limit());
         this.requests = requests;
         this.durable = durable;
         requests.callerTopics().connect(this::client);
-    }
-
-    /**
-     * Connects the triggers to pub/sub.
-     *
-     * @param clients creates a pub/sub client for a context
-     * @param on whether publications call functions
-     * @param hops the number of calls after which a circle is stopped
-     */
-    public void from(Function<ClientContext, TopicClient> clients, boolean on, int hops) {
-        topics = clients;
-        enabled = on;
-        maxHops = hops;
     }
 
     /** Reports each metric with its name. */
@@ -128,7 +112,7 @@ public final class TopicTriggers {
     }
 
     CircleGuard guard(String function) {
-        return new CircleGuard(host, function, maxHops, circles);
+        return new CircleGuard(host, function, topics.maxHops(), circles);
     }
 
     /**
@@ -176,7 +160,7 @@ public final class TopicTriggers {
         if (patterns.isEmpty()) {
             return () -> {};
         }
-        if (!enabled && topics != null) {
+        if (!topics.enabled()) {
             return excluded(offer);
         }
         TopicClient client = client(owner.caller());
@@ -292,12 +276,7 @@ public final class TopicTriggers {
     }
 
     private TopicClient client(Caller caller) {
-        Function<ClientContext, TopicClient> known = topics;
-        if (known == null) {
-            throw MpregException.of(
-                    ErrorCode.UNAVAILABLE, "this node has no topics that could call functions");
-        }
-        return known.apply(context(caller));
+        return topics.clients().apply(context(caller));
     }
 
     /**

@@ -25,6 +25,7 @@ import io.mpreg.engine.journal.spi.SyncLevel;
 import io.mpreg.engine.memory.MemoryBudget;
 import io.mpreg.engine.monitor.Monitor;
 import io.mpreg.engine.pubsub.Exchange;
+import io.mpreg.engine.pubsub.ExchangeNeighbours;
 import io.mpreg.engine.pubsub.spi.DurableStore;
 import io.mpreg.engine.pubsub.spi.PubSubSettings;
 import io.mpreg.engine.route.MessageKind;
@@ -213,7 +214,8 @@ class JournalDurablesTest {
                             new UnifiedRouter(NODE),
                             Monitor.OFF,
                             open(),
-                            MemoryBudget.unlimited());
+                            MemoryBudget.unlimited(),
+                            ExchangeNeighbours.NONE);
             TopicClient client =
                     exchange.client(
                             new ClientContext(

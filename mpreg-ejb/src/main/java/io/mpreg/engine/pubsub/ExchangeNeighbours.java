@@ -1,0 +1,34 @@
+package io.mpreg.engine.pubsub;
+
+import io.mpreg.api.queue.QueueClient;
+import io.mpreg.engine.cluster.Cluster;
+import io.mpreg.engine.cluster.spi.DefinitionGate;
+import io.mpreg.engine.gate.ClientContext;
+import io.mpreg.engine.registry.spi.SharedRegistry;
+import io.mpreg.engine.route.UnifiedRouter;
+import java.util.Optional;
+import java.util.function.Function;
+
+/**
+ * The other systems that pub/sub works with.
+ *
+ * @param queues creates the client by which guaranteed publications reach the queues that are bound
+ *     to their topics; it must not create queues by sending to them
+ * @param members the cluster; empty for a node that is alone
+ */
+public record ExchangeNeighbours(
+        Optional<Function<ClientContext, QueueClient>> queues, Optional<Members> members) {
+
+    /** No other system. */
+    public static final ExchangeNeighbours NONE =
+            new ExchangeNeighbours(Optional.empty(), Optional.empty());
+
+    /**
+     * A cluster that has not started yet.
+     *
+     * @param gate the gate at which guaranteed publications wait while the node is not current
+     * @param router the router that learns the interests of the other nodes
+     */
+    public record Members(
+            Cluster cluster, SharedRegistry registry, DefinitionGate gate, UnifiedRouter router) {}
+}

@@ -1,0 +1,32 @@
+package io.mpreg.engine.rpc;
+
+import io.mpreg.engine.cluster.Cluster;
+import io.mpreg.engine.gate.ClientContext;
+import io.mpreg.engine.queue.QueueLeaders;
+import io.mpreg.engine.queue.spi.client.NodeQueueClient;
+import io.mpreg.engine.rpc.spi.ResultCache;
+import io.mpreg.engine.rpc.spi.TriggerTopics;
+import java.util.Optional;
+import java.util.function.Function;
+
+/**
+ * The other systems that RPC works with.
+ *
+ * @param queues creates the queue client that stores durable requests; empty refuses them
+ * @param results the cache for results of cacheable functions
+ * @param members the cluster, which needs queues; empty for a node that is alone
+ */
+public record RpcNeighbours(
+        TriggerTopics topics,
+        Optional<Function<ClientContext, NodeQueueClient>> queues,
+        ResultCache results,
+        Optional<Members> members) {
+
+    /** No other system. */
+    public static final RpcNeighbours NONE =
+            new RpcNeighbours(
+                    TriggerTopics.NONE, Optional.empty(), ResultCache.NONE, Optional.empty());
+
+    /** A cluster that has not started yet, and the leaders of its replicated queues. */
+    public record Members(Cluster cluster, QueueLeaders leaders) {}
+}
