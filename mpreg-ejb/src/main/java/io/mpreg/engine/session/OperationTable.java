@@ -14,7 +14,6 @@ import io.mpreg.engine.session.core.OperationContext;
 import io.mpreg.engine.session.core.OperationRow;
 import io.mpreg.engine.session.core.OperationRows;
 import io.mpreg.engine.session.core.SessionCore;
-import io.mpreg.engine.session.core.TypedHandler;
 import io.mpreg.engine.session.queue.ConsumerOperations;
 import io.mpreg.engine.session.queue.MessageOperations;
 import io.mpreg.engine.session.queue.QueueOperations;
@@ -24,13 +23,11 @@ import io.mpreg.engine.session.rpc.CallOperations;
 import io.mpreg.engine.session.rpc.ProviderOperations;
 import io.mpreg.engine.session.spi.SessionClient;
 import io.mpreg.engine.session.topic.TopicOperations;
-import io.mpreg.wire.form.Operation;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -59,7 +56,7 @@ public final class OperationTable {
         MessageOperations.operations(all);
         ConsumerOperations.operations(handlers.on(SessionHandlers::consumers));
         TransactionOperations.operations(client.on(SessionClient::transactions));
-        CacheOperations.operations(all.on(SessionHandlers::cacheOf));
+        CacheOperations.operations(handlers.on(SessionHandlers::cache));
 
         CallOperations.operations(client.on(SessionClient::rpc));
         ProviderOperations.operations(handlers.on(SessionHandlers::providers));
@@ -83,17 +80,6 @@ public final class OperationTable {
     /** Makes the checks of a session for a caller who does an operation's work by other means. */
     public void authorize(Permissions permissions, String op) {
         row(op).authorize(permissions);
-    }
-
-    /** Authorizes an operation that has forms, and starts it on the calling thread. */
-    @SuppressWarnings("unchecked") // the row was added with this operation
-    <Q, R> CompletionStage<R> call(OperationContext context, Operation<Q, R> operation, Q request) {
-        OperationRow row = row(operation.name());
-        if (!(row.handler() instanceof TypedHandler<?, ?> handler)) {
-            throw new IllegalArgumentException("'" + row.name() + "' needs a session");
-        }
-        row.authorize(context.client().permissions());
-        return ((TypedHandler<Q, R>) handler).call(context, request);
     }
 
     @Nullable OperationRow find(String op) {

@@ -37,13 +37,6 @@ final class SessionHandlers implements OperationContext {
         throw new IllegalArgumentException("the operation needs a session");
     }
 
-    /**
-     * Returns the cache operations of a request's session, or new ones for a caller without one.
-     */
-    static CacheOperations cacheOf(OperationContext context) {
-        return context instanceof SessionHandlers own ? own.cache() : new CacheOperations(context);
-    }
-
     SessionCore session() {
         return session;
     }

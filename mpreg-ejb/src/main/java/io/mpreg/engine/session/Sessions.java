@@ -11,12 +11,11 @@ import io.mpreg.engine.memory.MemoryBudget;
 import io.mpreg.engine.metric.Metric;
 import io.mpreg.engine.metric.MetricSink;
 import io.mpreg.engine.monitor.NodeMonitor;
-import io.mpreg.engine.session.admin.BreakerForms;
 import io.mpreg.engine.session.admin.BreakerOperations;
 import io.mpreg.engine.session.admin.SessionDirectory;
-import io.mpreg.engine.session.core.OperationContext;
 import io.mpreg.engine.session.core.SessionCore;
 import io.mpreg.engine.session.core.SessionHost;
+import io.mpreg.engine.session.spi.BreakerForms;
 import io.mpreg.engine.session.spi.Dialect;
 import io.mpreg.engine.session.spi.SessionClient;
 import io.mpreg.engine.session.spi.SessionClients;
@@ -27,7 +26,6 @@ import io.mpreg.engine.transport.CorrelationTracker;
 import io.mpreg.engine.transport.LinkHealth;
 import io.mpreg.engine.transport.TransportCounts;
 import io.mpreg.engine.transport.spi.Channel;
-import io.mpreg.wire.form.Operation;
 import io.mpreg.wire.ws.CloseCode;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -42,7 +40,6 @@ import java.util.function.Consumer;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The sessions of a node.
@@ -153,38 +150,9 @@ public final class Sessions implements AutoCloseable {
         return session;
     }
 
-    /** Creates the means to run operations without a connection. */
-    public SingleRequests singleRequests() {
-        return new SingleRequests(host.unobserved(), OperationTable.ALL);
-    }
-
-    /**
-     * Starts an operation without a connection, on the calling thread, which it may block. It is
-     * authorized, and fails, as in a session. The bounds of the request's form apply only to a
-     * request that the form has read.
-     */
-    public <Q, R> CompletableFuture<R> call(
-            SessionClient client, Operation<Q, R> operation, Q request) {
-        return CompletableFuture.completedFuture(new Detached(host, client))
-                .thenCompose(context -> OperationTable.ALL.call(context, operation, request))
-                .exceptionallyCompose(
-                        failure ->
-                                CompletableFuture.failedFuture(
-                                        host.clientError(failure, operation.name())));
-    }
-
-    /** The context of an operation that comes from no session. */
-    private record Detached(SessionHost host, SessionClient client) implements OperationContext {
-
-        @Override
-        public Optional<SessionCore> origin() {
-            return Optional.empty();
-        }
-    }
-
-    /** Creates the client that a session of this caller would have. */
-    public SessionClient client(Caller caller) {
-        return clients.client(caller);
+    /** Creates a caller who has the client of a session, but no connection. */
+    public DetachedCaller detached(Caller caller) {
+        return new DetachedCaller(host, clients.client(caller));
     }
 
     /**
@@ -206,8 +174,8 @@ public final class Sessions implements AutoCloseable {
     }
 
     /** Describes the breakers of this node's sessions, as {@code transport.breakers} does. */
-    public Stream<Map<String, @Nullable Object>> breakers() {
-        return open.stream().map(BreakerOperations::describe).map(BreakerForms.BREAKER::json);
+    public Stream<BreakerForms.SessionBreaker> breakers() {
+        return open.stream().map(BreakerOperations::describe);
     }
 
     /** Reports the metrics of client connections. */

@@ -2,6 +2,7 @@ package io.mpreg.engine.admin;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -98,6 +99,16 @@ class RestClusterTest extends RestFixture {
         assertThat(send(200, "DELETE /sessions?user=bob")).containsEntry("ended", 0L);
         assertThat(send(200, "DELETE /sessions?user=Ann&reason=left")).containsEntry("ended", 2L);
         assertThat(frames).last().asString().contains("left");
+    }
+
+    @Test
+    void endingAUserRevokesTheTicketsOfEveryMember() {
+        List<String> revoked = new ArrayList<>();
+        for (String id : List.of("a", "b", "c")) {
+            nodes.node(id).sessions().onUserEnded(user -> revoked.add(user + " at " + id));
+        }
+        send(200, "DELETE /sessions?user=ann");
+        assertThat(revoked).containsExactlyInAnyOrder("ann at a", "ann at b", "ann at c");
     }
 
     @Test

@@ -19,6 +19,7 @@ import io.mpreg.api.transaction.DeferredOperations;
 import io.mpreg.api.transaction.TransactionClient;
 import io.mpreg.engine.gate.Action;
 import io.mpreg.engine.gate.RoleNames;
+import io.mpreg.engine.session.DetachedCaller;
 import io.mpreg.engine.session.OperationTable;
 import io.mpreg.engine.session.Sessions;
 import io.mpreg.engine.session.spi.Dialect;
@@ -27,7 +28,6 @@ import io.mpreg.wire.bin.BinaryWriter;
 import io.mpreg.wire.bin.CallForm;
 import io.mpreg.wire.bin.PublishForm;
 import io.mpreg.wire.bin.QueueForm;
-import io.mpreg.wire.form.Nothing;
 import io.mpreg.wire.json.Json;
 import io.mpreg.wire.queue.QueueForms;
 import java.nio.charset.StandardCharsets;
@@ -39,7 +39,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.ExecutionException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -363,20 +362,12 @@ ok rpc.call 'commands':[{'name':'a','function':'mpreg.node'}]
         start("security.default=deny");
         Sessions sessions = node.node.sessions();
 
-        assertThat(
-                        sessions.call(
-                                sessions.client(RuledNode.user("nobody")),
-                                QueueForms.LIST,
-                                Nothing.VALUE))
-                .failsWithin(Duration.ZERO)
-                .withThrowableOfType(ExecutionException.class)
-                .withCauseInstanceOf(MpregAccessException.class);
-        assertThat(
-                        sessions.call(
-                                sessions.client(RuledNode.user("root", RoleNames.ADMIN)),
-                                QueueForms.LIST,
-                                Nothing.VALUE))
-                .isCompletedWithValue(List.of());
+        DetachedCaller nobody = sessions.detached(RuledNode.user("nobody"));
+        DetachedCaller root = sessions.detached(RuledNode.user("root", RoleNames.ADMIN));
+
+        assertThatThrownBy(() -> nobody.perform(QueueForms.LIST.name(), () -> "done"))
+                .isInstanceOf(MpregAccessException.class);
+        assertThat(root.perform(QueueForms.LIST.name(), () -> "done")).isEqualTo("done");
     }
 
     @Test

@@ -7,29 +7,33 @@ import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.gate.Permissions;
 import io.mpreg.engine.node.LocalNode;
 import io.mpreg.engine.queue.QueueAdministration;
+import io.mpreg.engine.session.DetachedCaller;
 import io.mpreg.engine.session.PayloadCodec;
 import io.mpreg.engine.session.spi.SessionClient;
 import io.mpreg.wire.Fields;
+import io.mpreg.wire.form.Nothing;
+import io.mpreg.wire.form.Operation;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** One request of one caller at this node. */
 public final class Inquiry {
     private final LocalNode node;
-    private final SessionClient client;
+    private final DetachedCaller detached;
     private final Fields given;
 
     public Inquiry(LocalNode node, Caller caller, Map<String, ?> given) {
-        this(node, node.sessions().client(caller), given);
+        this(node, node.sessions().detached(caller), given);
     }
 
-    private Inquiry(LocalNode node, SessionClient client, Map<String, ?> given) {
+    private Inquiry(LocalNode node, DetachedCaller detached, Map<String, ?> given) {
         this.node = node;
-        this.client = client;
+        this.detached = detached;
         this.given = new Fields(given, Fields.Source.CLIENT);
     }
 
@@ -42,11 +46,15 @@ public final class Inquiry {
     }
 
     public SessionClient client() {
-        return client;
+        return detached.client();
+    }
+
+    public DetachedCaller detached() {
+        return detached;
     }
 
     public Permissions permissions() {
-        return client.permissions();
+        return client().permissions();
     }
 
     public Caller caller() {
@@ -65,7 +73,7 @@ public final class Inquiry {
 
     /** Returns the same caller's inquiry with other fields. */
     public Inquiry about(Map<String, ?> fields) {
-        return new Inquiry(node, client, fields);
+        return new Inquiry(node, detached, fields);
     }
 
     /** Checks the action {@code monitor} on the name of an operation. */
@@ -73,14 +81,29 @@ public final class Inquiry {
         permissions().authorize(Action.MONITOR, operation);
     }
 
-    /** Runs an operation of the client protocol with this inquiry's fields. */
-    public Row run(String op) {
-        return run(op, Row.of(given.fields()));
+    /** Does the work of an operation of the client protocol, whose request is this inquiry. */
+    public <Q, R> R perform(Operation<Q, ?> operation, Function<Q, R> work) {
+        return perform(operation.name(), request -> work.apply(operation.request().read(request)));
     }
 
-    /** Runs an operation of the client protocol as the caller, and returns its reply. */
-    public Row run(String op, Row fields) {
-        return Row.of(await(node.sessions().singleRequests().run(client, op, fields)));
+    /** Does the work of an operation that has no forms. */
+    public <R> R perform(String op, Function<Fields, R> work) {
+        return detached.perform(op, () -> work.apply(Fields.request(given.fields())));
+    }
+
+    /** Does the work of an operation whose request the caller has made, and drops the result. */
+    public void execute(Operation<?, ?> operation, Runnable work) {
+        detached.perform(
+                operation.name(),
+                () -> {
+                    work.run();
+                    return Nothing.VALUE;
+                });
+    }
+
+    /** Performs an operation, and returns its reply as the protocol writes it. */
+    public <Q, R> Row reply(Operation<Q, R> operation, Function<Q, R> work) {
+        return Row.of(operation.reply().json(perform(operation, work)));
     }
 
     /** Waits for a future, and throws its own error. */

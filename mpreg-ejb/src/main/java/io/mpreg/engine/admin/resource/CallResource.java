@@ -15,8 +15,8 @@ import io.mpreg.engine.cluster.spi.MemberAnswers;
 import io.mpreg.engine.gate.Action;
 import io.mpreg.engine.metric.Metric;
 import io.mpreg.engine.rpc.spi.CallView;
-import io.mpreg.wire.Fields;
 import io.mpreg.wire.form.FieldTypes;
+import io.mpreg.wire.rpc.RpcForms;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -208,10 +208,10 @@ final class CallResource {
     }
 
     static Row cancel(Inquiry in) {
-        Row reply = in.run("rpc.cancel", new Row().with("requestId", in.text("id")));
-        if (!Fields.of(reply).flag("cancelled")) {
+        Inquiry request = in.about(Map.of("requestId", in.text("id")));
+        if (!request.perform(RpcForms.CANCEL, in.client().rpc()::cancel)) {
             throw MpregRequestException.notFound("running call", in.text("id"));
         }
-        return reply;
+        return new Row().with("cancelled", true);
     }
 }

@@ -2,10 +2,12 @@ package io.mpreg.engine.admin.resource;
 
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
+import io.mpreg.api.replica.ReplicaGroup;
 import io.mpreg.engine.admin.inquiry.Inquiry;
 import io.mpreg.engine.admin.inquiry.Paging;
 import io.mpreg.engine.admin.inquiry.Row;
-import io.mpreg.wire.Fields;
+import io.mpreg.engine.session.spi.ClusterForms;
+import io.mpreg.wire.replica.ReplicaForms;
 import java.util.List;
 import java.util.Map;
 
@@ -16,34 +18,37 @@ final class ClusterResource {
     private ClusterResource() {}
 
     static Row registry(Inquiry in) {
-        return in.run("cluster.registry");
+        return in.reply(
+                ClusterForms.REGISTRY, none -> in.client().clusterAdministration().registry());
     }
 
     static Row forget(Inquiry in) {
-        return in.run("cluster.forget");
+        return in.reply(ClusterForms.FORGET, in.client().clusterAdministration()::forget);
     }
 
     static Row recover(Inquiry in) {
-        return in.run("cluster.recover");
+        return in.reply(ClusterForms.RECOVER, in.client().clusterAdministration()::recover);
     }
 
     static Row replicas(Inquiry in) {
+        List<ReplicaGroup> groups =
+                in.perform(ReplicaForms.GROUPS, none -> in.client().replicas().groups());
         return GROUPS.page(
-                in,
-                Fields.of(in.run("cluster.replicas")).items("groups").stream().map(Row::of),
-                List.of());
+                in, groups.stream().map(ReplicaForms.GROUP::json).map(Row::of), List.of());
     }
 
     static Row place(Inquiry in) {
-        return in.run("cluster.replicas.place");
+        return in.reply(
+                ReplicaForms.PLACE,
+                to -> in.client().replicas().place(to.queue(), to.nodes(), to.leader()));
     }
 
     static Row replace(Inquiry in) {
-        return in.run("cluster.replicas.replace");
+        return in.reply(ReplicaForms.REPLACE, in.client().replicas()::replace);
     }
 
     static Row rebalance(Inquiry in) {
-        return in.run("cluster.replicas.rebalance");
+        return in.reply(ReplicaForms.REBALANCE, none -> in.client().replicas().rebalance());
     }
 
     /* The answer "no" is an error, because a probe looks at nothing but the status. */

@@ -1,6 +1,10 @@
 package io.mpreg.engine.admin.resource;
 
 import io.mpreg.api.MpregException;
+import io.mpreg.api.federation.FederationClient;
+import io.mpreg.api.federation.FederationPlan;
+import io.mpreg.api.federation.FederationStatus;
+import io.mpreg.api.federation.LinkStatus;
 import io.mpreg.engine.admin.inquiry.Inquiry;
 import io.mpreg.engine.admin.inquiry.MemberSteps;
 import io.mpreg.engine.admin.inquiry.MemberSteps.Step;
@@ -9,10 +13,15 @@ import io.mpreg.engine.admin.inquiry.Row;
 import io.mpreg.engine.cluster.spi.MemberAnswers;
 import io.mpreg.engine.federation.spi.FederationPort;
 import io.mpreg.engine.gate.Action;
-import io.mpreg.wire.Fields;
+import io.mpreg.engine.session.spi.BreakerForms;
+import io.mpreg.engine.session.spi.BreakerForms.SessionBreaker;
+import io.mpreg.engine.session.spi.SessionForms;
+import io.mpreg.wire.federation.FederationForms;
+import io.mpreg.wire.federation.FederationForms.BreakerAction;
 import io.mpreg.wire.form.FieldTypes;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /** Sessions of clients, links to other clusters, and the circuit breakers of both. */
@@ -31,72 +40,56 @@ final class ConnectionResource {
     }
 
     static Row end(Inquiry in) {
-        return in.run("session.end");
+        return in.reply(SessionForms.END, in.detached()::endSessions);
     }
 
     static Row plan(Inquiry in) {
-        return in.run("federation.plan");
+        return in.reply(FederationForms.PLAN, none -> in.client().federation().plan());
     }
 
     static Stream<Row> sessions(Inquiry in) {
-        in.authorizeMonitor("session.list");
+        in.authorizeMonitor(SessionForms.LIST.name());
         return in.node().sessions().descriptions().map(Row::of);
     }
 
     static Row links(Inquiry in) {
-        Fields status = Fields.of(in.run("federation.status", new Row()));
-        List<?> edges = List.of();
+        FederationClient federation = in.client().federation();
+        FederationStatus status = in.perform(FederationForms.STATUS, none -> federation.status());
+        List<FederationPlan.Edge> edges = List.of();
         List<String> unanswered = List.of();
-        if (!status.text("gateway").isEmpty()
-                && status.flag("enabled")
-                && in.permissions().allows(Action.MONITOR, "federation.plan")) {
+        if (!status.gateway().isEmpty()
+                && status.enabled()
+                && in.permissions().allows(Action.MONITOR, FederationForms.PLAN.name())) {
             try {
-                edges = Fields.of(in.run("federation.plan", new Row())).items("edges");
+                edges = federation.plan().edges();
             } catch (MpregException silent) {
                 // Only the gateway has the graph; its last report of the links is still of use.
-                unanswered = List.of(status.text("gateway"));
+                unanswered = List.of(status.gateway());
             }
         }
         return Paging.by("cluster", "cluster")
-                .page(
-                        in,
-                        status.objects("links").stream().map(link -> link(status, link)),
-                        unanswered)
-                .withFrom(status.fields(), "cluster", "enabled")
-                .with("edges", edges);
+                .page(in, status.links().stream().map(link -> link(status, link)), unanswered)
+                .with("cluster", status.cluster())
+                .with("enabled", status.enabled())
+                .with("edges", FederationForms.EDGE.list().json(edges));
     }
 
-    private static Row link(Fields status, Fields link) {
+    private static Row link(FederationStatus status, LinkStatus link) {
         return new Row()
-                .withFrom(link.fields(), "cluster", "breaker", "received")
-                .with("node", status.text("gateway"))
-                .with("up", !link.text("state").equals("DOWN"))
-                .with("latencyMs", link.number("p50Ms"))
-                .with("sent", link.whole("forwarded"))
-                .with("queued", status.object("queued").whole(link.text("cluster")))
-                .with("details", link.fields());
+                .with("cluster", link.cluster())
+                .with("breaker", link.breaker())
+                .with("received", link.received())
+                .with("node", status.gateway())
+                .with("up", link.state() != LinkStatus.State.DOWN)
+                .with("latencyMs", link.p50Ms())
+                .with("sent", link.forwarded())
+                .with("queued", status.queued().getOrDefault(link.cluster(), 0L))
+                .with("details", FederationForms.LINK.json(link));
     }
 
     static Stream<Row> breakers(Inquiry in) {
-        in.authorizeMonitor("transport.breakers");
-        Stream<Row> ofSessions =
-                in.node()
-                        .sessions()
-                        .breakers()
-                        .map(Fields::of)
-                        .map(
-                                session ->
-                                        breaker(
-                                                        in,
-                                                        session.text("session"),
-                                                        "session",
-                                                        session.text("breaker"))
-                                                .withFrom(
-                                                        session.fields(),
-                                                        "forced",
-                                                        "client",
-                                                        "user",
-                                                        "successRate"));
+        in.authorizeMonitor(BreakerForms.LIST.name());
+        Stream<Row> ofSessions = in.node().sessions().breakers().map(one -> breaker(in, one));
         Stream<Row> ofLinks =
                 in.node().federation().stream()
                         .map(FederationPort::status)
@@ -104,6 +97,14 @@ final class ConnectionResource {
                         .flatMap(status -> status.links().stream())
                         .map(link -> breaker(in, LINK + link.cluster(), "link", link.breaker()));
         return Stream.concat(ofLinks, ofSessions);
+    }
+
+    private static Row breaker(Inquiry in, SessionBreaker one) {
+        return breaker(in, one.session(), "session", one.breaker())
+                .with("forced", one.forced())
+                .with("client", one.client())
+                .with("user", one.user())
+                .with("successRate", one.successRate());
     }
 
     private static Row breaker(Inquiry in, String id, String kind, String state) {
@@ -115,7 +116,7 @@ final class ConnectionResource {
     }
 
     private static boolean holds(Inquiry in) {
-        in.permissions().authorize(Action.TRANSPORT, "transport.breaker");
+        in.permissions().authorize(Action.TRANSPORT, BreakerForms.CHANGE.name());
         return in.node()
                 .sessions()
                 .descriptions()
@@ -135,24 +136,17 @@ final class ConnectionResource {
                 .getKey();
     }
 
-    static Row open(Inquiry in) {
-        return change(in, "OPEN");
-    }
-
-    static Row reset(Inquiry in) {
-        return change(in, "RESET");
-    }
-
-    private static Row change(Inquiry in, String action) {
+    static Row change(Inquiry in, BreakerAction action) {
         String id = in.text("breaker");
-        Row request = new Row().with("action", action);
+        boolean open = action == BreakerAction.OPEN;
         if (id.startsWith(LINK)) {
-            in.run("federation.breaker", request.with("cluster", id.substring(LINK.length())));
+            FederationClient links = in.client().federation();
+            Consumer<String> change = open ? links::openBreaker : links::resetBreaker;
+            in.execute(FederationForms.BREAKER, () -> change.accept(id.substring(LINK.length())));
         } else {
-            in.run("transport.breaker", request.with("session", id));
+            BreakerForms.Change change = new BreakerForms.Change(id, action);
+            in.execute(BreakerForms.CHANGE, () -> in.detached().changeBreaker(change));
         }
-        return new Row()
-                .with("breaker", id)
-                .with("state", action.equals("OPEN") ? "OPEN" : "CLOSED");
+        return new Row().with("breaker", id).with("state", open ? "OPEN" : "CLOSED");
     }
 }

@@ -10,6 +10,7 @@ import io.mpreg.engine.queue.QueueAdministration;
 import io.mpreg.engine.queue.spi.DeadLetterCause;
 import io.mpreg.engine.queue.spi.client.QueuePage;
 import io.mpreg.engine.transport.SizeEstimate;
+import io.mpreg.wire.queue.QueueForms;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,11 +31,11 @@ final class MessageResource {
     private MessageResource() {}
 
     static Row send(Inquiry in) {
-        return in.run("queue.send");
+        return Row.of(in.perform("queue.send", in.detached()::send));
     }
 
     static Row purge(Inquiry in) {
-        return in.run("queue.purge");
+        return in.reply(QueueForms.PURGE, in.client().queues()::purge);
     }
 
     /** A page with limits in items and bytes. The first item always fits. */

@@ -14,11 +14,14 @@ import io.mpreg.engine.gate.Permissions;
 import io.mpreg.engine.metric.Metric;
 import io.mpreg.engine.metric.MetricSnapshot;
 import io.mpreg.engine.queue.spi.QueueGauges;
+import io.mpreg.engine.registry.spi.RegistryStatus;
 import io.mpreg.engine.session.OperationTable;
+import io.mpreg.engine.session.spi.ClusterForms;
+import io.mpreg.engine.session.spi.ClusterForms.ListedMember;
+import io.mpreg.engine.session.spi.ClusterForms.Members;
 import io.mpreg.engine.time.Clock;
 import io.mpreg.wire.Fields;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -82,7 +85,11 @@ final class NodeResource {
                     }
                 });
         return new Row()
-                .withFrom(in.run("hello", new Row()), "user", "roles", "node", "cluster", "version")
+                .with("user", in.caller().principal())
+                .with("roles", in.caller().roles().stream().sorted().toList())
+                .with("node", in.nodeId())
+                .with("cluster", in.node().info().cluster())
+                .with("version", in.node().info().version())
                 .with("secured", rights.settings().secured())
                 .with("time", clock.instant())
                 .with("may", List.copyOf(may));
@@ -142,49 +149,40 @@ final class NodeResource {
     }
 
     Row list(Inquiry in) {
-        List<Row> members = new ArrayList<>();
-        for (Fields member : Fields.of(in.run("cluster.members", new Row())).objects("members")) {
-            members.add(
-                    new Row()
-                            .withFrom(
-                                    member.fields(),
-                                    "node",
-                                    "cluster",
-                                    "self",
-                                    "state",
-                                    "version",
-                                    "url")
-                            .with("clockOffsetMs", member.fields().get("clockOffset")));
-        }
+        Members view = in.perform(ClusterForms.MEMBERS, none -> in.detached().members());
+        Map<String, Row> members = new HashMap<>();
         for (String node : in.node().missingMembers()) {
-            if (members.stream().noneMatch(member -> node.equals(member.get("node")))) {
-                members.add(
-                        new Row()
-                                .with("node", node)
-                                .with("cluster", in.node().info().cluster())
-                                .with("self", false)
-                                .with("version", ""));
+            members.put(
+                    node,
+                    new Row()
+                            .with("node", node)
+                            .with("cluster", view.cluster())
+                            .with("self", false)
+                            .with("version", ""));
+        }
+        view.members().forEach(member -> members.put(member.node(), row(member)));
+        MemberAnswers<Row> all = figures.everywhere(in);
+        if (in.permissions().allows(Action.MONITOR, ClusterForms.REGISTRY.name())) {
+            for (RegistryStatus.Node known :
+                    in.client().clusterAdministration().registry().nodes()) {
+                members.computeIfPresent(
+                        known.node(), (node, row) -> row.with("standing", known.state()));
             }
         }
-        MemberAnswers<Row> all = figures.everywhere(in);
-        Map<String, String> standings = standings(in);
-        for (Row member : members) {
-            String node = Fields.of(member).text("node");
-            member.with("standing", standings.get(node))
-                    .putAll(all.byNode().getOrDefault(node, new Row().with("state", "SILENT")));
-        }
-        return NODES.page(in, members.stream(), all.silent());
+        Row silent = new Row().with("state", "SILENT");
+        members.forEach((node, row) -> row.putAll(all.byNode().getOrDefault(node, silent)));
+        return NODES.page(in, members.values().stream(), all.silent());
     }
 
-    /** Returns each node's state in the registry, if the caller may see it. */
-    private static Map<String, String> standings(Inquiry in) {
-        Map<String, String> states = new HashMap<>();
-        if (in.permissions().allows(Action.MONITOR, "cluster.registry")) {
-            Fields.of(in.run("cluster.registry", new Row()))
-                    .objects("nodes")
-                    .forEach(node -> states.put(node.text("node"), node.text("state")));
-        }
-        return states;
+    private static Row row(ListedMember member) {
+        return new Row()
+                .with("node", member.node())
+                .with("cluster", member.cluster())
+                .with("self", member.self())
+                .with("state", member.state())
+                .with("version", member.version())
+                .with("url", member.url())
+                .with("clockOffsetMs", member.clockOffset().stream().boxed().findAny());
     }
 
     private Row ownFigures(Inquiry in) {

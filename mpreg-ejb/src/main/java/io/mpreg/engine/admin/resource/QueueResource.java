@@ -3,6 +3,7 @@ package io.mpreg.engine.admin.resource;
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.MpregRequestException;
+import io.mpreg.api.queue.QueueInfo;
 import io.mpreg.engine.admin.inquiry.Curves;
 import io.mpreg.engine.admin.inquiry.EntityTag;
 import io.mpreg.engine.admin.inquiry.Inquiry;
@@ -18,8 +19,8 @@ import io.mpreg.engine.queue.QueueExport;
 import io.mpreg.engine.queue.spi.QueueGauges;
 import io.mpreg.engine.topic.TopicName;
 import io.mpreg.wire.Fields;
-import io.mpreg.wire.json.Json;
 import io.mpreg.wire.name.NameGrammar;
+import io.mpreg.wire.queue.QueueForms;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -50,14 +51,16 @@ final class QueueResource {
 
     /** Returns the member that has the inquiry's queue, which the caller must be allowed to see. */
     static String holder(Inquiry in) {
+        return info(in).leader().orElse(in.nodeId());
+    }
+
+    private static QueueInfo info(Inquiry in) {
         String name = in.text("queue");
         NameGrammar.checkQueue(name);
         return in.client()
                 .queues()
                 .info(name)
-                .orElseThrow(() -> MpregRequestException.notFound("queue", name))
-                .leader()
-                .orElse(in.nodeId());
+                .orElseThrow(() -> MpregRequestException.notFound("queue", name));
     }
 
     Row list(Inquiry in) {
@@ -144,23 +147,21 @@ final class QueueResource {
 
     private Row detail(Inquiry in) {
         String name = in.text("queue");
-        Fields info = Fields.of(in.run("queue.info"));
+        QueueInfo info = info(in);
         QueueAdministration queues = in.queues();
         return row(in, queues, name, queues.gauges(name))
-                .with("settings", info.object("config").fields())
+                .with("settings", QueueForms.SETTINGS.json(info.settings()))
                 .with("etag", etag(info))
                 .with("bindings", queues.patterns(name))
                 .with(
                         "replicas",
-                        info.items("replicas").isEmpty()
-                                ? List.of(in.nodeId())
-                                : info.items("replicas"))
-                .with("workP99Ms", info.object("stats").object("processing").number("p99"))
+                        info.replicas().isEmpty() ? List.of(in.nodeId()) : info.replicas())
+                .with("workP99Ms", info.stats().processingP99Ms())
                 .with("curves", Curves.FORM.json(history.queueCurves(name)));
     }
 
-    private static String etag(Fields info) {
-        return EntityTag.of(Json.write(info.object("config").fields()));
+    private static String etag(QueueInfo info) {
+        return EntityTag.of(QueueForms.SETTINGS.toBytes(info.settings()));
     }
 
     Row get(Inquiry in) {
@@ -169,7 +170,7 @@ final class QueueResource {
 
     Row put(Inquiry in) {
         if (in.text("If-Match").isEmpty()) {
-            if (Fields.of(in.run("queue.create")).flag("created")) {
+            if (in.perform(QueueForms.CREATE, in.client().queues()::create)) {
                 return get(in).with("created", true);
             }
         } else if (in.client().queues().info(in.text("queue")).isEmpty()) {
@@ -185,7 +186,7 @@ final class QueueResource {
     private Row configure(Inquiry in) {
         synchronized (changing) {
             checkConditions(in);
-            in.run("queue.configure");
+            in.perform(QueueForms.CONFIGURE, in.client().queues()::configure);
             return detail(in);
         }
     }
@@ -193,20 +194,22 @@ final class QueueResource {
     Row delete(Inquiry in) {
         synchronized (changing) {
             checkConditions(in);
-            return in.run("queue.delete");
+            return in.reply(QueueForms.DELETE, in.client().queues()::delete);
         }
     }
 
     static Row pause(Inquiry in) {
-        return in.run("queue.pause").with("paused", true);
+        in.execute(QueueForms.PAUSE, () -> in.client().queues().pause(in.text("queue")));
+        return new Row().with("paused", true);
     }
 
     static Row resume(Inquiry in) {
-        return in.run("queue.resume").with("paused", false);
+        in.execute(QueueForms.RESUME, () -> in.client().queues().resume(in.text("queue")));
+        return new Row().with("paused", false);
     }
 
     private static void checkConditions(Inquiry in) {
-        String etag = etag(Fields.of(in.run("queue.info")));
+        String etag = etag(info(in));
         if (!in.text("If-Match").isEmpty() && !EntityTag.isListed(etag, in.text("If-Match"))) {
             throw unmet(in, "has other settings than those of If-Match; read it again");
         }

@@ -3,6 +3,7 @@ package io.mpreg.engine.admin.resource;
 import io.mpreg.api.cache.CacheEntry;
 import io.mpreg.api.cache.CacheStats;
 import io.mpreg.api.cache.EntryMetadata;
+import io.mpreg.api.cache.ScanPage;
 import io.mpreg.engine.admin.inquiry.Inquiry;
 import io.mpreg.engine.admin.inquiry.MemberSteps;
 import io.mpreg.engine.admin.inquiry.MemberSteps.Step;
@@ -14,6 +15,8 @@ import io.mpreg.engine.cluster.spi.MemberAnswers;
 import io.mpreg.engine.gate.Action;
 import io.mpreg.engine.metric.Metric;
 import io.mpreg.wire.Fields;
+import io.mpreg.wire.cache.EntryForms;
+import io.mpreg.wire.cache.RegionForms;
 import io.mpreg.wire.form.Form;
 import java.time.Duration;
 import java.time.Instant;
@@ -42,7 +45,7 @@ final class RegionResource {
         static final Form<InvalidationView> FORM = Form.of(InvalidationView.class);
     }
 
-    /** What one member knows of an entry. */
+    /** One member's knowledge of an entry. */
     private record EntryPart(boolean found, Row entry, Optional<InvalidationView> invalidation) {}
 
     private final Step<List<RegionPart>> regions;
@@ -108,18 +111,20 @@ final class RegionResource {
     }
 
     static Row keys(Inquiry in) {
-        Row page =
-                in.run(
-                        "cache.scan",
-                        new Row()
-                                .withFrom(in.given().fields(), "region", "cursor")
-                                .with("pattern", in.given().optionalText("filter"))
-                                .with("limit", (long) Paging.limit(in, Paging.SIZE)));
-        return new Row().with("items", page.get("keys")).withFrom(page, "cursor");
+        int limit = Paging.limit(in, Paging.SIZE);
+        String pattern = in.given().text("filter", "#");
+        ScanPage page =
+                in.perform(
+                        RegionForms.SCAN.name(),
+                        request ->
+                                in.client()
+                                        .cache(request.text("region"))
+                                        .scan(pattern, limit, request.optionalText("cursor")));
+        return new Row().with("items", page.keys()).with("cursor", page.cursor());
     }
 
     static Row invalidate(Inquiry in) {
-        return in.run("cache.invalidate");
+        return in.reply(EntryForms.INVALIDATE, in.detached()::invalidate);
     }
 
     Row entry(Inquiry in) {

@@ -9,6 +9,8 @@ import io.mpreg.engine.admin.inquiry.Row;
 import io.mpreg.engine.admin.spi.EffectiveSetting;
 import io.mpreg.engine.node.LocalNode;
 import io.mpreg.engine.time.Platform;
+import io.mpreg.wire.federation.FederationForms.BreakerAction;
+import io.mpreg.wire.transaction.TransactionForms;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
@@ -96,11 +98,11 @@ public final class Routes {
         addList("GET /transactions", TransactionResource.UNDECIDED, TransactionResource::own);
         addAt(
                 "POST /transactions/{transaction}/commit",
-                in -> transactions.holder(in, "transaction.commit"),
+                in -> transactions.holder(in, TransactionForms.COMMIT),
                 TransactionResource::commit);
         addAt(
                 "POST /transactions/{transaction}/rollback",
-                in -> transactions.holder(in, "transaction.rollback"),
+                in -> transactions.holder(in, TransactionForms.ROLLBACK),
                 TransactionResource::rollback);
     }
 
@@ -132,8 +134,14 @@ public final class Routes {
         add("GET /links", ConnectionResource::links);
         add("GET /federation/plan", ConnectionResource::plan);
         addList("GET /breakers", ConnectionResource.BREAKERS, ConnectionResource::breakers);
-        addAt("POST /breakers/{breaker}/open", connections::holder, ConnectionResource::open);
-        addAt("POST /breakers/{breaker}/reset", connections::holder, ConnectionResource::reset);
+        addAt(
+                "POST /breakers/{breaker}/open",
+                connections::holder,
+                in -> ConnectionResource.change(in, BreakerAction.OPEN));
+        addAt(
+                "POST /breakers/{breaker}/reset",
+                connections::holder,
+                in -> ConnectionResource.change(in, BreakerAction.RESET));
     }
 
     /** Answers a request for a route, such as {@code PUT /queues/{queue}}. */

@@ -8,6 +8,7 @@ import io.mpreg.engine.gate.Permissions;
 import io.mpreg.engine.pubsub.spi.Drop;
 import io.mpreg.engine.pubsub.spi.SubscriptionView;
 import io.mpreg.engine.topic.TopicPattern;
+import io.mpreg.wire.route.RouteForms;
 import java.time.Instant;
 import java.util.List;
 import java.util.stream.Stream;
@@ -24,11 +25,11 @@ final class TopicResource {
     private TopicResource() {}
 
     static Row explain(Inquiry in) {
-        return in.run("route.explain");
+        return in.reply(RouteForms.EXPLAIN, in.detached()::explain);
     }
 
     static Row publish(Inquiry in) {
-        return in.run("publish");
+        return Row.of(in.perform("publish", in.detached()::publish));
     }
 
     static Stream<Row> subscriptions(Inquiry in) {

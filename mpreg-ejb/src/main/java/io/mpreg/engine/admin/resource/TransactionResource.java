@@ -10,6 +10,8 @@ import io.mpreg.engine.cluster.spi.MemberAnswers;
 import io.mpreg.engine.gate.Action;
 import io.mpreg.engine.session.OperationTable;
 import io.mpreg.wire.form.FieldTypes;
+import io.mpreg.wire.form.Operation;
+import io.mpreg.wire.transaction.TransactionForms;
 import java.util.Map;
 import java.util.stream.Stream;
 
@@ -26,15 +28,16 @@ final class TransactionResource {
     }
 
     static Row commit(Inquiry in) {
-        return in.run("transaction.commit");
+        return in.reply(TransactionForms.COMMIT, in.client().transactions()::commit);
     }
 
     static Row rollback(Inquiry in) {
-        return in.run("transaction.rollback");
+        return in.reply(TransactionForms.ROLLBACK, in.client().transactions()::rollback);
     }
 
     static Stream<Row> own(Inquiry in) {
-        return undecided(in).map(one -> row(one).with("node", in.nodeId()));
+        return undecided(in)
+                .map(one -> Row.of(TransactionForms.UNDECIDED.json(one)).with("node", in.nodeId()));
     }
 
     private static boolean holds(Inquiry in) {
@@ -43,23 +46,12 @@ final class TransactionResource {
     }
 
     private static Stream<UndecidedTransaction> undecided(Inquiry in) {
-        OperationTable.ALL.authorize(in.permissions(), "transaction.list");
+        OperationTable.ALL.authorize(in.permissions(), TransactionForms.LIST.name());
         return in.client().transactions().undecided(Integer.MAX_VALUE).stream();
     }
 
-    private static Row row(UndecidedTransaction one) {
-        return new Row()
-                .with("transaction", one.id().toString())
-                .with("application", one.application())
-                .with("principal", one.principal())
-                .with("preparedAt", one.preparedAt())
-                .with("reason", one.reason())
-                .with("count", one.operations())
-                .with("targets", one.targets());
-    }
-
     /** Returns the member that has the request's transaction. */
-    String holder(Inquiry in, String op) {
+    String holder(Inquiry in, Operation<?, ?> decision) {
         MemberAnswers<Boolean> all = holds.everywhere(in);
         for (Map.Entry<String, Boolean> answer : all.byNode().entrySet()) {
             if (answer.getValue()) {
@@ -67,7 +59,7 @@ final class TransactionResource {
             }
         }
         // The transaction may exist, hidden from this caller.
-        in.permissions().authorize(Action.TRANSPORT, op);
+        in.permissions().authorize(Action.TRANSPORT, decision.name());
         throw all.notFound("undecided transaction", in.text("transaction"));
     }
 }

@@ -12,6 +12,7 @@ import io.mpreg.engine.gate.PublicPage;
 import io.mpreg.engine.session.core.OperationContext;
 import io.mpreg.engine.session.core.OperationRows;
 import io.mpreg.engine.session.spi.RuleReview;
+import io.mpreg.engine.session.spi.SessionForms;
 import io.mpreg.wire.form.FieldTypes;
 import io.mpreg.wire.form.Form;
 import io.mpreg.wire.form.Nothing;

@@ -105,7 +105,7 @@ public final class CacheOperations {
         rows.addAsync(PUT_ALL, CACHE_WRITE, WORKER, everywhere(CacheOperations::putAll));
         rows.add(RELEASE, CACHE_WRITE, READER, CacheOperations::release);
         rows.addAsync(REMOVE, CACHE_WRITE, READER, everywhere(CacheClient::remove));
-        rows.addAsync(INVALIDATE, CACHE_WRITE, READER, everywhere(CacheOperations::invalidate));
+        rows.addAsync(INVALIDATE, CACHE_WRITE, READER, CacheOperations::invalidate);
 
         rows.addAsync(
                 ATOMIC,
@@ -235,7 +235,13 @@ public final class CacheOperations {
         return cache.putAll(put.entries(), put.options());
     }
 
-    private static int invalidate(CacheClient cache, EntryForms.Invalidation one) {
+    /** Invalidates entries. The result waits until the other nodes have the change. */
+    public CompletionStage<Correlated<Integer>> invalidate(
+            InRegion<EntryForms.Invalidation> request) {
+        return run(request, (cache, one) -> changed(cache, invalidateHere(cache, one)));
+    }
+
+    private static int invalidateHere(CacheClient cache, EntryForms.Invalidation one) {
         return switch (one.by()) {
             case KEY -> cache.invalidate(one.value());
             case PATTERN -> cache.invalidatePattern(one.value());

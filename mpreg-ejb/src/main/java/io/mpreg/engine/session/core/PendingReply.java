@@ -235,6 +235,18 @@ public final class PendingReply implements Outgoing {
 
     /** Writes an error, with the request id if there is one. */
     static void writeError(JsonWriter out, @Nullable String id, MpregException failure, String op) {
+        out.begin().field("op", "error");
+        if (id != null) {
+            out.field("id", id);
+        }
+        out.field("code", failure.code().id())
+                .field("message", failure.getMessage())
+                .field("details", details(failure, op))
+                .end();
+    }
+
+    /** Returns the details of an error as a client gets them. */
+    public static Map<String, Object> details(MpregException failure, String op) {
         Map<String, Object> details = new LinkedHashMap<>(failure.details());
         if (failure.code() == ErrorCode.BAD_REQUEST) {
             details.putIfAbsent("field", "request");
@@ -243,13 +255,6 @@ public final class PendingReply implements Outgoing {
         if (!op.isEmpty()) {
             details.put("op", op);
         }
-        out.begin().field("op", "error");
-        if (id != null) {
-            out.field("id", id);
-        }
-        out.field("code", failure.code().id())
-                .field("message", failure.getMessage())
-                .field("details", details)
-                .end();
+        return details;
     }
 }

@@ -33,7 +33,7 @@ public final class SessionHost {
     private final MemoryBudget memory;
     private final MemoryAccount connectionMemory;
     private final ClientErrors failures;
-    private final Set<SessionCore> sessions;
+    private final Set<SessionCore> sessions = ConcurrentHashMap.newKeySet();
     private final TransportCounts counts = new TransportCounts();
     private final Cork cork = new Cork();
     private final TimestampFormat timestamps = new TimestampFormat();
@@ -49,18 +49,6 @@ public final class SessionHost {
             UlidSource ulids,
             Monitor monitor,
             MemoryBudget memory) {
-        this(settings, node, platform, ulids, monitor, memory, ConcurrentHashMap.newKeySet());
-    }
-
-    private SessionHost(
-            SessionSettings settings,
-            NodeInfo node,
-            Platform platform,
-            UlidSource ulids,
-            Monitor monitor,
-            MemoryBudget memory,
-            Set<SessionCore> sessions) {
-        this.sessions = sessions;
         this.settings = settings;
         this.node = node;
         this.platform = platform;
@@ -73,14 +61,6 @@ public final class SessionHost {
         this.tracker =
                 new CorrelationTracker<>(
                         platform.clock(), settings.links().remembered(), settings.links().expiry());
-    }
-
-    /**
-     * Creates a host that sees the same sessions, and whose own traffic is neither counted nor
-     * recorded.
-     */
-    public SessionHost unobserved() {
-        return new SessionHost(settings, node, platform, ulids, Monitor.OFF, memory, sessions);
     }
 
     public SessionSettings settings() {

@@ -11,8 +11,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The handler of an operation that has forms. It takes a typed request, from a session or from a
- * caller without one.
+ * The handler of an operation that has forms, which read its request and write its reply.
  *
  * <p><b>Threads.</b> Configured while the table is built, and immutable from then on.
  *
@@ -45,18 +44,14 @@ public final class TypedHandler<Q, R> implements ProtocolOperation<OperationCont
         lane = key;
     }
 
-    /** Starts the operation on the calling thread. */
-    public CompletionStage<R> call(OperationContext context, Q request) {
-        return body.apply(context, request);
-    }
-
     @Override
     public void run(OperationContext context, Fields fields, PendingReply answer) {
         Q request = operation.request().read(fields);
         Runnable start =
                 () ->
                         answer.okWhenDone(
-                                call(context, request), reply -> fields(context, request, reply));
+                                body.apply(context, request),
+                                reply -> fields(context, request, reply));
         if (lane == null) {
             start.run();
         } else {

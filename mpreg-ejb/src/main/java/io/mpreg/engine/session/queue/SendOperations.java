@@ -6,15 +6,18 @@ import static io.mpreg.engine.session.core.Threading.READER;
 import io.mpreg.api.Guarantee;
 import io.mpreg.api.queue.QueueClient;
 import io.mpreg.api.queue.QueueMessage;
+import io.mpreg.api.queue.SendReceipt;
 import io.mpreg.api.queue.SendStrategy;
 import io.mpreg.engine.session.core.OperationRows;
 import io.mpreg.engine.session.core.PendingReply;
 import io.mpreg.engine.session.core.SessionCore;
 import io.mpreg.engine.session.core.WireValues;
+import io.mpreg.engine.session.spi.SessionClient;
 import io.mpreg.wire.Fields;
 import io.mpreg.wire.bin.QueueForm;
 import io.mpreg.wire.queue.MessageForms;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** The operations that send to queues. They are a hot path, and so read their requests by hand. */
 public final class SendOperations {
@@ -30,7 +33,8 @@ public final class SendOperations {
         return session.client().queues();
     }
 
-    private static QueueMessage message(Fields fields) {
+    /** Reads the message of a request. */
+    public static QueueMessage message(Fields fields) {
         return new QueueMessage(
                 fields.payload("payload"),
                 fields.optionalText("topic"),
@@ -53,19 +57,24 @@ public final class SendOperations {
         String queue = fields.text("queue");
         answer.okWhenDone(
                 of(session).sendAsync(queue, session.principalHeader().stamp(message(fields))),
-                receipt ->
-                        PendingReply.marked(
-                                session.client().isProvisionalQueue(queue),
-                                "messageId",
-                                receipt.messageId(),
-                                "correlationId",
-                                receipt.correlationId(),
-                                "duplicate",
-                                receipt.duplicate(),
-                                "durability",
-                                receipt.durability(),
-                                "parked",
-                                receipt.parked()));
+                receipt -> reply(session.client(), queue, receipt));
+    }
+
+    /** Returns the fields of the reply to {@code queue.send}. */
+    public static @Nullable Object[] reply(
+            SessionClient client, String queue, SendReceipt receipt) {
+        return PendingReply.marked(
+                client.isProvisionalQueue(queue),
+                "messageId",
+                receipt.messageId(),
+                "correlationId",
+                receipt.correlationId(),
+                "duplicate",
+                receipt.duplicate(),
+                "durability",
+                receipt.durability(),
+                "parked",
+                receipt.parked());
     }
 
     /** Handles a compact send. */

@@ -52,20 +52,29 @@ public final class TopicOperations {
     }
 
     private void publish(Fields fields, PendingReply answer) {
-        Publication publication =
-                new Publication(
-                        fields.text("topic"),
-                        fields.payload("payload"),
-                        fields.correlatedHeaders(),
-                        fields.optionalUlid("messageId"),
-                        fields.choice("guarantee", Guarantee.class, Guarantee.FIRE_AND_FORGET),
-                        fields.choice("priority", Priority.class, Priority.NORMAL),
-                        fields.optionalMillis("ttlMs"),
-                        fields.integer("requiredAcks", 1, 1));
-        boolean kept = publication.guarantee() != Guarantee.FIRE_AND_FORGET;
+        Publication publication = publication(fields);
+        Guarantee guarantee = publication.guarantee();
         answer.okWhenDone(
                 topics.publishAsync(session.principalHeader().stamp(publication)),
-                receipt -> kept ? keptFields(receipt) : fields(receipt));
+                receipt -> reply(guarantee, receipt));
+    }
+
+    /** Reads a request to publish. */
+    public static Publication publication(Fields fields) {
+        return new Publication(
+                fields.text("topic"),
+                fields.payload("payload"),
+                fields.correlatedHeaders(),
+                fields.optionalUlid("messageId"),
+                fields.choice("guarantee", Guarantee.class, Guarantee.FIRE_AND_FORGET),
+                fields.choice("priority", Priority.class, Priority.NORMAL),
+                fields.optionalMillis("ttlMs"),
+                fields.integer("requiredAcks", 1, 1));
+    }
+
+    /** Returns the fields of the reply to a publication. */
+    public static Object[] reply(Guarantee guarantee, PublishReceipt receipt) {
+        return guarantee == Guarantee.FIRE_AND_FORGET ? fields(receipt) : keptFields(receipt);
     }
 
     private static Object[] fields(PublishReceipt receipt) {

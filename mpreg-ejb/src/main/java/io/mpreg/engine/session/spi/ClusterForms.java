@@ -1,4 +1,4 @@
-package io.mpreg.engine.session.admin;
+package io.mpreg.engine.session.spi;
 
 import static io.mpreg.wire.form.FieldTypes.FLAG;
 import static io.mpreg.wire.form.FieldTypes.TEXT;

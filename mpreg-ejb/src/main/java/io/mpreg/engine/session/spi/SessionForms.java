@@ -1,4 +1,4 @@
-package io.mpreg.engine.session.admin;
+package io.mpreg.engine.session.spi;
 
 import io.mpreg.wire.form.Form;
 import io.mpreg.wire.form.Operation;

@@ -1,4 +1,4 @@
-package io.mpreg.engine.session.admin;
+package io.mpreg.engine.session.spi;
 
 import io.mpreg.engine.transport.HealthReading;
 import io.mpreg.engine.transport.HealthTrend;
