@@ -15,6 +15,7 @@ import io.mpreg.engine.memory.MemoryAccount;
 import io.mpreg.wire.bin.BinaryReader;
 import io.mpreg.wire.bin.BinaryWriter;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.stream.LongStream;
@@ -143,6 +144,38 @@ class MemberOutboxTest {
 
         assertThat(arrivedAfterUnblocking()).isEqualTo(LongStream.range(0, 300).boxed().toList());
         assertThat(sentAtTheEnd).containsExactly(0L);
+    }
+
+    @Test
+    void eachOfSeveralThreadsKeepsItsOrderAndLosesNothing() {
+        MemberOutbox outbox = outbox();
+        int each = 3_000;
+        List<Thread> senders = new ArrayList<>();
+        for (long first = 0; first < 3 * each; first += each) {
+            LongStream numbers = LongStream.range(first, first + each);
+            senders.add(
+                    new Thread(
+                            () ->
+                                    numbers.forEach(
+                                            number -> {
+                                                switch ((int) (number % 3)) {
+                                                    case 0 ->
+                                                            outbox.write(
+                                                                    DATA, 1, number, out -> {});
+                                                    case 1 ->
+                                                            outbox.send(DATA, body(number, 4_000));
+                                                    default -> outbox.add(new Numbered(number));
+                                                }
+                                            })));
+        }
+        senders.forEach(Thread::start);
+        while (senders.stream().anyMatch(Thread::isAlive)) {
+            members.advance(1);
+        }
+
+        List<Long> arrived = arrivedAfterUnblocking();
+        assertThat(arrived.stream().sorted(Comparator.comparing(number -> number / each)).toList())
+                .isEqualTo(LongStream.range(0, 3 * each).boxed().toList());
     }
 
     @Test
