@@ -1,12 +1,7 @@
 package io.mpreg.engine.cache.member;
 
-import static io.mpreg.concurrent.TransitionTable.on;
-
-import io.mpreg.concurrent.TransitionTable;
-import io.mpreg.concurrent.TransitionTable.Transition;
 import io.mpreg.engine.time.Timers;
 import java.time.Duration;
-import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -21,51 +16,11 @@ import org.jspecify.annotations.Nullable;
 final class DeliveryBarrier {
     private static final Duration PATIENCE = Duration.ofMillis(250);
 
-    private enum State {
-        IDLE,
-        ASKING,
-        /** Asking, with callers that wait for the next round trip. */
-        QUEUED,
-        /** Asking, but the answer is overdue. */
-        SILENT
-    }
-
-    private enum Event {
-        AWAIT,
-        ANSWER,
-        OVERDUE
-    }
-
-    private enum Action {
-        /** Begins a round trip for the waiting callers. */
-        ASK,
-        /** Lets the waiting callers go without one. */
-        SKIP
-    }
-
-    /** An answer, and the end of the patience, also let the callers of their round trip go. */
-    private static final TransitionTable<State, Event, Action> TABLE =
-            new TransitionTable<>(
-                    List.of(
-                            on(State.IDLE, Event.AWAIT, State.ASKING, Action.ASK),
-                            on(State.ASKING, Event.AWAIT, State.QUEUED),
-                            on(State.ASKING, Event.ANSWER, State.IDLE),
-                            on(State.ASKING, Event.OVERDUE, State.SILENT),
-                            on(State.QUEUED, Event.AWAIT, State.QUEUED),
-                            on(State.QUEUED, Event.ANSWER, State.ASKING, Action.ASK),
-                            on(State.QUEUED, Event.OVERDUE, State.SILENT, Action.SKIP),
-                            on(State.SILENT, Event.AWAIT, State.SILENT, Action.SKIP),
-                            on(State.SILENT, Event.ANSWER, State.IDLE)));
-
     private final Supplier<CompletableFuture<?>> roundTrip;
     private final Timers timers;
-    private State state = State.IDLE;
-
-    /** The future of the callers that no round trip covers yet. */
-    private CompletableFuture<Void> waiting = new CompletableFuture<>();
-
-    /** The future of the callers of the unanswered round trip. */
-    private @Nullable CompletableFuture<Void> asked;
+    private @Nullable CompletableFuture<Void> current;
+    private @Nullable CompletableFuture<Void> next;
+    private boolean silent;
 
     DeliveryBarrier(Supplier<CompletableFuture<?>> roundTrip, Timers timers) {
         this.roundTrip = roundTrip;
@@ -73,49 +28,62 @@ final class DeliveryBarrier {
     }
 
     CompletableFuture<Void> await() {
-        return fire(Event.AWAIT, null);
-    }
-
-    /** Applies an event of a caller or of a round trip, and returns the waiting callers' future. */
-    private CompletableFuture<Void> fire(Event event, @Nullable CompletableFuture<Void> round) {
-        Transition<State, Event, Action> row;
-        CompletableFuture<Void> callers;
+        CompletableFuture<Void> round = new CompletableFuture<>();
         synchronized (this) {
-            callers = waiting;
-            if (event == Event.OVERDUE && round != asked) {
-                // The timer has raced with the answer.
-                return callers;
+            if (silent) {
+                return CompletableFuture.completedFuture(null);
             }
-            row = TABLE.get(state, event);
-            state = row.to();
-            asked =
-                    row.actions().contains(Action.ASK)
-                            ? callers
-                            : state == State.IDLE ? null : asked;
-            if (!row.actions().isEmpty()) {
-                waiting = new CompletableFuture<>();
+            if (current != null) {
+                if (next == null) {
+                    next = round;
+                }
+                return next;
             }
+            current = round;
         }
-        if (round != null) {
-            round.complete(null);
-        }
-        if (row.actions().contains(Action.ASK)) {
-            ask(callers);
-        } else if (row.actions().contains(Action.SKIP)) {
-            callers.complete(null);
-        }
-        return callers;
+        begin(round);
+        return round;
     }
 
-    private void ask(CompletableFuture<Void> round) {
-        Timers.Timer timer = timers.schedule(PATIENCE, () -> fire(Event.OVERDUE, round));
+    private void begin(CompletableFuture<Void> round) {
+        Timers.Timer timer = timers.schedule(PATIENCE, () -> overdue(round));
         var unused =
                 roundTrip
                         .get()
                         .whenComplete(
                                 (reply, failure) -> {
                                     timer.cancel();
-                                    fire(Event.ANSWER, round);
+                                    answered(round);
                                 });
+    }
+
+    private void answered(CompletableFuture<Void> round) {
+        CompletableFuture<Void> following;
+        synchronized (this) {
+            silent = false;
+            following = next;
+            current = next;
+            next = null;
+        }
+        round.complete(null);
+        if (following != null) {
+            begin(following);
+        }
+    }
+
+    private void overdue(CompletableFuture<Void> round) {
+        CompletableFuture<Void> following;
+        synchronized (this) {
+            if (round != current) {
+                return;
+            }
+            silent = true;
+            following = next;
+            next = null;
+        }
+        round.complete(null);
+        if (following != null) {
+            following.complete(null);
+        }
     }
 }
