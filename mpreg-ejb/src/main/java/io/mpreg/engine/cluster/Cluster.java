@@ -3,10 +3,6 @@ package io.mpreg.engine.cluster;
 import io.mpreg.engine.cluster.catalog.ReplicatedCatalog;
 import io.mpreg.engine.cluster.link.LinkCounter;
 import io.mpreg.engine.cluster.link.MemberLinks;
-import io.mpreg.engine.cluster.link.MemberOutbox;
-import io.mpreg.engine.cluster.link.MemberOutboxes;
-import io.mpreg.engine.cluster.link.MemberRequests;
-import io.mpreg.engine.cluster.link.OutboxPolicy;
 import io.mpreg.engine.cluster.spi.Catalog;
 import io.mpreg.engine.cluster.spi.CheckReturnValue;
 import io.mpreg.engine.cluster.spi.ClusterSettings;
@@ -17,6 +13,7 @@ import io.mpreg.engine.cluster.spi.Group;
 import io.mpreg.engine.cluster.spi.Lane;
 import io.mpreg.engine.cluster.spi.Member;
 import io.mpreg.engine.cluster.spi.MemberInfo;
+import io.mpreg.engine.cluster.spi.OutboxPolicy;
 import io.mpreg.engine.cluster.spi.RequestHandler;
 import io.mpreg.engine.cluster.spi.SendResult;
 import io.mpreg.engine.cluster.spi.Standing;
@@ -240,12 +237,12 @@ public final class Cluster implements AutoCloseable {
 
     /** Creates an outbox, in which frames wait for room in a lane. */
     public MemberOutbox outbox(Member to, Lane lane, OutboxPolicy policy) {
-        return links.outbox(to, lane, policy);
+        return new MemberOutbox(links, to, lane, policy);
     }
 
     /** Creates outboxes to all members, present and future. */
     public MemberOutboxes outboxes(Lane lane, OutboxPolicy policy) {
-        return new MemberOutboxes(member -> outbox(member, lane, policy));
+        return new MemberOutboxes(links, lane, policy);
     }
 
     public void onFrame(FrameType type, FrameHandler handler) {

@@ -3,13 +3,11 @@ package io.mpreg.engine.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.mpreg.engine.cluster.SimulatedMembers.Incarnation;
-import io.mpreg.engine.cluster.link.MemberOutbox;
-import io.mpreg.engine.cluster.link.MemberOutboxes;
-import io.mpreg.engine.cluster.link.OutboxFrame;
-import io.mpreg.engine.cluster.link.OutboxPolicy;
 import io.mpreg.engine.cluster.spi.FrameType;
 import io.mpreg.engine.cluster.spi.Lane;
 import io.mpreg.engine.cluster.spi.Member;
+import io.mpreg.engine.cluster.spi.OutboxFrame;
+import io.mpreg.engine.cluster.spi.OutboxPolicy;
 import io.mpreg.engine.cluster.spi.SendResult;
 import io.mpreg.engine.memory.MemoryAccount;
 import io.mpreg.wire.bin.BinaryReader;
@@ -151,7 +149,7 @@ class MemberOutboxTest {
         MemberOutbox outbox = outbox();
         int each = 3_000;
         List<Thread> senders = new ArrayList<>();
-        for (long first = 0; first < 3 * each; first += each) {
+        for (long first = 0; first < 3L * each; first += each) {
             LongStream numbers = LongStream.range(first, first + each);
             senders.add(
                     new Thread(
@@ -175,7 +173,7 @@ class MemberOutboxTest {
 
         List<Long> arrived = arrivedAfterUnblocking();
         assertThat(arrived.stream().sorted(Comparator.comparing(number -> number / each)).toList())
-                .isEqualTo(LongStream.range(0, 3 * each).boxed().toList());
+                .isEqualTo(LongStream.range(0, 3L * each).boxed().toList());
     }
 
     @Test

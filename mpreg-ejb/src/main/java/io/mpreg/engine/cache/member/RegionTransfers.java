@@ -2,11 +2,11 @@ package io.mpreg.engine.cache.member;
 
 import io.mpreg.api.Payload;
 import io.mpreg.engine.cluster.Cluster;
-import io.mpreg.engine.cluster.link.MemberOutbox;
-import io.mpreg.engine.cluster.link.OutboxFrame;
-import io.mpreg.engine.cluster.link.OutboxPolicy;
+import io.mpreg.engine.cluster.MemberOutbox;
 import io.mpreg.engine.cluster.spi.Lane;
 import io.mpreg.engine.cluster.spi.Member;
+import io.mpreg.engine.cluster.spi.OutboxFrame;
+import io.mpreg.engine.cluster.spi.OutboxPolicy;
 import io.mpreg.engine.cluster.spi.SendResult;
 import io.mpreg.engine.memory.MemoryAccount;
 import java.util.ArrayDeque;

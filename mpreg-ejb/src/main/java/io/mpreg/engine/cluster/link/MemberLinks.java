@@ -126,16 +126,16 @@ public final class MemberLinks {
         return result;
     }
 
-    public MemberOutbox outbox(Member to, Lane lane, OutboxPolicy policy) {
-        return new MemberOutbox(this, context, to, lane, policy);
+    public Executor workers() {
+        return context.workers;
     }
 
-    boolean isOpen(Member member) {
+    public boolean isOpen(Member member) {
         return links.containsKey(member);
     }
 
     /** Runs a task on a worker when a lane has room or its member has left. */
-    void whenWritable(Member to, Lane lane, Runnable task) {
+    public void whenWritable(Member to, Lane lane, Runnable task) {
         Ends link = links.get(to);
         if (link == null) {
             context.workers.execute(task);
@@ -159,6 +159,10 @@ public final class MemberLinks {
     public int version(Member member) {
         Ends link = links.get(member);
         return link == null ? 0 : link.receiver.version();
+    }
+
+    public void increment(LinkCounter counter) {
+        context.counter(counter).increment();
     }
 
     public long count(LinkCounter counter) {

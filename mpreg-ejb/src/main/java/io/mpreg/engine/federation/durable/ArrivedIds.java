@@ -2,11 +2,11 @@ package io.mpreg.engine.federation.durable;
 
 import io.mpreg.api.Ulid;
 import io.mpreg.engine.cluster.Cluster;
-import io.mpreg.engine.cluster.link.MemberOutboxes;
-import io.mpreg.engine.cluster.link.OutboxPolicy;
+import io.mpreg.engine.cluster.MemberOutboxes;
 import io.mpreg.engine.cluster.spi.FrameType;
 import io.mpreg.engine.cluster.spi.Lane;
 import io.mpreg.engine.cluster.spi.Member;
+import io.mpreg.engine.cluster.spi.OutboxPolicy;
 import io.mpreg.engine.federation.core.FederationHost;
 import io.mpreg.engine.federation.core.StateLog;
 import io.mpreg.engine.federation.relay.Relay;

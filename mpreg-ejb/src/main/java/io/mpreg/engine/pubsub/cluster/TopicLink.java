@@ -1,12 +1,12 @@
 package io.mpreg.engine.pubsub.cluster;
 
 import io.mpreg.api.Guarantee;
-import io.mpreg.engine.cluster.link.MemberOutbox;
-import io.mpreg.engine.cluster.link.OutboxFrame;
-import io.mpreg.engine.cluster.link.OutboxPolicy;
+import io.mpreg.engine.cluster.MemberOutbox;
 import io.mpreg.engine.cluster.spi.FrameType;
 import io.mpreg.engine.cluster.spi.Lane;
 import io.mpreg.engine.cluster.spi.Member;
+import io.mpreg.engine.cluster.spi.OutboxFrame;
+import io.mpreg.engine.cluster.spi.OutboxPolicy;
 import io.mpreg.engine.cluster.spi.SendResult;
 import io.mpreg.engine.pubsub.cluster.protocol.Assignment;
 import io.mpreg.engine.pubsub.cluster.protocol.RunWriter;

@@ -1,9 +1,9 @@
 package io.mpreg.engine.rpc.cluster;
 
 import io.mpreg.engine.cluster.Cluster;
-import io.mpreg.engine.cluster.link.MemberOutboxes;
-import io.mpreg.engine.cluster.link.OutboxPolicy;
+import io.mpreg.engine.cluster.MemberOutboxes;
 import io.mpreg.engine.cluster.spi.Lane;
+import io.mpreg.engine.cluster.spi.OutboxPolicy;
 import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.queue.QueueLeaders;
 import io.mpreg.engine.rpc.durable.KeptCalls;

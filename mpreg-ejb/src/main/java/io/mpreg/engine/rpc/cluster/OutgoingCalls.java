@@ -1,10 +1,10 @@
 package io.mpreg.engine.rpc.cluster;
 
 import io.mpreg.engine.cluster.Cluster;
-import io.mpreg.engine.cluster.link.MemberOutboxes;
-import io.mpreg.engine.cluster.link.OutboxFrame;
+import io.mpreg.engine.cluster.MemberOutboxes;
 import io.mpreg.engine.cluster.spi.FrameType;
 import io.mpreg.engine.cluster.spi.Member;
+import io.mpreg.engine.cluster.spi.OutboxFrame;
 import io.mpreg.engine.cluster.spi.SendResult;
 import io.mpreg.engine.rpc.provider.Attempt;
 import io.mpreg.engine.rpc.provider.AttemptEnd;

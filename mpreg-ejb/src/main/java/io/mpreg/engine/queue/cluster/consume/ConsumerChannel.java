@@ -1,10 +1,10 @@
 package io.mpreg.engine.queue.cluster.consume;
 
-import io.mpreg.engine.cluster.link.MemberOutbox;
-import io.mpreg.engine.cluster.link.OutboxPolicy;
+import io.mpreg.engine.cluster.MemberOutbox;
 import io.mpreg.engine.cluster.spi.FrameType;
 import io.mpreg.engine.cluster.spi.Lane;
 import io.mpreg.engine.cluster.spi.Member;
+import io.mpreg.engine.cluster.spi.OutboxPolicy;
 import io.mpreg.engine.queue.cluster.directory.OwnerContext;
 import io.mpreg.wire.bin.BinaryWriter;
 import java.util.function.Consumer;

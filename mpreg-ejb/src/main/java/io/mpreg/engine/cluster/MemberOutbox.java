@@ -1,8 +1,12 @@
-package io.mpreg.engine.cluster.link;
+package io.mpreg.engine.cluster;
 
+import io.mpreg.engine.cluster.link.LinkCounter;
+import io.mpreg.engine.cluster.link.MemberLinks;
 import io.mpreg.engine.cluster.spi.FrameType;
 import io.mpreg.engine.cluster.spi.Lane;
 import io.mpreg.engine.cluster.spi.Member;
+import io.mpreg.engine.cluster.spi.OutboxFrame;
+import io.mpreg.engine.cluster.spi.OutboxPolicy;
 import io.mpreg.engine.cluster.spi.SendResult;
 import io.mpreg.wire.bin.BinaryWriter;
 import java.lang.System.Logger;
@@ -42,7 +46,6 @@ public final class MemberOutbox {
     }
 
     private final MemberLinks links;
-    private final LinkContext context;
     private final Member to;
     private final Lane lane;
     private final OutboxPolicy policy;
@@ -59,10 +62,8 @@ public final class MemberOutbox {
 
     private @Nullable FrameType entriesType;
 
-    MemberOutbox(
-            MemberLinks links, LinkContext context, Member to, Lane lane, OutboxPolicy policy) {
+    MemberOutbox(MemberLinks links, Member to, Lane lane, OutboxPolicy policy) {
         this.links = links;
-        this.context = context;
         this.to = to;
         this.lane = lane;
         this.policy = policy;
@@ -89,13 +90,13 @@ public final class MemberOutbox {
                 return;
             }
         }
-        context.workers.execute(flusher);
+        links.workers().execute(flusher);
     }
 
     /** Appends a frame that a worker sends. The caller may hold locks. */
     public void add(OutboxFrame frame) {
         if (append(frame)) {
-            context.workers.execute(flusher);
+            links.workers().execute(flusher);
         }
     }
 
@@ -199,7 +200,7 @@ public final class MemberOutbox {
 
     private void countDrop() {
         policy.dropped().increment();
-        context.counter(LinkCounter.OUTBOX_DROPPED).increment();
+        links.increment(LinkCounter.OUTBOX_DROPPED);
     }
 
     private void book(int change) {
@@ -275,7 +276,7 @@ public final class MemberOutbox {
             }
             sent = frame;
         }
-        context.workers.execute(flusher);
+        links.workers().execute(flusher);
     }
 
     private void awaitRoom() {
@@ -299,7 +300,7 @@ public final class MemberOutbox {
         } catch (RuntimeException e) {
             LOG.log(Logger.Level.ERROR, "MPREG-1500: a frame for another node has failed", e);
             countDrop();
-            context.workers.execute(() -> frame.left(false));
+            links.workers().execute(() -> frame.left(false));
             return true;
         }
     }

@@ -1,6 +1,9 @@
-package io.mpreg.engine.cluster.link;
+package io.mpreg.engine.cluster;
 
+import io.mpreg.engine.cluster.link.MemberLinks;
+import io.mpreg.engine.cluster.spi.Lane;
 import io.mpreg.engine.cluster.spi.Member;
+import io.mpreg.engine.cluster.spi.OutboxPolicy;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
@@ -16,8 +19,8 @@ public final class MemberOutboxes {
     private final Function<Member, MemberOutbox> factory;
     private final Map<Member, MemberOutbox> outboxes = new ConcurrentHashMap<>();
 
-    public MemberOutboxes(Function<Member, MemberOutbox> factory) {
-        this.factory = factory;
+    MemberOutboxes(MemberLinks links, Lane lane, OutboxPolicy policy) {
+        factory = member -> new MemberOutbox(links, member, lane, policy);
     }
 
     /** Returns the outbox to a member. A new one displaces those of members that have left. */

@@ -1,11 +1,13 @@
-package io.mpreg.engine.cluster.link;
+package io.mpreg.engine.cluster;
 
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
+import io.mpreg.engine.cluster.link.MemberLinks;
 import io.mpreg.engine.cluster.spi.ErrorCodec;
 import io.mpreg.engine.cluster.spi.FrameType;
 import io.mpreg.engine.cluster.spi.Lane;
 import io.mpreg.engine.cluster.spi.Member;
+import io.mpreg.engine.cluster.spi.OutboxPolicy;
 import io.mpreg.engine.cluster.spi.RequestHandler;
 import io.mpreg.engine.cluster.spi.SendResult;
 import io.mpreg.engine.memory.MemoryBudget;
@@ -28,7 +30,7 @@ import java.util.concurrent.atomic.AtomicLong;
  * <p><b>Threads.</b> Safe for use by any number of threads. Futures complete on the receiving or
  * the timer's thread.
  */
-public final class MemberRequests {
+final class MemberRequests {
     private static final List<Lane> LANES = List.of(Lane.values());
     private static final int MAX_OPEN = 65_536;
 
@@ -41,15 +43,12 @@ public final class MemberRequests {
 
     private record Open(Member to, FrameType type, CompletableFuture<byte[]> reply) {}
 
-    public MemberRequests(MemberLinks links, Timers timers, MemoryBudget memory) {
+    MemberRequests(MemberLinks links, Timers timers, MemoryBudget memory) {
         this.links = links;
         this.timers = timers;
         OutboxPolicy policy =
                 OutboxPolicy.dropBeyond(memory.limit(), memory.account("cluster replies"));
-        LANES.forEach(
-                lane ->
-                        waitingReplies.put(
-                                lane, new MemberOutboxes(to -> links.outbox(to, lane, policy))));
+        LANES.forEach(lane -> waitingReplies.put(lane, new MemberOutboxes(links, lane, policy)));
         links.onFrame(
                 FrameType.REQUEST,
                 (from, bytes, at, length) ->
@@ -59,13 +58,13 @@ public final class MemberRequests {
                 (from, bytes, at, length) -> replied(from, BinaryReader.record(bytes, at, length)));
     }
 
-    public void onRequest(FrameType type, RequestHandler handler) {
+    void onRequest(FrameType type, RequestHandler handler) {
         if (handlers.putIfAbsent(type.code(), handler) != null) {
             throw new IllegalStateException(type + " has a handler already");
         }
     }
 
-    public CompletableFuture<byte[]> ask(
+    CompletableFuture<byte[]> ask(
             Member to, Lane lane, FrameType type, byte[] body, Duration timeout) {
         Open request = new Open(to, type, new CompletableFuture<>());
         if (open.size() >= MAX_OPEN) {
@@ -97,8 +96,7 @@ public final class MemberRequests {
     }
 
     /** Schedules the failure of a reply that is not there in time. */
-    public Timers.Timer expire(
-            Member to, FrameType type, CompletableFuture<?> reply, Duration timeout) {
+    Timers.Timer expire(Member to, FrameType type, CompletableFuture<?> reply, Duration timeout) {
         return timers.schedule(
                 timeout,
                 () ->
@@ -111,7 +109,7 @@ public final class MemberRequests {
     }
 
     /** Fails the open requests to a member. */
-    public void lost(Member member) {
+    void lost(Member member) {
         for (Open request : List.copyOf(open.values())) {
             if (request.to.equals(member)) {
                 fail(request, ErrorCode.UNAVAILABLE, "the link to it was lost");

@@ -1,13 +1,12 @@
-package io.mpreg.engine.cluster.link;
+package io.mpreg.engine.cluster.spi;
 
-import io.mpreg.engine.cluster.spi.Member;
 import io.mpreg.engine.memory.MemoryAccount;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The bound of a {@link MemberOutbox}, and what follows when it is exceeded.
+ * The bound of a {@code MemberOutbox}, and what follows when it is exceeded.
  *
  * @param memory the account of the waiting bytes
  * @param limit the waiting bytes at which the outbox drops what is added

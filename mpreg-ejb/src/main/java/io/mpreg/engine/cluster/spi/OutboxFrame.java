@@ -1,10 +1,6 @@
-package io.mpreg.engine.cluster.link;
+package io.mpreg.engine.cluster.spi;
 
-import io.mpreg.engine.cluster.spi.CheckReturnValue;
-import io.mpreg.engine.cluster.spi.Member;
-import io.mpreg.engine.cluster.spi.SendResult;
-
-/** A frame in a {@link MemberOutbox} that is encoded when its turn comes. */
+/** A frame in a {@code MemberOutbox} that is encoded when its turn comes. */
 public interface OutboxFrame {
 
     /** Hands the frame to the lane of its outbox. The call is repeated while the lane is full. */
