@@ -3,10 +3,14 @@ package io.mpreg.engine.session;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.mpreg.api.ErrorCode;
+import io.mpreg.engine.gate.Caller;
+import io.mpreg.engine.session.spi.BreakerForms;
 import io.mpreg.engine.transport.CircuitBreaker;
+import io.mpreg.wire.federation.FederationForms;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /** Operators can inspect connections and control their breakers. */
@@ -38,6 +42,15 @@ class BreakerOperationsTest {
                 .containsEntry("operations", 1L);
         assertThat((List<?>) operator.ok("transport.breakers", "limit", 1).get("breakers"))
                 .hasSize(1);
+    }
+
+    @Test
+    void aSessionCannotResetWhatAnOperatorWithoutUserOrSessionHasOpened() {
+        String id = client.session.core().id();
+        node.sessions
+                .detached(new Caller("rest", "", Set.of(), Caller.Origin.REMOTE))
+                .changeBreaker(new BreakerForms.Change(id, FederationForms.BreakerAction.OPEN));
+        assertThat(client.error("transport.breaker", "session", id)).isEqualTo("MPREG-1403");
     }
 
     @Test
