@@ -41,7 +41,7 @@ import java.util.function.Supplier;
 public record DetachedCaller(SessionHost host, SessionClient client) implements OperationContext {
 
     @Override
-    public Optional<SessionCore> origin() {
+    public Optional<SessionCore> session() {
         return Optional.empty();
     }
 

@@ -44,8 +44,9 @@ public final class OperationTable {
 
     private OperationTable() {
         OperationRows<OperationContext> all = OperationRows.into(rows);
-        OperationRows<SessionHandlers> handlers = all.on(SessionHandlers::of);
-        OperationRows<SessionCore> session = handlers.on(SessionHandlers::session);
+        // Only sessions run rows; the packages of the systems cannot name their class.
+        OperationRows<SessionHandlers> handlers = all.on(SessionHandlers.class::cast);
+        OperationRows<SessionCore> session = handlers.on(SessionHandlers::core);
         OperationRows<SessionClient> client = all.on(OperationContext::client);
 
         SessionOperations.operations(handlers);
@@ -79,7 +80,7 @@ public final class OperationTable {
 
     /** Makes the checks of a session for a caller who does an operation's work by other means. */
     public void authorize(Permissions permissions, String op) {
-        row(op).authorize(permissions);
+        Objects.requireNonNull(rows.get(op), op).authorize(permissions);
     }
 
     @Nullable OperationRow find(String op) {
@@ -88,9 +89,5 @@ public final class OperationTable {
 
     Set<String> names() {
         return rows.keySet();
-    }
-
-    private OperationRow row(String op) {
-        return Objects.requireNonNull(rows.get(op), op);
     }
 }

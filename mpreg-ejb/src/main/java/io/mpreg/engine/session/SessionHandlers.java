@@ -29,15 +29,7 @@ final class SessionHandlers implements OperationContext {
         this.session = session;
     }
 
-    /** Returns the handlers of a request's session, for an operation that needs one. */
-    static SessionHandlers of(OperationContext context) {
-        if (context instanceof SessionHandlers handlers) {
-            return handlers;
-        }
-        throw new IllegalArgumentException("the operation needs a session");
-    }
-
-    SessionCore session() {
+    SessionCore core() {
         return session;
     }
 
@@ -52,7 +44,7 @@ final class SessionHandlers implements OperationContext {
     }
 
     @Override
-    public Optional<SessionCore> origin() {
+    public Optional<SessionCore> session() {
         return Optional.of(session);
     }
 

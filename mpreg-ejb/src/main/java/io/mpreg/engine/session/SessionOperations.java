@@ -29,7 +29,7 @@ final class SessionOperations {
     }
 
     private static void hello(SessionHandlers handlers, Fields fields, PendingReply answer) {
-        SessionCore session = handlers.session();
+        SessionCore session = handlers.core();
         fields.optionalText("client").ifPresent(session::rename);
         if (session.isBinary()) {
             session.features(

@@ -67,8 +67,8 @@ public final class BreakerOperations {
         String operator =
                 holder(
                         permissions.caller(),
-                        context.origin().map(SessionCore::id).orElse("anonymous"));
-        if (context.origin().filter(own -> own.isSuspendedByOtherThan(operator)).isPresent()
+                        context.session().map(SessionCore::id).orElse("anonymous"));
+        if (context.session().filter(own -> own.isSuspendedByOtherThan(operator)).isPresent()
                 || (holder(concerned.caller(), concerned.id()).equals(operator)
                         && concerned.isSuspendedByOtherThan(operator))) {
             throw permissions.deny(

@@ -45,7 +45,7 @@ public final class MonitorOperations {
             OperationContext context, MonitorForms.Requests of) {
         Optional<String> named = of.session().map(String::strip).filter(id -> !id.isEmpty());
         return context
-                .origin()
+                .session()
                 .filter(own -> named.isEmpty() || named.get().equals(own.id()))
                 .map(own -> own.requests().recent())
                 .orElseGet(() -> context.client().monitor().requests(named, of.limit()))

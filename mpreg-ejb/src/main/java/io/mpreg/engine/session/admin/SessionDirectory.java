@@ -77,7 +77,7 @@ public final class SessionDirectory {
         if (ending.session().isEmpty() == single) {
             throw MpregRequestException.field("session", "specify either a session or a user");
         }
-        Order order = new Order(ending, context.origin().map(SessionCore::id).orElse(""));
+        Order order = new Order(ending, context.session().map(SessionCore::id).orElse(""));
         long here = endHere(context.host(), order);
         if (single && here > 0) {
             return new Ended(here, List.of());
@@ -94,7 +94,7 @@ public final class SessionDirectory {
     static void endAndReply(OperationContext context, Fields fields, PendingReply reply) {
         Ending ending = SessionForms.END.request().read(fields);
         reply.okWith(SessionForms.END, end(context, ending));
-        context.origin().filter(own -> ends(ending, own)).ifPresent(own -> close(own, ending));
+        context.session().filter(own -> ends(ending, own)).ifPresent(own -> close(own, ending));
     }
 
     private static Listed listHere(SessionHost host, Listing listing) {

@@ -52,7 +52,7 @@ import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The cache operations of one caller. Each runs under the correlation id of its request. Its row
+ * The cache operations of one session. Each runs under the correlation id of its request. Its row
  * says where it takes effect before the reply: {@code here}, or {@code everywhere}, so that the
  * client's next request may go to any node.
  *
@@ -81,7 +81,7 @@ public final class CacheOperations {
         this.reads = new CacheReads(reservations);
     }
 
-    /** Releases the caller's reservations. */
+    /** Releases the session's reservations. */
     public void close() {
         reservations.close();
     }

@@ -11,5 +11,5 @@ public interface OperationContext {
     SessionClient client();
 
     /** Returns the session of the request; empty for a call without a connection, as from REST. */
-    Optional<SessionCore> origin();
+    Optional<SessionCore> session();
 }

@@ -11,6 +11,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A view of the table of operations through which a system adds its rows.
@@ -88,21 +89,14 @@ public final class OperationRows<H> {
                 new TypedHandler<>(
                         operation,
                         (context, request) -> handler.apply(target.apply(context), request));
-        put(operation, action, threading, typed);
+        put(operation.name(), operation, action, threading, typed);
         return typed;
     }
 
-    /** Adds an operation whose handler reads the request and replies itself. It needs a session. */
+    /** Adds an operation whose handler reads the request and replies itself. */
     public void addByHand(
             String name, Action action, Threading threading, ProtocolOperation<H> handler) {
-        put(
-                new OperationRow(
-                        name,
-                        Optional.empty(),
-                        Optional.of(action),
-                        threading,
-                        breaker,
-                        bound(handler)));
+        put(name, null, action, threading, bound(handler));
     }
 
     /** Adds an operation that has forms, and whose handler applies them itself. */
@@ -111,19 +105,12 @@ public final class OperationRows<H> {
             Action action,
             Threading threading,
             ProtocolOperation<H> handler) {
-        put(operation, action, threading, bound(handler));
+        put(operation.name(), operation, action, threading, bound(handler));
     }
 
     /** Adds an operation that touches only the session itself: it needs no permission or worker. */
     public void addOwn(String name, ProtocolOperation<H> handler) {
-        put(
-                new OperationRow(
-                        name,
-                        Optional.empty(),
-                        Optional.empty(),
-                        Threading.READER,
-                        breaker,
-                        bound(handler)));
+        put(name, null, null, Threading.READER, bound(handler));
     }
 
     /** Returns the action of each operation of the whole table that has one, by name. */
@@ -138,23 +125,21 @@ public final class OperationRows<H> {
     }
 
     private void put(
-            Operation<?, ?> operation,
-            Action action,
+            String name,
+            @Nullable Operation<?, ?> forms,
+            @Nullable Action action,
             Threading threading,
             ProtocolOperation<OperationContext> handler) {
-        put(
+        OperationRow row =
                 new OperationRow(
-                        operation.name(),
-                        Optional.of(operation),
-                        Optional.of(action),
+                        name,
+                        Optional.ofNullable(forms),
+                        Optional.ofNullable(action),
                         threading,
                         breaker,
-                        handler));
-    }
-
-    private void put(OperationRow row) {
-        if (rows.put(row.name(), row) != null) {
-            throw new IllegalStateException("operation '" + row.name() + "' is registered twice");
+                        handler);
+        if (rows.put(name, row) != null) {
+            throw new IllegalStateException("operation '" + name + "' is registered twice");
         }
     }
 }

@@ -95,7 +95,13 @@ public final class PendingReply implements Outgoing {
 
     /** Replies with success to an operation that has forms. */
     public <R> void okWith(Operation<?, R> operation, R value) {
-        ok(WireValues.fields(operation.reply().json(value)));
+        ok(fields(operation, value, false));
+    }
+
+    /** Returns the fields of the reply to an operation that has forms, as {@link #marked} does. */
+    public static <R> @Nullable Object[] fields(
+            Operation<?, R> operation, R value, boolean provisional) {
+        return marked(provisional, WireValues.fields(operation.reply().json(value)));
     }
 
     /**

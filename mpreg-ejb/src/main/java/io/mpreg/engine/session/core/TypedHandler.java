@@ -3,7 +3,6 @@ package io.mpreg.engine.session.core;
 import io.mpreg.engine.session.spi.SessionClient;
 import io.mpreg.wire.Fields;
 import io.mpreg.wire.form.Operation;
-import java.util.Map;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
 import java.util.function.BiPredicate;
@@ -47,21 +46,20 @@ public final class TypedHandler<Q, R> implements ProtocolOperation<OperationCont
     @Override
     public void run(OperationContext context, Fields fields, PendingReply answer) {
         Q request = operation.request().read(fields);
-        Runnable start =
-                () ->
-                        answer.okWhenDone(
-                                body.apply(context, request),
-                                reply -> fields(context, request, reply));
         if (lane == null) {
-            start.run();
+            start(context, request, answer);
         } else {
-            context.origin().orElseThrow().runOnLane(lane.apply(request), answer, start);
+            context.session()
+                    .orElseThrow()
+                    .runOnLane(lane.apply(request), answer, () -> start(context, request, answer));
         }
     }
 
-    private @Nullable Object[] fields(OperationContext context, Q request, R reply) {
-        Map<String, @Nullable Object> object = operation.reply().json(reply);
-        return PendingReply.marked(
-                provisional.test(context.client(), request), WireValues.fields(object));
+    private void start(OperationContext context, Q request, PendingReply answer) {
+        answer.okWhenDone(
+                body.apply(context, request),
+                reply ->
+                        PendingReply.fields(
+                                operation, reply, provisional.test(context.client(), request)));
     }
 }

@@ -12,7 +12,6 @@ import io.mpreg.engine.queue.spi.client.NodeDelivery;
 import io.mpreg.engine.session.core.OperationRows;
 import io.mpreg.engine.session.core.PendingReply;
 import io.mpreg.engine.session.core.SessionCore;
-import io.mpreg.engine.session.core.WireValues;
 import io.mpreg.wire.Fields;
 import io.mpreg.wire.bin.Feature;
 import io.mpreg.wire.form.Nothing;
@@ -67,11 +66,12 @@ public final class ConsumerOperations {
         if (before != null) {
             before.abort();
         }
-        var reply = ConsumerForms.CONSUME.reply().json(new ConsumerForms.Started(id, prefetch));
+        boolean provisional = session.client().isProvisionalQueue(spec.queue());
         answer.ok(
-                PendingReply.marked(
-                        session.client().isProvisionalQueue(spec.queue()),
-                        WireValues.fields(reply)));
+                PendingReply.fields(
+                        ConsumerForms.CONSUME,
+                        new ConsumerForms.Started(id, prefetch),
+                        provisional));
         feed.open();
         if (session.isClosed()) {
             close();

@@ -22,7 +22,6 @@ import io.mpreg.engine.pubsub.spi.LocalSubscription;
 import io.mpreg.engine.session.core.OperationRows;
 import io.mpreg.engine.session.core.PendingReply;
 import io.mpreg.engine.session.core.SessionCore;
-import io.mpreg.engine.session.core.WireValues;
 import io.mpreg.wire.Fields;
 import io.mpreg.wire.topic.TopicForms;
 
@@ -150,10 +149,7 @@ public final class TopicOperations {
                                             .isPresent();
                     TopicForms.Subscribed reply =
                             new TopicForms.Subscribed(id, subscription.replayed());
-                    answer.ok(
-                            PendingReply.marked(
-                                    provisional,
-                                    WireValues.fields(TopicForms.SUBSCRIBE.reply().json(reply))));
+                    answer.ok(PendingReply.fields(TopicForms.SUBSCRIBE, reply, provisional));
                     feed.open();
                 };
         if (subscription instanceof LocalSubscription local && local.pending().isPresent()) {
