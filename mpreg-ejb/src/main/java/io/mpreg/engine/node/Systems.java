@@ -133,7 +133,8 @@ final class Systems implements AutoCloseable {
                                         settings().router(),
                                         cluster(),
                                         registry(),
-                                        queues()::client),
+                                        queues()::client,
+                                        queues()::notes),
                                 new FederationEngine.Participants(
                                         exchange(), rpc(), queues(), cache())));
         engine.gauges(monitor()::gauge);

@@ -300,8 +300,15 @@ public final class DeferredSends {
         shared.store.removeNotes(refs.stream().filter(ref -> ref != NO_NOTE).toList(), level);
     }
 
-    /** Passes on the notes that the start has found, in the order of writing, and forgets them. */
+    /**
+     * Passes on the notes of transactions that the start has found, in the order of writing, and
+     * forgets them.
+     */
     public void drainRecovered(Consumer<StoredNote> reader) {
-        placement.served().own().takeNotes().forEach(reader);
+        placement
+                .served()
+                .own()
+                .takeNotes(note -> !note.startsWith(StoredNote.LOG))
+                .forEach(reader);
     }
 }

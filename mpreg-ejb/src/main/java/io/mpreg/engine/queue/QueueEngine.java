@@ -26,6 +26,7 @@ import io.mpreg.engine.time.UlidSource;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -57,6 +58,7 @@ public final class QueueEngine implements AutoCloseable {
     private final TopicSender topics;
     private final ExportedSends exported;
     private final DeferredSends deferred;
+    private final Map<String, NoteLog> logs = new ConcurrentHashMap<>();
 
     /**
      * Recovers the queues of a node that is alone.
@@ -144,6 +146,12 @@ public final class QueueEngine implements AutoCloseable {
     /** Returns the sends that wait for a commit. */
     public DeferredSends deferred() {
         return deferred;
+    }
+
+    /** Returns the log of a subject, whose name has at most 127 bytes. */
+    public NoteLog notes(String subject) {
+        return logs.computeIfAbsent(
+                subject, absent -> new NoteLog(served.own(), served.shared().store, subject));
     }
 
     ServedQueues served() {

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The formats of the notes that transactions keep in the journal of the queues. The first byte is
- * the kind of note; a changed format gets a new kind.
+ * the kind of note; a changed format gets a new kind, other than {@link StoredNote#LOG}.
  */
 final class TransactionNotes {
     private static final byte PREPARED = 1;

@@ -87,13 +87,7 @@ class LinkQueueTest extends FederationFixture {
             world.advance(1);
         }
         world.silence("a", "b");
-        world.until(
-                () ->
-                        world.client("b")
-                                .queues()
-                                .info("mpreg.federation.state.arrived")
-                                .filter(info -> info.stats().sent() > 0)
-                                .isPresent());
+        world.until(() -> world.stateRecords("b", "arrived") > 0);
         a.topics().publish(sure(1));
         assertThat(queued("a", "b")).isEqualTo(2);
         world.close();

@@ -109,13 +109,8 @@ class FederatedReceiversTest extends FederationFixture {
         start("b", "a c");
         start("c", "b").queues().create(QueueSpec.named("quakes.jobs"));
         world.onDisk(data);
-        MpregClient first = start("a", "b", QUAKES);
-        world.until(
-                () ->
-                        first.queues()
-                                .info("mpreg.federation.state.queues")
-                                .filter(info -> info.stats().inFlight() > 0)
-                                .isPresent());
+        start("a", "b", QUAKES);
+        world.until(() -> world.stateRecords("a", "queues") > 0);
         world.cut("a", "b");
         world.kill("a");
         listen("c", "quakes.#");

@@ -24,11 +24,7 @@ class GatewayBehindAFullLaneTest extends FederationFixture {
     }
 
     private long storedIds(String node) {
-        return world.client(node)
-                .queues()
-                .info("mpreg.federation.state.arrived")
-                .map(info -> info.stats().sent())
-                .orElse(0L);
+        return world.stateRecords(node, "arrived");
     }
 
     @Test

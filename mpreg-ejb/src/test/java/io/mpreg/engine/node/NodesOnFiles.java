@@ -10,7 +10,6 @@ import io.mpreg.engine.registry.spi.RegistryStatus;
 import io.mpreg.engine.system.NodeIdentity;
 import io.mpreg.engine.system.NodeSettings;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -21,8 +20,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
-import java.util.zip.ZipEntry;
-import java.util.zip.ZipInputStream;
 
 /**
  * Federated nodes of the cluster {@code lab} with real journals, on a simulated network. While a
@@ -43,14 +40,7 @@ final class NodesOnFiles implements AutoCloseable {
 
     /** Unpacks the data folders of some nodes from an archive. */
     void unpack(String archive, List<String> ids) throws IOException {
-        try (ZipInputStream zip = new ZipInputStream(getClass().getResourceAsStream(archive))) {
-            for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
-                if (ids.contains(entry.getName().split("/", -1)[0])) {
-                    Files.createDirectories(data.resolve(entry.getName()).getParent());
-                    Files.copy(zip, data.resolve(entry.getName()));
-                }
-            }
-        }
+        Archives.unpack(archive, ids, data);
     }
 
     void start(String id) {

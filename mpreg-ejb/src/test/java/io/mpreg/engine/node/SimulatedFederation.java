@@ -160,6 +160,11 @@ public final class SimulatedFederation implements AutoCloseable {
         return Objects.requireNonNull(nodes.get(id), id);
     }
 
+    /** Returns the number of records of a subject that are on a node's disk. */
+    public int stateRecords(String id, String subject) {
+        return node(id).queues().notes(subject).size();
+    }
+
     public FederationPort port(String id) {
         return node(id).federation().orElseThrow();
     }

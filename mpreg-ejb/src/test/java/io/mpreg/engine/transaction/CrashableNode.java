@@ -30,18 +30,19 @@ import java.util.Optional;
 import java.util.Random;
 
 /** A whole node on a simulated disk and virtual time, which works only on the test's thread. */
-final class CrashableNode {
+public final class CrashableNode {
     final VirtualTime time = new VirtualTime();
     private final ArrayDeque<Runnable> tasks = new ArrayDeque<>();
-    final SimJournal disk = new SimJournal(new Platform(time, time, tasks::add, Thread::new));
+    public final SimJournal disk =
+            new SimJournal(new Platform(time, time, tasks::add, Thread::new));
     final DeferredOperations deferred = new DeferredOperations(Codecs.plain(), Clock.systemUTC());
     private final NodeSettings settings;
     private int life;
-    LocalNode node;
+    public LocalNode node;
     MpregClient client;
     TransactionClient transactions;
 
-    CrashableNode() {
+    public CrashableNode() {
         this(Map.of());
     }
 
@@ -54,7 +55,7 @@ final class CrashableNode {
         start();
     }
 
-    void start() {
+    public void start() {
         tasks.clear();
         int own = ++life;
         Platform platform =
@@ -72,12 +73,12 @@ final class CrashableNode {
         transactions = client.transactions();
     }
 
-    void restart() {
+    public void restart() {
         disk.losePower(new Random(life));
         start();
     }
 
-    void settle() {
+    public void settle() {
         do {
             while (!tasks.isEmpty()) {
                 tasks.remove().run();
@@ -86,7 +87,7 @@ final class CrashableNode {
         } while (!tasks.isEmpty());
     }
 
-    void advance(int seconds) {
+    public void advance(int seconds) {
         for (int i = 0; i < seconds; i++) {
             time.advance(Duration.ofSeconds(1));
             settle();

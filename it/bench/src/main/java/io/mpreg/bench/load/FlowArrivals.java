@@ -14,7 +14,7 @@ public final class FlowArrivals {
     /** Longer than a queue takes to repeat a delivery that nobody acknowledges. */
     static final Duration AFTER_FAULTS = Duration.ofSeconds(40);
 
-    /** The prefix of the queues in which federation keeps its state, and which nobody consumes. */
+    /** The prefix of the queues in which older builds keep the state of federation. */
     private static final String FEDERATION_STATE = "mpreg.federation.state.";
 
     private FlowArrivals() {}

@@ -44,8 +44,8 @@ final class EarlierRules {
 
     private static Map<String, StoredRule> lastChanges(FederationHost host) {
         Map<String, StoredRule> last = new HashMap<>();
-        StateLog.replay(
-                host,
+        StateLog.replayEarlier(
+                host.ownQueues(host.storeLoop),
                 "rules",
                 record ->
                         BinaryReader.record(record).list(in -> StoredRule.read(true, in)).stream()

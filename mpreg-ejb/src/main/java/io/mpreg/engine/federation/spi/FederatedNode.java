@@ -8,6 +8,7 @@ import io.mpreg.engine.gate.Gate;
 import io.mpreg.engine.memory.MemoryBudget;
 import io.mpreg.engine.monitor.NodeMonitor;
 import io.mpreg.engine.query.Timelines;
+import io.mpreg.engine.queue.NoteLog;
 import io.mpreg.engine.registry.spi.Registry;
 import io.mpreg.engine.route.RouterSettings;
 import io.mpreg.engine.route.UnifiedRouter;
@@ -21,6 +22,7 @@ import java.util.function.Function;
  *
  * @param cluster the other nodes; empty if the node is alone
  * @param queues creates the queue client of a caller
+ * @param notes returns the durable log of a subject
  */
 public record FederatedNode(
         NodeInfo info,
@@ -34,4 +36,5 @@ public record FederatedNode(
         RouterSettings routing,
         Optional<Cluster> cluster,
         Registry registry,
-        Function<ClientContext, QueueClient> queues) {}
+        Function<ClientContext, QueueClient> queues,
+        Function<String, NoteLog> notes) {}

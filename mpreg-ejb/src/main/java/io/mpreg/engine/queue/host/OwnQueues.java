@@ -21,6 +21,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -55,11 +57,15 @@ public final class OwnQueues implements AutoCloseable {
         queues.keySet().forEach(name -> nameWatcher.accept(name, true));
     }
 
-    /** Returns the notes that the start has found, in the order of writing, and forgets them. */
-    public synchronized List<StoredNote> takeNotes() {
-        List<StoredNote> found = notes;
-        notes = List.of();
-        return found;
+    /**
+     * Returns some of the notes that the start has found, in the order of writing, and forgets
+     * them.
+     */
+    public synchronized List<StoredNote> takeNotes(Predicate<StoredNote> wanted) {
+        Map<Boolean, List<StoredNote>> parts =
+                notes.stream().collect(Collectors.partitioningBy(wanted));
+        notes = parts.getOrDefault(false, List.of());
+        return parts.getOrDefault(true, List.of());
     }
 
     /**

@@ -154,6 +154,15 @@ public interface QueueStore extends AutoCloseable {
     }
 
     /**
+     * Puts a note on stable storage, behind all earlier writes.
+     *
+     * @throws MpregException as {@link #put}
+     */
+    default void putNote(byte[] note, Progress progress) {
+        progress.reached(0, Durability.MEMORY);
+    }
+
+    /**
      * Puts a short note on stable storage, even if the store is full, and returns its reference.
      */
     default long putUrgentNote(byte[] note) {

@@ -3,6 +3,7 @@ package io.mpreg.engine.queue.store;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.queue.Durability;
 import io.mpreg.engine.journal.Journal;
+import io.mpreg.engine.journal.spi.AppendListener;
 import io.mpreg.engine.journal.spi.MovedRecords;
 import io.mpreg.engine.journal.spi.SyncLevel;
 import io.mpreg.engine.queue.spi.QueueStore;
@@ -78,6 +79,11 @@ final class BatchWriter {
         }
         moves.forget(intent);
         return refs;
+    }
+
+    /** Appends a note on its own, and does not wait. */
+    void append(byte[] note, AppendListener listener) {
+        work.journal.append(JournalStore.NOTE, header(0), note, SyncLevel.DISK, listener);
     }
 
     long writeUrgent(byte[] note) {

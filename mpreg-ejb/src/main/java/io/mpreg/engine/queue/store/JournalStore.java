@@ -186,6 +186,11 @@ public final class JournalStore implements QueueStore {
     }
 
     @Override
+    public void putNote(byte[] note, Progress progress) {
+        work().batches.append(note, new AppendCallback(Durability.DISK, progress));
+    }
+
+    @Override
     public long putUrgentNote(byte[] note) {
         return work().batches.writeUrgent(note);
     }

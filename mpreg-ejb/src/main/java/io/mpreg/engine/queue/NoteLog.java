@@ -1,0 +1,112 @@
+package io.mpreg.engine.queue;
+
+import io.mpreg.api.MpregException;
+import io.mpreg.api.queue.Durability;
+import io.mpreg.engine.queue.host.OwnQueues;
+import io.mpreg.engine.queue.spi.QueueStore;
+import io.mpreg.engine.queue.spi.StoredNote;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * The durable records of one subject, as notes in the store of the node's queues. A record is
+ * therefore never on the disk before a message that those queues have taken earlier. The user
+ * bounds the log by replacing its records with a snapshot.
+ *
+ * <p>A note holds the kind {@link StoredNote#LOG}, the length of the subject in one byte, the
+ * subject in UTF-8, and the record.
+ *
+ * <p><b>Threads.</b> Thread-safe. The futures complete on a thread of the store, which must not be
+ * held up.
+ */
+public final class NoteLog {
+
+    private final OwnQueues own;
+    private final QueueStore store;
+    private final byte[] prefix;
+
+    /** The references of the stored notes, oldest first. Guarded by this. */
+    private final List<Long> refs = new ArrayList<>();
+
+    NoteLog(OwnQueues own, QueueStore store, String subject) {
+        this.own = own;
+        this.store = store;
+        byte[] name = subject.getBytes(StandardCharsets.UTF_8);
+        prefix =
+                ByteBuffer.allocate(2 + name.length)
+                        .put(StoredNote.LOG)
+                        .put((byte) name.length)
+                        .put(name)
+                        .array();
+    }
+
+    /**
+     * Returns the records that the start has found, oldest first. Call it before the first write.
+     */
+    public synchronized List<byte[]> recover() {
+        List<byte[]> records = new ArrayList<>();
+        for (StoredNote note : own.takeNotes(found -> found.startsWith(prefix))) {
+            byte[] record = new byte[note.content().remaining() - prefix.length];
+            note.content().get(note.content().position() + prefix.length, record);
+            records.add(record);
+            refs.add(note.ref());
+        }
+        return records;
+    }
+
+    /** Appends a record; it is on stable storage when the future completes. */
+    public CompletableFuture<?> append(byte[] record) {
+        return write(record, false);
+    }
+
+    /**
+     * Appends a record, and then removes all earlier ones. After a crash, some of them may remain.
+     */
+    public CompletableFuture<?> replaceWith(byte[] snapshot) {
+        return write(snapshot, true);
+    }
+
+    /** Returns the number of stored records. */
+    public synchronized int size() {
+        return refs.size();
+    }
+
+    private CompletableFuture<?> write(byte[] record, boolean replaces) {
+        CompletableFuture<Void> stored = new CompletableFuture<>();
+        try {
+            store.putNote(
+                    ByteBuffer.allocate(prefix.length + record.length)
+                            .put(prefix)
+                            .put(record)
+                            .array(),
+                    new QueueStore.Progress() {
+                        @Override
+                        public void reached(long ref, Durability level) {
+                            store.removeNotes(add(ref, replaces), Durability.MEMORY);
+                            stored.complete(null);
+                        }
+
+                        @Override
+                        public void failed(MpregException reason) {
+                            stored.completeExceptionally(reason);
+                        }
+                    });
+        } catch (MpregException e) {
+            stored.completeExceptionally(e);
+        }
+        return stored;
+    }
+
+    /* Returns the notes that the new one replaces. */
+    private synchronized List<Long> add(long ref, boolean replaces) {
+        List<Long> replaced = replaces ? List.copyOf(refs) : List.of();
+        if (replaces) {
+            refs.clear();
+        }
+        refs.add(ref);
+        return replaced;
+    }
+}

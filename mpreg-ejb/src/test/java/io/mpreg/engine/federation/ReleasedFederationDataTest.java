@@ -1,0 +1,53 @@
+package io.mpreg.engine.federation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.mpreg.api.MpregClient;
+import io.mpreg.engine.node.Archives;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/**
+ * Nodes open the data folders of two federated clusters of commit 8bf1d8dd. The archive must never
+ * be regenerated. In it, a has learned of b's queue {@code quakes.jobs}. Publication 0 has arrived
+ * at b, but its acknowledgement was lost, so it waits at a together with publication 1.
+ */
+class ReleasedFederationDataTest extends FederationFixture {
+
+    private List<String> stateQueues() {
+        return Stream.of("a", "b")
+                .flatMap(node -> world.client(node).queues().list().stream())
+                .filter(name -> name.startsWith("mpreg.federation.state."))
+                .toList();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void arrivedIdsAndTheNamesOfRemoteQueuesSurvive(
+            boolean restartAfterMigration, @TempDir Path data) throws IOException {
+        Archives.unpack("/federation-8bf1d8dd.zip", List.of("a", "b"), data);
+        world.onDisk(data);
+        world.cut("a", "b");
+        if (restartAfterMigration) {
+            start("a", "b", QUAKES);
+            start("b", "a");
+            world.until(() -> stateQueues().isEmpty());
+            world.close();
+        }
+
+        MpregClient a = start("a", "b", QUAKES);
+        start("b", "a");
+        List<Integer> got = subscribe("b", "quakes.#");
+        a.queues().send("quakes.jobs", 7);
+        world.heal();
+        world.until(() -> queued("a", "b") == 0 && stateQueues().isEmpty());
+
+        assertThat(got).containsExactly(1);
+        assertThat(waiting("b", "quakes.jobs")).containsExactly(7);
+    }
+}
