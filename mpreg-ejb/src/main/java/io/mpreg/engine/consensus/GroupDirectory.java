@@ -1,6 +1,7 @@
 package io.mpreg.engine.consensus;
 
 import io.mpreg.engine.cluster.Cluster;
+import io.mpreg.engine.cluster.spi.BodyCodec;
 import io.mpreg.engine.cluster.spi.Member;
 import io.mpreg.engine.consensus.spi.GroupStatus;
 import java.util.Collections;
@@ -29,6 +30,8 @@ public final class GroupDirectory {
     /** The entry of a node that takes replicas, which it does until it stops. */
     private static final String HOST = "replica-host";
 
+    private static final BodyCodec<GroupStatus> STATUS = BodyCodec.of(GroupStatus.class);
+
     private static final Comparator<KnownGroup> AUTHORITY =
             Comparator.<KnownGroup, Boolean>comparing(group -> group.status.leading())
                     .thenComparingInt(group -> group.status.term())
@@ -54,7 +57,7 @@ public final class GroupDirectory {
                 .watch(
                         kind,
                         (member, id, value) -> {
-                            GroupStatus status = value == null ? null : GroupStatus.of(id, value);
+                            GroupStatus status = value == null ? null : STATUS.read(value);
                             update(member, id, status);
                             if (status != null) {
                                 observer.accept(status);
@@ -74,7 +77,7 @@ public final class GroupDirectory {
     }
 
     void announce(GroupStatus status) {
-        cluster.catalog().put(kind, status.id(), status.toBytes());
+        cluster.catalog().put(kind, status.id(), STATUS.write(status));
         update(cluster.self(), status.id(), status);
     }
 

@@ -8,11 +8,10 @@ import io.mpreg.engine.route.MessageKind;
 import io.mpreg.engine.route.PolicyBook;
 import io.mpreg.engine.route.RoutingPolicy;
 import io.mpreg.engine.topic.TopicPattern;
-import io.mpreg.wire.Fields;
-import io.mpreg.wire.json.Json;
-import java.util.LinkedHashMap;
-import java.util.Map;
-import java.util.stream.Collectors;
+import io.mpreg.wire.form.FieldType;
+import io.mpreg.wire.form.FieldTypes;
+import io.mpreg.wire.form.Form;
+import java.util.Set;
 
 /**
  * A policy that was put, as the registry holds it in JSON.
@@ -30,48 +29,49 @@ record StoredPolicy(PolicyBook.Entry entry, long since, long changed) {
                             (of(arriving).changed > of(present).changed ? arriving : present)
                                     .value());
 
+    /** A time of the hybrid clock, as a text of digits. */
+    private static final FieldType<Long> TIME =
+            FieldTypes.TEXT.convert(Long::valueOf, Object::toString);
+
+    /** A limit as a text, because JSON has no infinite number. */
+    private static final FieldType<Double> LIMIT =
+            FieldTypes.TEXT.convert(Double::valueOf, Object::toString);
+
+    private static final Form<RoutingPolicy> POLICY =
+            Form.builder(RoutingPolicy.class)
+                    .rename("id", "name")
+                    .as("pattern", FieldTypes.TEXT.convert(TopicPattern::of, TopicPattern::value))
+                    .as("kinds", sortedByName(MessageKind.class))
+                    .as("priorities", sortedByName(Priority.class))
+                    .rename("maxFederationHops", "maxHops")
+                    .as("maxLatencyMs", LIMIT)
+                    .as("maxCost", LIMIT)
+                    .build();
+
+    private static final Form<PolicyBook.Entry> ENTRY =
+            Form.builder(PolicyBook.Entry.class)
+                    .inline("policy", POLICY)
+                    .constant("source", RoutePolicyInfo.Source.OPERATION)
+                    .build();
+
+    private static final Form<StoredPolicy> FORM =
+            Form.builder(StoredPolicy.class)
+                    .inline("entry", ENTRY)
+                    .with(Long.class, TIME)
+                    .order("name since changed")
+                    .build();
+
     byte[] toBytes() {
-        RoutingPolicy policy = entry.policy();
-        Map<String, Object> object = new LinkedHashMap<>();
-        object.put("name", policy.id());
-        object.put("since", Long.toString(since));
-        object.put("changed", Long.toString(changed));
-        object.put("pattern", policy.pattern().value());
-        object.put("kinds", policy.kinds().stream().map(Enum::name).sorted().toList());
-        object.put("priorities", policy.priorities().stream().map(Enum::name).sorted().toList());
-        object.put("preferLocal", policy.preferLocal());
-        object.put("maxHops", policy.maxFederationHops());
-        // JSON has no infinite number.
-        object.put("maxLatencyMs", Double.toString(policy.maxLatencyMs()));
-        object.put("maxCost", Double.toString(policy.maxCost()));
-        object.put("minReliability", policy.minReliability());
-        object.put("order", entry.order());
-        return Json.write(object);
+        return FORM.toBytes(this);
     }
 
     static StoredPolicy of(Definition definition) {
-        Fields object = Fields.of(Json.parse(definition.value()));
-        return new StoredPolicy(
-                new PolicyBook.Entry(
-                        policy(object), object.integer("order"), RoutePolicyInfo.Source.OPERATION),
-                Long.parseLong(object.text("since")),
-                Long.parseLong(object.text("changed")));
+        return FORM.fromBytes(definition.value());
     }
 
-    private static RoutingPolicy policy(Fields object) {
-        return new RoutingPolicy(
-                object.text("name"),
-                TopicPattern.of(object.text("pattern")),
-                object.texts("kinds").stream()
-                        .map(MessageKind::valueOf)
-                        .collect(Collectors.toSet()),
-                object.texts("priorities").stream()
-                        .map(Priority::valueOf)
-                        .collect(Collectors.toSet()),
-                object.flag("preferLocal"),
-                object.integer("maxHops"),
-                Double.parseDouble(object.text("maxLatencyMs")),
-                Double.parseDouble(object.text("maxCost")),
-                object.number("minReliability"));
+    private static <E extends Enum<E>> FieldType<Set<E>> sortedByName(Class<E> type) {
+        return FieldTypes.choice(type)
+                .set()
+                .written(all -> all.stream().map(Enum::name).sorted().toList());
     }
 }

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 
-/** The encoding of a request or an answer between members. */
+/** The encoding of a request, an answer or a value of the catalog between members. */
 public record BodyCodec<T>(Function<T, byte[]> writer, Function<byte[], T> reader) {
 
     /** A body that its user encodes. */

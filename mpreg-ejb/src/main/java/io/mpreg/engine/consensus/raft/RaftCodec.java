@@ -87,14 +87,14 @@ final class RaftCodec {
         } else if (message instanceof PreVoteRequest m) {
             out.octet(PRE_VOTE).number(m.getLastLogTerm()).number(m.getLastLogIndex());
         } else if (message instanceof PreVoteResponse m) {
-            out.octet(PRE_VOTED).octet(m.isGranted() ? 1 : 0);
+            out.octet(PRE_VOTED).flag(m.isGranted());
         } else if (message instanceof VoteRequest m) {
             out.octet(VOTE)
                     .number(m.getLastLogTerm())
                     .number(m.getLastLogIndex())
-                    .octet(m.isSticky() ? 1 : 0);
+                    .flag(m.isSticky());
         } else if (message instanceof VoteResponse m) {
-            out.octet(VOTED).octet(m.isGranted() ? 1 : 0);
+            out.octet(VOTED).flag(m.isGranted());
         } else {
             TriggerLeaderElectionRequest m = (TriggerLeaderElectionRequest) message;
             out.octet(TAKE_OVER).number(m.getLastLogTerm()).number(m.getLastLogIndex());
@@ -154,7 +154,7 @@ final class RaftCodec {
                             .setGroupId(group)
                             .setSender(from)
                             .setTerm(term)
-                            .setGranted(in.octet() != 0)
+                            .setGranted(in.flag())
                             .build();
             case VOTE ->
                     MODELS.createVoteRequestBuilder()
@@ -163,14 +163,14 @@ final class RaftCodec {
                             .setTerm(term)
                             .setLastLogTerm((int) in.number())
                             .setLastLogIndex(in.number())
-                            .setSticky(in.octet() != 0)
+                            .setSticky(in.flag())
                             .build();
             case VOTED ->
                     MODELS.createVoteResponseBuilder()
                             .setGroupId(group)
                             .setSender(from)
                             .setTerm(term)
-                            .setGranted(in.octet() != 0)
+                            .setGranted(in.flag())
                             .build();
             case TAKE_OVER ->
                     MODELS.createTriggerLeaderElectionRequestBuilder()

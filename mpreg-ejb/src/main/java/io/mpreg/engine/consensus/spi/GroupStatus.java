@@ -1,7 +1,5 @@
 package io.mpreg.engine.consensus.spi;
 
-import io.mpreg.wire.bin.BinaryReader;
-import io.mpreg.wire.bin.BinaryWriter;
 import java.util.List;
 
 /**
@@ -30,28 +28,5 @@ public record GroupStatus(
     /** Returns the nodes that the group has after its move, if it makes one. */
     public List<String> target() {
         return moving.nodes().isEmpty() ? nodes() : moving.nodes();
-    }
-
-    public byte[] toBytes() {
-        return BinaryWriter.record(
-                out -> {
-                    out.number(size).number(term).octet(leading ? 1 : 0).number(membersIndex);
-                    out.list(members, ReplicaId::write);
-                    out.texts(behind);
-                    moving.write(out);
-                });
-    }
-
-    public static GroupStatus of(String id, byte[] bytes) {
-        BinaryReader in = BinaryReader.record(bytes);
-        return new GroupStatus(
-                id,
-                (int) in.number(),
-                (int) in.number(),
-                in.octet() != 0,
-                in.number(),
-                in.list(ReplicaId::read),
-                in.list(BinaryReader::text),
-                Placement.read(in));
     }
 }

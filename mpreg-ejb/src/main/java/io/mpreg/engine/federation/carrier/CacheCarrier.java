@@ -135,7 +135,7 @@ public final class CacheCarrier {
         PutOptions options = change.options();
         Records.constant(out, change.invalidation().by());
         out.text(change.invalidation().value())
-                .octet(change.value().isPresent() ? 1 : 0)
+                .flag(change.value().isPresent())
                 .number(options.timeToLive().map(life -> Math.max(1, life.toMillis())).orElse(0L))
                 .number(options.weight().orElse(-1) + 1L);
         out.texts(options.tags());
@@ -151,7 +151,7 @@ public final class CacheCarrier {
         long stamp = in.number();
         Invalidation changed =
                 new Invalidation(Records.constant(in, Invalidation.By.values()), in.text());
-        boolean hasValue = in.octet() != 0;
+        boolean hasValue = in.flag();
         long life = in.number();
         long weight = in.number() - 1;
         PutOptions options =

@@ -63,7 +63,7 @@ record PathUpdate(List<Announcement> announced, List<String> withdrawn) {
                 }) {
             out.number(Math.round(value * SCALE));
         }
-        out.octet(link.unsteady() ? 1 : 0);
+        out.flag(link.unsteady());
     }
 
     private static void write(BinaryWriter out, RuleOutline rule) {
@@ -119,7 +119,7 @@ record PathUpdate(List<Announcement> announced, List<String> withdrawn) {
                             value(in, 1),
                             value(in, 1),
                             value(in, 1),
-                            in.octet() != 0));
+                            in.flag()));
         }
         links.remove(destination);
         List<RuleOutline> rules = new ArrayList<>();

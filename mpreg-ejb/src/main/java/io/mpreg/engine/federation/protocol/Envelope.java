@@ -175,7 +175,7 @@ public record Envelope(
                 .number(reference.number)
                 .number(reference.sequence)
                 .number(ageMs)
-                .octet(shared ? 1 : 0);
+                .flag(shared);
     }
 
     /**
@@ -191,7 +191,7 @@ public record Envelope(
             throw new BinaryException("an envelope lacks its source, target or node");
         }
         long age = in.number();
-        boolean shared = in.octet() != 0;
+        boolean shared = in.flag();
         byte[] body = bodies.get();
         FederationMessage content = type.hasMessage() ? FederationMessage.of(body) : null;
         if (content != null

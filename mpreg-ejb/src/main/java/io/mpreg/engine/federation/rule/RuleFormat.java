@@ -17,7 +17,7 @@ public final class RuleFormat {
         out.text(rule.id()).text(rule.pattern()).texts(rule.targets());
         out.list(rule.kinds(), (kind, to) -> Records.constant(to, kind));
         Records.constant(
-                out.number(Integer.toUnsignedLong(rule.priority())).octet(rule.enabled() ? 1 : 0),
+                out.number(Integer.toUnsignedLong(rule.priority())).flag(rule.enabled()),
                 rule.strategy());
         out.text(rule.stripPrefix()).text(rule.addPrefix());
     }
@@ -29,7 +29,7 @@ public final class RuleFormat {
                 Set.copyOf(in.list(Records::id)),
                 Set.copyOf(in.list(one -> Records.constant(one, FederationKind.values()))),
                 (int) in.number(),
-                in.octet() != 0,
+                in.flag(),
                 Records.constant(in, HopStrategy.values()),
                 in.text(),
                 in.text());

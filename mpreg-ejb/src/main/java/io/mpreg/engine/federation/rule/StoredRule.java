@@ -41,7 +41,7 @@ record StoredRule(
     byte[] toBytes() {
         return BinaryWriter.record(
                 out -> {
-                    out.octet(imported ? 1 : 0)
+                    out.flag(imported)
                             .text(id)
                             .number(stamp)
                             .text(node)
@@ -54,7 +54,7 @@ record StoredRule(
 
     static StoredRule of(Definition definition) {
         BinaryReader in = BinaryReader.record(definition.value());
-        return read(in.octet() != 0, in);
+        return read(in.flag(), in);
     }
 
     /** Reads the fields that a definition and a record of the {@link EarlierRules} share. */

@@ -2,27 +2,38 @@ package io.mpreg.engine.pubsub.store;
 
 import io.mpreg.api.topic.SlowConsumerPolicy;
 import io.mpreg.api.topic.SubscriptionSpec;
-import io.mpreg.wire.json.Json;
+import io.mpreg.wire.form.Form;
 import java.nio.ByteBuffer;
-import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
-/** The journal format of a durable name: a JSON object with its patterns and options. */
-final class DurableNameFormat {
+/**
+ * The journal format of a durable name: a JSON object with its patterns and options. The names of
+ * the components are stored.
+ */
+record DurableNameFormat(
+        String name,
+        String durable,
+        List<String> patterns,
+        Map<String, String> filter,
+        SlowConsumerPolicy onSlow,
+        Optional<String> keyHeader) {
 
-    private DurableNameFormat() {}
+    private static final Form<DurableNameFormat> FORM =
+            Form.builder(DurableNameFormat.class)
+                    .required("name", "durable", "patterns", "filter")
+                    .build();
 
     static byte[] header(String name, SubscriptionSpec spec) {
-        Map<String, Object> form = new LinkedHashMap<>();
-        form.put("name", name);
-        form.put("durable", spec.durable().orElseThrow());
-        form.put("patterns", spec.patterns());
-        form.put("filter", spec.filter());
-        form.put("onSlow", spec.onSlow().name());
-        spec.keyHeader().ifPresent(header -> form.put("keyHeader", header));
-        return Json.write(form);
+        return FORM.toBytes(
+                new DurableNameFormat(
+                        name,
+                        spec.durable().orElseThrow(),
+                        spec.patterns(),
+                        spec.filter(),
+                        spec.onSlow(),
+                        spec.keyHeader()));
     }
 
     /**
@@ -30,49 +41,20 @@ final class DurableNameFormat {
      *
      * @throws RuntimeException if it is malformed
      */
-    static Stored read(ByteBuffer header) {
+    static DurableNameFormat read(ByteBuffer header) {
         byte[] utf8 = new byte[header.remaining()];
         header.get(utf8);
-        if (!(Json.parse(utf8) instanceof Map<?, ?> form)) {
-            throw new IllegalArgumentException("the record of a durable name is not a JSON object");
-        }
+        return FORM.fromBytes(utf8);
+    }
+
+    /** Returns the patterns and options by which the name collects messages. */
+    SubscriptionSpec spec() {
         SubscriptionSpec spec =
-                SubscriptionSpec.of(
-                                ((List<?>) required(form, "patterns"))
-                                        .stream().map(String::valueOf).toArray(String[]::new))
-                        .filter(texts((Map<?, ?>) required(form, "filter")))
-                        .durable(text(form, "durable"))
+                SubscriptionSpec.of(patterns.toArray(String[]::new))
+                        .filter(filter)
+                        .durable(durable)
                         .persistent(true)
-                        .onSlow(SlowConsumerPolicy.valueOf(text(form, "onSlow")));
-        return new Stored(
-                text(form, "name"),
-                form.containsKey("keyHeader") ? spec.keyHeader(text(form, "keyHeader")) : spec);
-    }
-
-    private static String text(Map<?, ?> form, String field) {
-        return (String) required(form, field);
-    }
-
-    private static Map<String, String> texts(Map<?, ?> form) {
-        Map<String, String> texts = new HashMap<>();
-        form.forEach((key, value) -> texts.put((String) key, (String) value));
-        return texts;
-    }
-
-    /**
-     * A stored durable name.
-     *
-     * @param name the name
-     * @param spec the patterns and options by which it collects messages
-     */
-    record Stored(String name, SubscriptionSpec spec) {}
-
-    private static Object required(Map<?, ?> form, String field) {
-        Object value = form.get(field);
-        if (value == null) {
-            throw new IllegalArgumentException(
-                    "the record of a durable name lacks '" + field + "'");
-        }
-        return value;
+                        .onSlow(onSlow);
+        return keyHeader.map(spec::keyHeader).orElse(spec);
     }
 }

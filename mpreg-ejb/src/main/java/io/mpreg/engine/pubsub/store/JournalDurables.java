@@ -92,7 +92,7 @@ public final class JournalDurables implements DurableStore {
             recovered.clear();
         }
         all.sort(Comparator.comparingLong(Recovered::sequence));
-        Map<String, DurableNameFormat.Stored> names = new HashMap<>();
+        Map<String, DurableNameFormat> names = new HashMap<>();
         for (Recovered each : all) {
             if (each.definition != null) {
                 // A later definition of a name replaces an earlier one.
@@ -246,7 +246,7 @@ public final class JournalDurables implements DurableStore {
     private void found(JournalRecord entry) {
         Recovered each;
         if (entry.type() == NAME) {
-            DurableNameFormat.Stored stored = DurableNameFormat.read(entry.header());
+            DurableNameFormat stored = DurableNameFormat.read(entry.header());
             DurableRecord saved = new DurableRecord(this, stored.name(), entry.position(), 0);
             each = new Recovered(entry.sequence(), saved, stored, null);
         } else {
@@ -306,6 +306,6 @@ public final class JournalDurables implements DurableStore {
     private record Recovered(
             long sequence,
             DurableRecord saved,
-            DurableNameFormat.@Nullable Stored definition,
+            @Nullable DurableNameFormat definition,
             @Nullable UnifiedMessage message) {}
 }

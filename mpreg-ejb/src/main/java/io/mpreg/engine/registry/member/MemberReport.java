@@ -1,9 +1,7 @@
 package io.mpreg.engine.registry.member;
 
+import io.mpreg.engine.cluster.spi.BodyCodec;
 import io.mpreg.engine.registry.state.Lineage;
-import io.mpreg.engine.registry.state.RegistryCodec;
-import io.mpreg.wire.bin.BinaryReader;
-import io.mpreg.wire.bin.BinaryWriter;
 import java.util.Optional;
 
 /**
@@ -21,24 +19,5 @@ record MemberReport(
         boolean importing,
         boolean mayFound,
         boolean objects) {
-    byte[] toBytes() {
-        return BinaryWriter.record(
-                out -> {
-                    RegistryCodec.putOptional(out, lineage, Lineage::write);
-                    out.number(index)
-                            .octet(importing ? 1 : 0)
-                            .octet(mayFound ? 1 : 0)
-                            .octet(objects ? 1 : 0);
-                });
-    }
-
-    static MemberReport of(byte[] bytes) {
-        BinaryReader in = BinaryReader.record(bytes);
-        return new MemberReport(
-                RegistryCodec.optional(in, Lineage::read),
-                in.number(),
-                in.octet() != 0,
-                in.octet() != 0,
-                in.octet() != 0);
-    }
+    static final BodyCodec<MemberReport> CODEC = BodyCodec.of(MemberReport.class);
 }

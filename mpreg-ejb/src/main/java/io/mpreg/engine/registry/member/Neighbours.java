@@ -28,7 +28,7 @@ record Neighbours(List<Member> view, Map<Member, MemberReport> heard) {
             cluster.catalog()
                     .entries(member, KIND)
                     .values()
-                    .forEach(bytes -> heard.put(member, MemberReport.of(bytes)));
+                    .forEach(bytes -> heard.put(member, MemberReport.CODEC.read(bytes)));
         }
         return new Neighbours(view, heard);
     }

@@ -127,7 +127,7 @@ public final class RegistryMember {
                         found.filter(founding::objects).isPresent());
         if (!now.equals(announced)) {
             announced = now;
-            context.cluster.catalog().put(Neighbours.KIND, "", now.toBytes());
+            context.cluster.catalog().put(Neighbours.KIND, "", MemberReport.CODEC.write(now));
             outdated.set(true);
         }
         if (outdated.getAndSet(false) || neighbours.view() != context.cluster.members()) {

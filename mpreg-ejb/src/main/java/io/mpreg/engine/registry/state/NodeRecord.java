@@ -43,16 +43,11 @@ public record NodeRecord(long incarnation, boolean stopping, boolean voter, Leas
 
     public byte[] toBytes() {
         return BinaryWriter.record(
-                out ->
-                        out.number(incarnation)
-                                .octet(stopping ? 1 : 0)
-                                .octet(voter ? 1 : 0)
-                                .octet(lease.ordinal()));
+                out -> out.number(incarnation).flag(stopping).flag(voter).octet(lease.ordinal()));
     }
 
     static NodeRecord of(byte[] bytes) {
         BinaryReader in = BinaryReader.record(bytes);
-        return new NodeRecord(
-                in.number(), in.octet() != 0, in.octet() != 0, Lease.values()[in.octet()]);
+        return new NodeRecord(in.number(), in.flag(), in.flag(), Lease.values()[in.octet()]);
     }
 }

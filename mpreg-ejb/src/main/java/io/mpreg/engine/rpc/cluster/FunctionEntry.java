@@ -2,62 +2,41 @@ package io.mpreg.engine.rpc.cluster;
 
 import io.mpreg.api.rpc.FunctionSpec;
 import io.mpreg.engine.rpc.provider.FunctionOffer;
-import io.mpreg.wire.Fields;
-import io.mpreg.wire.json.Json;
-import java.util.LinkedHashMap;
+import io.mpreg.wire.form.Form;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 
 /**
  * A provider as the catalog holds it, in JSON. Its topics and caching rules stay on its own node.
+ * Clusters exchange it too, so its fields must not change.
  *
  * @param owner the name of its owner; empty for none
  * @param mayShare whether the owner may provide the functions of other owners
  * @param claim the first registration of the name that its node knew; an older claim sorts first
  */
 record FunctionEntry(FunctionOffer offer, String owner, boolean mayShare, String claim) {
+    private static final Form<FunctionOffer> FUNCTION =
+            Form.builder(FunctionSpec.class)
+                    .rename("name", "function")
+                    .required("name", "version")
+                    .constant("concurrency", 0)
+                    .constant("cacheable", Optional.empty())
+                    .constant("topics", List.of())
+                    .constant("publishTo", Optional.empty())
+                    .build()
+                    .convert(
+                            FunctionOffer::of,
+                            offer -> offer.spec().functionId(offer.functionId()));
+
+    private static final Form<FunctionEntry> FORM =
+            Form.builder(FunctionEntry.class).inline("offer", FUNCTION).build();
+
     byte[] write() {
-        FunctionSpec spec = offer.spec();
-        Map<String, Object> object = new LinkedHashMap<>();
-        object.put("function", spec.name());
-        object.put("functionId", offer.functionId());
-        object.put("version", spec.version());
-        object.put("resources", spec.resources().stream().sorted().toList());
-        object.put("tags", spec.tags().stream().sorted().toList());
-        object.put("idempotent", spec.idempotent());
-        object.put("description", spec.description());
-        object.put("parameters", spec.parameters());
-        object.put("result", spec.result());
-        object.put("owner", owner);
-        object.put("mayShare", mayShare);
-        object.put("claim", claim);
-        return Json.write(object);
+        return FORM.toBytes(this);
     }
 
     static FunctionEntry read(byte[] value) {
-        Fields object = Fields.of(Json.parse(value));
-        FunctionSpec spec =
-                new FunctionSpec(
-                        object.text("function"),
-                        object.optionalText("functionId"),
-                        object.text("version"),
-                        Set.copyOf(object.texts("resources")),
-                        Set.copyOf(object.texts("tags")),
-                        object.flag("idempotent"),
-                        0,
-                        object.text("description"),
-                        object.object("parameters").texts(),
-                        object.text("result"),
-                        Optional.empty(),
-                        List.of(),
-                        Optional.empty());
-        return new FunctionEntry(
-                FunctionOffer.of(spec),
-                object.text("owner"),
-                object.flag("mayShare"),
-                object.text("claim"));
+        return FORM.fromBytes(value);
     }
 
     /**

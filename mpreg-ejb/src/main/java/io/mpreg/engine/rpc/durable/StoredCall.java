@@ -10,6 +10,7 @@ import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.rpc.run.RequestIdentity;
 import io.mpreg.wire.Fields;
+import io.mpreg.wire.form.Form;
 import io.mpreg.wire.json.Json;
 import io.mpreg.wire.json.JsonException;
 import io.mpreg.wire.rpc.CallReader;
@@ -17,7 +18,6 @@ import io.mpreg.wire.rpc.RequestForm;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -41,6 +41,13 @@ record StoredCall(
         Optional<ResultPublication> publication,
         Payload payload) {
 
+    private static final Form<ResultPublication> PUBLICATION =
+            Form.builder(ResultPublication.class)
+                    .required("topic")
+                    .preset("guarantee", Guarantee.AT_LEAST_ONCE)
+                    .rename("by", "caller")
+                    .build();
+
     static StoredCall of(
             RpcRequest request,
             RequestIdentity identity,
@@ -56,7 +63,7 @@ record StoredCall(
         object.put("digest", digest(Json.write(object.get("commands"))));
         object.put("since", now);
         object.put("caller", Caller.FORM.json(by.caller()));
-        publication.ifPresent(to -> object.put("publish", object(to)));
+        publication.ifPresent(to -> object.put("publish", PUBLICATION.json(to)));
         return read(Payload.json(Json.write(object)));
     }
 
@@ -85,9 +92,7 @@ record StoredCall(
                 Caller.FORM.read(object, "caller"),
                 object.whole("since"),
                 object.text("digest"),
-                object.has("publish")
-                        ? Optional.of(publication(object.object("publish")))
-                        : Optional.empty(),
+                PUBLICATION.optional().read(object, "publish"),
                 payload);
     }
 
@@ -112,25 +117,6 @@ record StoredCall(
 
     String correlationId() {
         return request.correlationId().orElse("");
-    }
-
-    private static Map<String, Object> object(ResultPublication publication) {
-        Map<String, Object> object = new LinkedHashMap<>();
-        object.put("topic", publication.topic());
-        object.put("guarantee", publication.guarantee().name());
-        object.put("messageId", publication.messageId().toString());
-        object.put("caller", Caller.FORM.json(publication.by()));
-        object.put("headers", publication.headers().values());
-        return object;
-    }
-
-    private static ResultPublication publication(Fields object) {
-        return new ResultPublication(
-                object.text("topic"),
-                object.choice("guarantee", Guarantee.class, Guarantee.AT_LEAST_ONCE),
-                object.ulid("messageId"),
-                Caller.FORM.read(object, "caller"),
-                object.headers());
     }
 
     private static String digest(byte[] commands) {

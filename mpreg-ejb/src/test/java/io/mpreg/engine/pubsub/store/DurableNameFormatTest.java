@@ -20,7 +20,7 @@ class DurableNameFormatTest {
                     .persistent(true)
                     .onSlow(SlowConsumerPolicy.DROP_OLDEST);
 
-    private static DurableNameFormat.Stored read(String json) {
+    private static DurableNameFormat read(String json) {
         return DurableNameFormat.read(ByteBuffer.wrap(json.replace('\'', '"').getBytes(UTF_8)));
     }
 
@@ -28,7 +28,8 @@ class DurableNameFormatTest {
         assertThat(DurableNameFormat.header("app/n", spec))
                 .asString(UTF_8)
                 .isEqualTo(json.replace('\'', '"'));
-        assertThat(read(json)).isEqualTo(new DurableNameFormat.Stored("app/n", spec));
+        assertThat(read(json).name()).isEqualTo("app/n");
+        assertThat(read(json).spec()).isEqualTo(spec);
     }
 
     @Test

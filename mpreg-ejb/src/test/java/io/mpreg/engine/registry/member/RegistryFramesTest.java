@@ -87,10 +87,9 @@ class RegistryFramesTest {
 
     @Test
     void theReportOfAMember() {
-        assertFrame(
-                "01008b808000" + "010102030405060b010001",
+        assertJson(
+                "{'lineage':{'id':1,'founded':2,'epoch':3,'run':4,'parent':5,'fork':6},'index':11,'importing':true,'mayFound':false,'objects':true}",
                 new MemberReport(Optional.of(LINEAGE), 11, true, false, true),
-                MemberReport::toBytes,
-                MemberReport::of);
+                MemberReport.CODEC);
     }
 }

@@ -24,11 +24,11 @@ public record Assignment(List<String> groups, long ticket, boolean blocking, int
 
     void write(BinaryWriter out) {
         out.texts(groups);
-        out.number(ticket).octet(blocking ? 1 : 0).number(handovers);
+        out.number(ticket).flag(blocking).number(handovers);
     }
 
     static Assignment read(BinaryReader in) {
         return new Assignment(
-                in.list(BinaryReader::name), in.number(), in.octet() != 0, (int) in.number());
+                in.list(BinaryReader::name), in.number(), in.flag(), (int) in.number());
     }
 }

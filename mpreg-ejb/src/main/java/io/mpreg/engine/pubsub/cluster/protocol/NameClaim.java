@@ -24,16 +24,11 @@ public record NameClaim(
                     .thenComparing(NameClaim::node);
 
     public static NameClaim read(BinaryReader in) {
-        return new NameClaim(
-                in.octet() != 0, in.number(), in.text(), in.octet() != 0, in.octet() != 0);
+        return new NameClaim(in.flag(), in.number(), in.text(), in.flag(), in.flag());
     }
 
     public void write(BinaryWriter out) {
-        out.octet(attached ? 1 : 0)
-                .number(time)
-                .text(node)
-                .octet(inProcess ? 1 : 0)
-                .octet(perNode ? 1 : 0);
+        out.flag(attached).number(time).text(node).flag(inProcess).flag(perNode);
     }
 
     /** Returns whether this copy stays on its node in spite of another. */

@@ -17,7 +17,7 @@ public final class NameDefinition {
                 out -> {
                     TopicFrames.writePatterns(out.text(name), terms.patterns().patterns());
                     out.headers(new Headers(terms.filter()))
-                            .octet(persistent ? 1 : 0)
+                            .flag(persistent)
                             .text(terms.onSlow().name())
                             .text(Objects.requireNonNullElse(terms.coalesceBy(), ""));
                 });
@@ -28,7 +28,7 @@ public final class NameDefinition {
         return SubscriptionSpec.of(in.list(BinaryReader::name).toArray(String[]::new))
                 .durable(durable)
                 .filter(in.headers().values())
-                .persistent(in.octet() != 0)
+                .persistent(in.flag())
                 .onSlow(TopicFrames.readConstant(in, SlowConsumerPolicy.DROP_OLDEST))
                 .keyHeader(in.text());
     }

@@ -167,7 +167,7 @@ public final class RunReader {
     }
 
     private StorageReport report() {
-        boolean duplicate = in.octet() != 0;
+        boolean duplicate = in.flag();
         List<StorageReport.Outcome> outcomes = new ArrayList<>();
         for (long left = in.number(); left > 0; left--) {
             outcomes.add(

@@ -102,10 +102,7 @@ public final class RunWriter {
 
     /** Adds the answer to a message with a ticket. */
     public void report(long ticket, StorageReport report) {
-        out.begin(REPORT)
-                .number(ticket)
-                .octet(report.duplicate() ? 1 : 0)
-                .number(report.outcomes().size());
+        out.begin(REPORT).number(ticket).flag(report.duplicate()).number(report.outcomes().size());
         for (StorageReport.Outcome outcome : report.outcomes()) {
             MpregException why = outcome.failure();
             out.text(outcome.place().name()).text(outcome.name());

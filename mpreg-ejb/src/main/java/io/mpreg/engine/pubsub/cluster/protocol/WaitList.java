@@ -13,7 +13,7 @@ public record WaitList(boolean complete, List<TopicPattern> added, List<TopicPat
     public byte[] toBytes() {
         return TopicFrames.body(
                 out -> {
-                    out.octet(complete ? 1 : 0);
+                    out.flag(complete);
                     TopicFrames.writePatterns(out, added);
                     TopicFrames.writePatterns(out, removed);
                 });
@@ -21,7 +21,6 @@ public record WaitList(boolean complete, List<TopicPattern> added, List<TopicPat
 
     public static WaitList of(byte[] body) {
         BinaryReader in = BinaryReader.record(body);
-        return new WaitList(
-                in.octet() != 0, TopicFrames.readPatterns(in), TopicFrames.readPatterns(in));
+        return new WaitList(in.flag(), TopicFrames.readPatterns(in), TopicFrames.readPatterns(in));
     }
 }

@@ -73,7 +73,7 @@ final class OwnerLink {
                                 .ifPresent(to -> to.fail(ErrorCodec.read(in)));
                 case ConsumerChannel.ANSWER ->
                         Optional.ofNullable(open.remove(subject))
-                                .ifPresent(to -> to.complete(in.octet() != 0));
+                                .ifPresent(to -> to.complete(in.flag()));
                 case ConsumerChannel.FAILURE ->
                         Optional.ofNullable(open.remove(subject))
                                 .ifPresent(to -> to.completeExceptionally(ErrorCodec.read(in)));

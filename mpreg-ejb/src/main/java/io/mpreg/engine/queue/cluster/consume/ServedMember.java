@@ -184,7 +184,7 @@ final class ServedMember {
             return;
         }
         if (failure == null) {
-            channel.write(ConsumerChannel.ANSWER, ticket, out -> out.octet(value ? 1 : 0));
+            channel.write(ConsumerChannel.ANSWER, ticket, out -> out.flag(value));
         } else {
             channel.write(ConsumerChannel.FAILURE, ticket, out -> ErrorCodec.write(out, failure));
         }

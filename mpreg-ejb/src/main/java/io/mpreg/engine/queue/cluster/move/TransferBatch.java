@@ -40,10 +40,7 @@ record TransferBatch(
                     }
                     out.number(marks.size());
                     marks.forEach(mark -> out.sized(RecordForms.bytes(mark)));
-                    out.sized(RecordForms.bytes(definition))
-                            .octet(handOver ? 1 : 0)
-                            .octet(first ? 1 : 0)
-                            .octet(last ? 1 : 0);
+                    out.sized(RecordForms.bytes(definition)).flag(handOver).flag(first).flag(last);
                 });
     }
 
@@ -65,11 +62,6 @@ record TransferBatch(
                             Deadlines.after(mark.until(), -ahead)));
         }
         return new TransferBatch(
-                RecordForms.queue(in.sized()),
-                in.octet() != 0,
-                in.octet() != 0,
-                in.octet() != 0,
-                messages,
-                marks);
+                RecordForms.queue(in.sized()), in.flag(), in.flag(), in.flag(), messages, marks);
     }
 }

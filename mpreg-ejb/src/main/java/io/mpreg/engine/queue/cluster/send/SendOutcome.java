@@ -52,7 +52,7 @@ record SendOutcome(
         } else if (refusal != null) {
             ErrorCodec.write(out.octet(REFUSED), refusal);
         } else {
-            out.octet(OPEN).octet(uncertain ? 1 : 0);
+            out.octet(OPEN).flag(uncertain);
         }
     }
 
@@ -64,7 +64,7 @@ record SendOutcome(
                 yield of(new SendReceipt(in.ulid(), in.text(), true, level));
             }
             case REFUSED -> of(ErrorCodec.read(in), false);
-            default -> in.octet() != 0 ? UNKNOWN : NOT_TAKEN;
+            default -> in.flag() ? UNKNOWN : NOT_TAKEN;
         };
     }
 }

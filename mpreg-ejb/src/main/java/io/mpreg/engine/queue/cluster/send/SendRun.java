@@ -71,7 +71,7 @@ record SendRun(String queue, long epoch, long sequence, boolean parked, List<Ite
                 out -> {
                     out.number(millis).number(items.size());
                     items.forEach(item -> item.write(out));
-                    out.text(queue).number(epoch).number(sequence).octet(parked ? 1 : 0);
+                    out.text(queue).number(epoch).number(sequence).flag(parked);
                 });
     }
 
@@ -82,7 +82,7 @@ record SendRun(String queue, long epoch, long sequence, boolean parked, List<Ite
         for (long i = in.number(); i > 0; i--) {
             items.add(Item.read(in, ahead));
         }
-        return new SendRun(in.text(), in.number(), in.number(), in.octet() != 0, items);
+        return new SendRun(in.text(), in.number(), in.number(), in.flag(), items);
     }
 
     /** Returns the same outcome for each send. */
