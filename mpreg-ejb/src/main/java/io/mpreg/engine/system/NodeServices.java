@@ -4,16 +4,22 @@ import io.mpreg.api.NodeInfo;
 import io.mpreg.api.codec.ValueCodec;
 import io.mpreg.engine.cluster.Cluster;
 import io.mpreg.engine.cluster.spi.Group;
+import io.mpreg.engine.consensus.JournalDisk;
+import io.mpreg.engine.consensus.spi.ReplicaDisk;
 import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.gate.Gate;
+import io.mpreg.engine.journal.spi.JournalSettings;
 import io.mpreg.engine.memory.MemoryBudget;
 import io.mpreg.engine.metric.Metrics;
 import io.mpreg.engine.monitor.NodeMonitor;
 import io.mpreg.engine.registry.ClusterRegistry;
+import io.mpreg.engine.registry.LoneRegistry;
 import io.mpreg.engine.registry.spi.Registry;
+import io.mpreg.engine.registry.spi.RegistrySettings;
 import io.mpreg.engine.time.Platform;
 import io.mpreg.engine.time.UlidSource;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
 
@@ -42,6 +48,23 @@ public record NodeServices(
         implements AutoCloseable {
 
     /**
+     * Definitions are small and change seldom, so their journal needs little of the disk and the
+     * heap. A segment holds the largest one: a queue with 1000 patterns of 1 KiB.
+     */
+    private static final JournalSettings REGISTRY_JOURNAL =
+            new JournalSettings(
+                    1 << 20,
+                    0,
+                    JournalSettings.RESERVE + 1,
+                    64 << 10,
+                    8 << 20,
+                    8_192,
+                    Duration.ofSeconds(5),
+                    0.4,
+                    4,
+                    Duration.ZERO);
+
+    /**
      * Opens the services and recovers the registry.
      *
      * @param group the way to the other members, which the cluster starts and closes; empty for a
@@ -68,6 +91,14 @@ public record NodeServices(
         MemoryBudget memory = new MemoryBudget(settings.memory(), platform.workers());
         NodeMonitor monitor = parts.add(new NodeMonitor(settings.monitor(), info, platform, ulids));
         MemoryGauges.register(monitor, memory);
+        Optional<ReplicaDisk> given = stores.flatMap(NodeStores::registry);
+        ReplicaDisk disk =
+                given.orElseGet(
+                        () ->
+                                new JournalDisk(
+                                        settings.data().resolve("registry"),
+                                        REGISTRY_JOURNAL,
+                                        platform));
         Cluster cluster = null;
         Registry registry;
         if (group.isPresent()) {
@@ -80,12 +111,17 @@ public record NodeServices(
                                     platform,
                                     memory));
             cluster.metrics(monitor::gauge);
+            RegistrySettings rules =
+                    new RegistrySettings(
+                            settings.cluster().withoutMajority(),
+                            settings.queue().owners().ownerWait());
             registry =
                     parts.add(
-                            NodeRegistries.shared(
-                                    settings, cluster, platform, ulids, stores, memory));
+                            new ClusterRegistry(
+                                    rules, info, cluster, platform, ulids, disk, memory));
         } else {
-            registry = parts.add(NodeRegistries.lone(settings, platform, ulids, stores, memory));
+            Optional<ReplicaDisk> own = stores.isPresent() ? given : Optional.of(disk);
+            registry = parts.add(new LoneRegistry(info, own, ulids, memory));
         }
         return new NodeServices(
                 settings,

@@ -10,6 +10,7 @@ import io.mpreg.engine.queue.QueueEngine;
 import io.mpreg.engine.queue.spi.QueueStore;
 import io.mpreg.engine.queue.store.JournalStore;
 import java.util.Optional;
+import java.util.function.ToLongFunction;
 
 /** The queues of a node, with their store and the replicas that the node holds. */
 public record QueueSystem(QueueEngine engine, QueueStore store, ReplicaDisk replicaDisk)
@@ -44,7 +45,7 @@ public record QueueSystem(QueueEngine engine, QueueStore store, ReplicaDisk repl
         monitor.gauge("queue.leftOut", engine::leftOut);
         monitor.activities().add(MpregSystem.QUEUE, engine::activities);
         if (store instanceof JournalStore journal) {
-            JournalGauges.register(monitor, journal);
+            registerGauges(monitor, journal);
         }
         return new QueueSystem(engine, store, disk);
     }
@@ -72,6 +73,27 @@ public record QueueSystem(QueueEngine engine, QueueStore store, ReplicaDisk repl
         NodeSettings settings = node.settings();
         return new JournalDisk(
                 settings.data().resolve("replicas"), settings.journal(), node.platform());
+    }
+
+    private static void registerGauges(NodeMonitor monitor, JournalStore store) {
+        gauge(monitor, store, "segments", JournalStatus::segments);
+        gauge(monitor, store, "bytes", JournalStatus::bytes);
+        gauge(monitor, store, "liveBytes", JournalStatus::liveBytes);
+        gauge(monitor, store, "liveRecords", JournalStatus::liveRecords);
+        gauge(monitor, store, "pendingBytes", JournalStatus::pendingBytes);
+        gauge(monitor, store, "pendingRecords", JournalStatus::pendingRecords);
+        gauge(monitor, store, "appended", JournalStatus::appended);
+        gauge(monitor, store, "forces", JournalStatus::forces);
+        gauge(monitor, store, "waits", JournalStatus::waits);
+        gauge(monitor, store, "refused", JournalStatus::refused);
+    }
+
+    private static void gauge(
+            NodeMonitor monitor,
+            JournalStore store,
+            String name,
+            ToLongFunction<JournalStatus> number) {
+        monitor.gauge("journal." + name, () -> store.status().map(number::applyAsLong).orElse(0L));
     }
 
     /** Returns the status of the queues' journal; empty if they have none. */

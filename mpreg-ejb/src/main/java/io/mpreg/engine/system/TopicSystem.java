@@ -5,11 +5,15 @@ import io.mpreg.engine.monitor.NodeMonitor;
 import io.mpreg.engine.pubsub.Exchange;
 import io.mpreg.engine.pubsub.ExchangeNeighbours;
 import io.mpreg.engine.pubsub.ExchangeNeighbours.Members;
+import io.mpreg.engine.pubsub.ExchangeStatistics;
+import io.mpreg.engine.pubsub.spi.DropReason;
 import io.mpreg.engine.pubsub.spi.DurableStore;
 import io.mpreg.engine.pubsub.store.LazyDurables;
 import io.mpreg.engine.queue.QueueEngine;
 import io.mpreg.engine.route.UnifiedRouter;
+import java.util.Locale;
 import java.util.Optional;
+import java.util.function.ToLongFunction;
 
 /**
  * The topics of a node, with the store of their durable names. Guaranteed publications reach the
@@ -51,7 +55,7 @@ public record TopicSystem(Exchange exchange, DurableStore durables) implements A
                         durables,
                         node.memory(),
                         new ExchangeNeighbours(Optional.of(queues::existing), members));
-        PubSubGauges.register(monitor, exchange);
+        registerGauges(monitor, exchange);
         return new TopicSystem(exchange, durables);
     }
 
@@ -62,6 +66,35 @@ public record TopicSystem(Exchange exchange, DurableStore durables) implements A
                 settings.pubSub().durability(),
                 node.platform(),
                 node.ulids());
+    }
+
+    private static void registerGauges(NodeMonitor monitor, Exchange exchange) {
+        gauge(monitor, exchange, "subscriptions", ExchangeStatistics::subscriptions);
+        gauge(monitor, exchange, "delivered", ExchangeStatistics::delivered);
+        gauge(monitor, exchange, "failed", ExchangeStatistics::failed);
+        gauge(monitor, exchange, "unreadable", ExchangeStatistics::unreadable);
+        gauge(monitor, exchange, "unsaved", ExchangeStatistics::unsaved);
+        gauge(monitor, exchange, "ids.evicted", ExchangeStatistics::evictedIds);
+        gauge(monitor, exchange, "backlog.messages", ExchangeStatistics::backlogMessages);
+        gauge(monitor, exchange, "backlog.bytes", ExchangeStatistics::backlogBytes);
+        exchange.clusterMetrics()
+                .forEach(
+                        (name, count) -> monitor.gauge("pubsub.cluster." + name, count::getAsLong));
+        for (DropReason reason : DropReason.values()) {
+            gauge(
+                    monitor,
+                    exchange,
+                    "dropped." + reason.name().toLowerCase(Locale.ROOT),
+                    statistics -> statistics.dropped().getOrDefault(reason, 0L));
+        }
+    }
+
+    private static void gauge(
+            NodeMonitor monitor,
+            Exchange exchange,
+            String name,
+            ToLongFunction<ExchangeStatistics> number) {
+        monitor.gauge("pubsub." + name, () -> number.applyAsLong(exchange.statistics()));
     }
 
     /** Returns the status of the journal of durable names; empty if none is open. */

@@ -2,7 +2,6 @@ package io.mpreg.it.contract;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
@@ -141,8 +140,12 @@ public class StorageIT {
                 .content()
                 .containsPattern("MPREG does not start: [^$]*a free port");
         heldByAnother().close();
-        // Open Liberty keeps a failed application, and is not ready while it does.
-        catchThrowable(() -> deployer.undeploy("listening"));
+        try {
+            // Open Liberty keeps a failed application, and is not ready while it does.
+            deployer.undeploy("listening");
+        } catch (Exception nothingLeft) {
+            // WildFly has removed it.
+        }
     }
 
     @Test
