@@ -1,7 +1,6 @@
 package io.mpreg.network;
 
 import java.time.Duration;
-import java.util.Objects;
 import java.util.Set;
 
 /**
@@ -24,7 +23,6 @@ public record SocketSettings(
         boolean certificates) {
 
     public SocketSettings {
-        Objects.requireNonNull(sendTimeout, "sendTimeout");
         origins = Set.copyOf(origins);
     }
 

@@ -78,25 +78,6 @@ public final class CacheEngine implements AutoCloseable {
     private final Map<RouteReceiver, TopicPattern> receivers = new ConcurrentHashMap<>();
     private volatile Timers.@Nullable Timer timer;
 
-    /** Creates a cache without peers and without a memory limit. */
-    public CacheEngine(
-            CacheSettings settings,
-            NodeInfo node,
-            Platform platform,
-            UlidSource ulids,
-            Router router,
-            Monitor monitor) {
-        this(
-                settings,
-                node,
-                platform,
-                ulids,
-                router,
-                monitor,
-                Optional.empty(),
-                MemoryBudget.unlimited());
-    }
-
     /**
      * Creates a cache.
      *

@@ -1,7 +1,6 @@
 package io.mpreg.engine.gate;
 
 import java.time.Duration;
-import java.util.Objects;
 
 /**
  * The limits of tickets.
@@ -12,7 +11,6 @@ import java.util.Objects;
 public record TicketSettings(Duration lifetime, int maxUnused) {
 
     public TicketSettings {
-        Objects.requireNonNull(lifetime, "lifetime");
         if (lifetime.isNegative() || lifetime.isZero() || maxUnused < 1) {
             throw new IllegalArgumentException("lifetime and maxUnused must be positive");
         }

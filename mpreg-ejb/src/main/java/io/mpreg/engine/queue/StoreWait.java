@@ -6,7 +6,6 @@ import io.mpreg.concurrent.Futures;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /** Blocks a caller until the store has confirmed an operation. */
@@ -23,29 +22,18 @@ final class StoreWait {
 
     /** Waits with the given timeout. */
     static <T> T await(CompletableFuture<T> outcome, long timeoutMs) {
-        boolean interrupted = false;
         try {
-            while (true) {
-                try {
-                    return outcome.get(timeoutMs, TimeUnit.MILLISECONDS);
-                } catch (InterruptedException e) {
-                    interrupted = true;
-                } catch (TimeoutException e) {
-                    throw MpregException.of(
-                            ErrorCode.TIMED_OUT,
-                            "the store did not answer within "
-                                    + timeoutMs
-                                    + " ms; the message may or may not be stored",
-                            Map.of(),
-                            e);
-                } catch (ExecutionException e) {
-                    throw failure(e);
-                }
-            }
-        } finally {
-            if (interrupted) {
-                Thread.currentThread().interrupt();
-            }
+            return Futures.getUninterruptibly(outcome, timeoutMs);
+        } catch (TimeoutException e) {
+            throw MpregException.of(
+                    ErrorCode.TIMED_OUT,
+                    "the store did not answer within "
+                            + timeoutMs
+                            + " ms; the message may or may not be stored",
+                    Map.of(),
+                    e);
+        } catch (ExecutionException e) {
+            throw failure(e);
         }
     }
 

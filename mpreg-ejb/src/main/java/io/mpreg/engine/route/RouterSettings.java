@@ -2,7 +2,6 @@ package io.mpreg.engine.route;
 
 import java.time.Duration;
 import java.util.List;
-import java.util.Objects;
 
 /**
  * The settings of the router.
@@ -26,8 +25,6 @@ public record RouterSettings(
         List<PolicyBook.Entry> policies) {
 
     public RouterSettings {
-        Objects.requireNonNull(federationTimeout, "federationTimeout");
-        Objects.requireNonNull(cacheTtl, "cacheTtl");
         policies = List.copyOf(policies);
         if (maxHops < 0 || cacheRoutes < 0 || cacheTtl.isNegative()) {
             throw new IllegalArgumentException(

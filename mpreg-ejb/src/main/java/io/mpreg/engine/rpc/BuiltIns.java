@@ -8,10 +8,10 @@ import io.mpreg.api.Payload;
 import io.mpreg.api.rpc.FunctionHandler;
 import io.mpreg.api.rpc.FunctionSpec;
 import io.mpreg.api.rpc.RpcContext;
-import io.mpreg.engine.rpc.graph.PayloadTrees;
 import io.mpreg.engine.rpc.spi.RpcHost;
 import io.mpreg.engine.time.Platform;
 import io.mpreg.engine.time.Timers;
+import io.mpreg.wire.Payloads;
 import io.mpreg.wire.json.Json;
 import java.math.BigDecimal;
 import java.time.Duration;
@@ -66,7 +66,7 @@ final class BuiltIns {
     }
 
     private Object echos(RpcContext call) {
-        return call.args().stream().map(arg -> PayloadTrees.leaf(arg.payload())).toList();
+        return call.args().stream().map(arg -> Payloads.toFrame(arg.payload())).toList();
     }
 
     private CompletionStage<Object> sleep(RpcContext call) {
@@ -137,7 +137,7 @@ final class BuiltIns {
 
     private Object merge(RpcContext call) {
         Map<String, Object> merged = new LinkedHashMap<>();
-        call.kwargs().forEach((name, arg) -> merged.put(name, PayloadTrees.leaf(arg.payload())));
+        call.kwargs().forEach((name, arg) -> merged.put(name, Payloads.toFrame(arg.payload())));
         return Payload.json(Json.write(merged));
     }
 }

@@ -43,15 +43,13 @@ public final class ThreadTimers implements Timers, AutoCloseable {
     @Override
     public void close() {
         executor.shutdownNow();
-        boolean interrupted = false;
+
         try {
             if (!executor.awaitTermination(5, TimeUnit.SECONDS)) {
                 LOG.log(Level.WARNING, "a timer task did not end within 5 s of the stop");
             }
         } catch (InterruptedException e) {
-            interrupted = true;
-        }
-        if (interrupted) {
+
             Thread.currentThread().interrupt();
         }
     }

@@ -3,7 +3,6 @@ package io.mpreg.engine.transport;
 import static io.mpreg.engine.SettingRanges.check;
 
 import java.time.Duration;
-import java.util.Objects;
 
 /**
  * The thresholds of a circuit breaker.
@@ -26,8 +25,6 @@ public record BreakerSettings(
         int successes) {
 
     public BreakerSettings {
-        Objects.requireNonNull(window, "window");
-        Objects.requireNonNull(delay, "delay");
         if (failures < 1 || volume < 1 || probes < 1 || successes < 1) {
             throw new IllegalArgumentException("the counts of a breaker must be at least 1");
         }

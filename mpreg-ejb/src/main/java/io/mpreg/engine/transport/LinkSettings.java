@@ -3,7 +3,6 @@ package io.mpreg.engine.transport;
 import static io.mpreg.engine.SettingRanges.atLeast;
 
 import java.time.Duration;
-import java.util.Objects;
 
 /**
  * Settings for tracking the health of connections.
@@ -24,9 +23,6 @@ public record LinkSettings(
         boolean health) {
 
     public LinkSettings {
-        Objects.requireNonNull(breaker, "breaker");
-        Objects.requireNonNull(expiry, "expiry");
-        Objects.requireNonNull(sweep, "sweep");
         atLeast("remembered", remembered, 1);
     }
 

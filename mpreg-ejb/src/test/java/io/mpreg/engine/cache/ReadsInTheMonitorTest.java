@@ -11,6 +11,7 @@ import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.gate.Gate;
 import io.mpreg.engine.gate.GateSettings;
+import io.mpreg.engine.memory.MemoryBudget;
 import io.mpreg.engine.monitor.MonitorLevel;
 import io.mpreg.engine.monitor.MonitorSettings;
 import io.mpreg.engine.monitor.NodeMonitor;
@@ -37,7 +38,14 @@ class ReadsInTheMonitorTest {
 
     private CacheEngine engine(NodeMonitor monitor) {
         return new CacheEngine(
-                CacheSettings.defaults(), NODE, platform, ulids, new UnifiedRouter(NODE), monitor);
+                CacheSettings.defaults(),
+                NODE,
+                platform,
+                ulids,
+                new UnifiedRouter(NODE),
+                monitor,
+                Optional.empty(),
+                MemoryBudget.unlimited());
     }
 
     private static ClientContext context() {

@@ -10,9 +10,11 @@ import io.mpreg.api.rpc.RpcRequest;
 import io.mpreg.api.rpc.RpcResult;
 import io.mpreg.engine.cache.CacheEngine;
 import io.mpreg.engine.cache.spi.CacheSettings;
+import io.mpreg.engine.memory.MemoryBudget;
 import io.mpreg.engine.monitor.Monitor;
 import io.mpreg.engine.time.Platform;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
@@ -27,7 +29,9 @@ class CacheEventTest {
                     new Platform(fixture.time, fixture.time, fixture.scheduler, Thread::new),
                     fixture.ulids,
                     fixture.router,
-                    Monitor.OFF);
+                    Monitor.OFF,
+                    Optional.empty(),
+                    MemoryBudget.unlimited());
 
     private CompletableFuture<RpcResult> await(String pattern) {
         return fixture.start(

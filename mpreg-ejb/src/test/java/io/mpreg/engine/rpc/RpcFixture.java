@@ -80,7 +80,9 @@ public final class RpcFixture {
                                 new Platform(time, time, scheduler, Thread::new),
                                 ulids,
                                 router,
-                                Monitor.OFF)
+                                Monitor.OFF,
+                                Optional.empty(),
+                                MemoryBudget.unlimited())
                         : null;
         ResultCache results =
                 caching ? new CachedResults(cache, context("node")) : ResultCache.NONE;

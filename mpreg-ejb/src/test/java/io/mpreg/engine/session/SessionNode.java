@@ -102,7 +102,16 @@ public final class SessionNode implements AutoCloseable {
                         ulids);
         monitor = new NodeMonitor(MonitorSettings.defaults(), NODE, platform, ulids);
         rpc = new RpcEngine(RpcSettings.defaults(), NODE, platform, ulids, router, monitor);
-        cache = new CacheEngine(CacheSettings.defaults(), NODE, platform, ulids, router, monitor);
+        cache =
+                new CacheEngine(
+                        CacheSettings.defaults(),
+                        NODE,
+                        platform,
+                        ulids,
+                        router,
+                        monitor,
+                        Optional.empty(),
+                        MemoryBudget.unlimited());
         queues =
                 new QueueEngine(
                         QueueEngineSettings.defaults(),

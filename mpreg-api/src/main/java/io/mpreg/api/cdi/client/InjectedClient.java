@@ -35,8 +35,6 @@ public final class InjectedClient implements MpregClient, Serializable {
     private final transient InjectedRpc rpc;
     private final transient InjectedTopics topics;
     private final transient InjectedQueues queues;
-    private final transient InjectedMonitor monitor;
-    private final transient InjectedRouting routing;
     private final transient @Nullable BeanManager beans;
 
     public InjectedClient(NodeTracker node, ApplicationTransactions transactions) {
@@ -50,8 +48,6 @@ public final class InjectedClient implements MpregClient, Serializable {
         this.rpc = new InjectedRpc(node, joining);
         this.topics = new InjectedTopics(node, joining);
         this.queues = new InjectedQueues(node, joining);
-        this.monitor = new InjectedMonitor(node);
-        this.routing = new InjectedRouting(node);
     }
 
     @Override
@@ -66,7 +62,7 @@ public final class InjectedClient implements MpregClient, Serializable {
 
     @Override
     public ReplicaClient replicas() {
-        return new InjectedReplicas(node);
+        return Forwarding.to(ReplicaClient.class, () -> node.client().replicas());
     }
 
     @Override
@@ -81,7 +77,7 @@ public final class InjectedClient implements MpregClient, Serializable {
 
     @Override
     public MonitorClient monitor() {
-        return monitor;
+        return Forwarding.to(MonitorClient.class, () -> node.client().monitor());
     }
 
     @Override
@@ -101,12 +97,12 @@ public final class InjectedClient implements MpregClient, Serializable {
 
     @Override
     public FederationClient federation() {
-        return new InjectedFederation(node);
+        return Forwarding.to(FederationClient.class, () -> node.client().federation());
     }
 
     @Override
     public RoutingClient routing() {
-        return routing;
+        return Forwarding.to(RoutingClient.class, () -> node.client().routing());
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.mpreg.api.cdi.config;
 
+import io.mpreg.wire.text.EditDistance;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -117,30 +118,12 @@ public final class KnownKeys {
         int least = Math.max(3, (name.length() - prefix.length()) / 3 + 1);
         @Nullable String nearest = null;
         for (String candidate : candidates) {
-            int distance = distance(name, candidate);
+            int distance = EditDistance.between(name, candidate);
             if (distance < least) {
                 least = distance;
                 nearest = candidate;
             }
         }
         return Optional.ofNullable(nearest);
-    }
-
-    /** Returns the Levenshtein distance. */
-    private static int distance(String from, String to) {
-        int[] row = new int[to.length() + 1];
-        for (int j = 0; j < row.length; j++) {
-            row[j] = j;
-        }
-        for (int i = 1; i <= from.length(); i++) {
-            int diagonal = row[0];
-            row[0] = i;
-            for (int j = 1; j < row.length; j++) {
-                int exchanged = diagonal + (from.charAt(i - 1) == to.charAt(j - 1) ? 0 : 1);
-                diagonal = row[j];
-                row[j] = Math.min(exchanged, 1 + Math.min(row[j], row[j - 1]));
-            }
-        }
-        return row[to.length()];
     }
 }

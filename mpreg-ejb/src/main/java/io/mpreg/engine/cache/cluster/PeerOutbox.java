@@ -10,10 +10,9 @@ import io.mpreg.engine.cache.cluster.protocol.PeerMessageCodec;
 import io.mpreg.engine.cache.spi.CacheMessageClass;
 import io.mpreg.engine.cache.spi.CachePeers;
 import io.mpreg.engine.cache.spi.Invalidation;
+import io.mpreg.engine.event.EventSource;
 import io.mpreg.engine.route.MessageKind;
-import io.mpreg.engine.route.Provenance;
 import io.mpreg.engine.route.Router;
-import io.mpreg.engine.route.UnifiedMessage;
 import io.mpreg.engine.time.Clock;
 import io.mpreg.engine.time.UlidSource;
 import io.mpreg.engine.topic.Taxonomy;
@@ -33,20 +32,19 @@ public final class PeerOutbox {
 
     private final NodeInfo node;
     private final Clock clock;
-    private final UlidSource ulids;
     private final Router router;
     private final CachePeers peers;
     private final AtomicLong initialSequence = new AtomicLong();
-    private final Provenance provenance;
+    private final EventSource source;
 
     public PeerOutbox(
             NodeInfo node, Clock clock, UlidSource ulids, Router router, CachePeers peers) {
         this.node = node;
         this.clock = clock;
-        this.ulids = ulids;
+
         this.router = router;
         this.peers = peers;
-        this.provenance = Provenance.local(MpregSystem.CACHE, node.cluster());
+        this.source = new EventSource(MpregSystem.CACHE, node, router, ulids, clock);
     }
 
     String self() {
@@ -105,29 +103,20 @@ public final class PeerOutbox {
     /** Publishes a peer message to the subscribers on this node. */
     void publishLocally(TopicName topic, PeerMessage message) {
         if (router.reachesAnyone(topic, MessageKind.CACHE)) {
-            router.dispatch(message(topic, message));
+            CacheMessageClass kind = message.kind();
+            source.publish(
+                    topic,
+                    MessageKind.CACHE,
+                    kind.guarantee(),
+                    kind.priority(),
+                    encode(message),
+                    Correlation.onto(new Headers(Map.of("peer", peers.self()))));
         }
     }
 
     /** Returns the topic of this node's digests. */
     TopicName gossip() {
         return Taxonomy.CACHE_GOSSIP.topic(node.node());
-    }
-
-    private UnifiedMessage message(TopicName topic, PeerMessage message) {
-        CacheMessageClass kind = message.kind();
-        Payload payload = encode(message);
-        return new UnifiedMessage(
-                ulids.next(),
-                topic,
-                MessageKind.CACHE,
-                kind.guarantee(),
-                kind.priority(),
-                payload,
-                Correlation.onto(new Headers(Map.of("peer", peers.self()))),
-                provenance,
-                clock.millis(),
-                UnifiedMessage.NO_DEADLINE);
     }
 
     /**

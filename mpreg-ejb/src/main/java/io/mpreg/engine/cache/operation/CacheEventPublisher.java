@@ -16,13 +16,12 @@ import io.mpreg.engine.cache.spi.CacheMessageClass;
 import io.mpreg.engine.cache.spi.KeyRef;
 import io.mpreg.engine.cache.store.RegionEntry;
 import io.mpreg.engine.cache.store.RemovalReason;
+import io.mpreg.engine.event.EventSource;
 import io.mpreg.engine.monitor.Event;
 import io.mpreg.engine.monitor.Monitor;
 import io.mpreg.engine.monitor.Spans;
 import io.mpreg.engine.route.MessageKind;
-import io.mpreg.engine.route.Provenance;
 import io.mpreg.engine.route.Router;
-import io.mpreg.engine.route.UnifiedMessage;
 import io.mpreg.engine.time.Clock;
 import io.mpreg.engine.time.UlidSource;
 import io.mpreg.engine.topic.TopicName;
@@ -50,7 +49,7 @@ public final class CacheEventPublisher {
     private final UlidSource ulids;
     private final Router router;
     private final Monitor monitor;
-    private final Provenance provenance;
+    private final EventSource source;
     private final Ulid base;
     private final InvalidationLog log = new InvalidationLog();
     private final ChangeFeed changes;
@@ -63,7 +62,7 @@ public final class CacheEventPublisher {
         this.router = router;
         this.monitor = monitor;
         this.base = ulids.next();
-        this.provenance = Provenance.local(MpregSystem.CACHE, node.cluster());
+        this.source = new EventSource(MpregSystem.CACHE, node, router, ulids, clock);
     }
 
     public InvalidationLog log() {
@@ -291,18 +290,13 @@ public final class CacheEventPublisher {
             Map<String, @Nullable Object> body,
             CacheMessageClass kind,
             ChangeCause cause) {
-        router.dispatch(
-                new UnifiedMessage(
-                        ulids.next(),
-                        topic,
-                        MessageKind.CACHE,
-                        kind.guarantee(),
-                        kind.priority(),
-                        Payload.json(Json.write(body)),
-                        headers(String.valueOf(body.get("event")), id, cause),
-                        provenance,
-                        clock.millis(),
-                        UnifiedMessage.NO_DEADLINE));
+        source.publish(
+                topic,
+                MessageKind.CACHE,
+                kind.guarantee(),
+                kind.priority(),
+                Payload.json(Json.write(body)),
+                headers(String.valueOf(body.get("event")), id, cause));
     }
 
     private static Headers headers(String event, KeyRef id, ChangeCause cause) {

@@ -9,10 +9,9 @@ import io.mpreg.engine.cache.region.Region;
 import io.mpreg.engine.cache.region.RegionCounters;
 import io.mpreg.engine.cache.region.Regions;
 import io.mpreg.engine.cache.spi.CacheMessageClass;
+import io.mpreg.engine.event.EventSource;
 import io.mpreg.engine.route.MessageKind;
-import io.mpreg.engine.route.Provenance;
 import io.mpreg.engine.route.Router;
-import io.mpreg.engine.route.UnifiedMessage;
 import io.mpreg.engine.time.Clock;
 import io.mpreg.engine.time.UlidSource;
 import io.mpreg.engine.topic.TopicName;
@@ -31,7 +30,7 @@ public final class RegionMetricsPublisher {
     private final Regions regions;
     private final Clock clock;
     private final Router router;
-    private final UlidSource ulids;
+    private final EventSource source;
     private final NodeInfo node;
     private final long interval;
     private long last;
@@ -46,7 +45,7 @@ public final class RegionMetricsPublisher {
         this.regions = regions;
         this.clock = clock;
         this.router = router;
-        this.ulids = ulids;
+        this.source = new EventSource(MpregSystem.CACHE, node, router, ulids, clock);
         this.node = node;
         this.interval = interval.toNanos();
         this.last = clock.nanos();
@@ -96,17 +95,12 @@ public final class RegionMetricsPublisher {
         body.put("node", node.node());
         body.put("metric", metric);
         body.put("value", value);
-        router.dispatch(
-                new UnifiedMessage(
-                        ulids.next(),
-                        topic,
-                        MessageKind.CACHE,
-                        kind.guarantee(),
-                        kind.priority(),
-                        Payload.json(Json.write(body)),
-                        new Headers(Map.of("region", region.name(), "metric", metric)),
-                        Provenance.local(MpregSystem.CACHE, node.cluster()),
-                        clock.millis(),
-                        UnifiedMessage.NO_DEADLINE));
+        source.publish(
+                topic,
+                MessageKind.CACHE,
+                kind.guarantee(),
+                kind.priority(),
+                Payload.json(Json.write(body)),
+                new Headers(Map.of("region", region.name(), "metric", metric)));
     }
 }

@@ -9,7 +9,6 @@ import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 
@@ -47,12 +46,9 @@ public record CacheSettings(
         atLeast("maxRegions", maxRegions, 1);
         atLeast("maxEntries", maxEntries, 1);
         atLeast("maxBytes", maxBytes, 1);
-        Objects.requireNonNull(timeToLive, "timeToLive");
-        Objects.requireNonNull(loadTimeout, "loadTimeout");
         events = Set.copyOf(events);
         rules = List.copyOf(rules);
         triggers = List.copyOf(triggers);
-        Objects.requireNonNull(coordination, "coordination");
     }
 
     /** Returns the defaults, which publish all events except reads. */

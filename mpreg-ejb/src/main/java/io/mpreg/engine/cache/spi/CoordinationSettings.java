@@ -4,7 +4,6 @@ import static io.mpreg.engine.SettingRanges.atLeast;
 import static io.mpreg.engine.SettingRanges.positive;
 
 import java.time.Duration;
-import java.util.Objects;
 
 /**
  * Settings for coordination with peers and for periodic work.
@@ -27,7 +26,6 @@ public record CoordinationSettings(
         Duration quorumTime) {
 
     public CoordinationSettings {
-        Objects.requireNonNull(resolver, "resolver");
         atLeast("maxTombstones", maxTombstones, 1);
         positive("tombstoneTime", tombstoneTime);
         positive("gossipInterval", gossipInterval);

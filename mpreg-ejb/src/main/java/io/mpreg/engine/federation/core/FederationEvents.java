@@ -1,21 +1,15 @@
 package io.mpreg.engine.federation.core;
 
-import io.mpreg.api.Guarantee;
 import io.mpreg.api.Headers;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.MpregRequestException;
 import io.mpreg.api.MpregSystem;
-import io.mpreg.api.Payload;
-import io.mpreg.api.Priority;
+import io.mpreg.engine.event.EventSource;
 import io.mpreg.engine.federation.protocol.Envelope;
 import io.mpreg.engine.federation.protocol.FederationMessage;
 import io.mpreg.engine.federation.spi.FederatedNode;
 import io.mpreg.engine.monitor.Event;
-import io.mpreg.engine.route.MessageKind;
-import io.mpreg.engine.route.Provenance;
-import io.mpreg.engine.route.UnifiedMessage;
 import io.mpreg.engine.topic.TopicName;
-import io.mpreg.wire.json.Json;
 import io.mpreg.wire.text.LogText;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -42,6 +36,7 @@ public final class FederationEvents {
     public static final String FORWARD = "mpreg.federation.forward.";
 
     private final FederatedNode node;
+    private final EventSource source;
     private final Map<String, Map<String, Long>> drops = new ConcurrentHashMap<>();
     private final Map<String, Long> warned = new HashMap<>();
     private final LongAdder dropped = new LongAdder();
@@ -49,6 +44,13 @@ public final class FederationEvents {
 
     FederationEvents(FederatedNode node, BooleanSupplier forwardingWatched) {
         this.node = node;
+        this.source =
+                new EventSource(
+                        MpregSystem.FEDERATION,
+                        node.info(),
+                        node.router(),
+                        node.ulids(),
+                        node.platform().clock());
         this.forwardingWatched = forwardingWatched;
     }
 
@@ -171,19 +173,7 @@ public final class FederationEvents {
 
     /** Publishes a control event. */
     public void publish(TopicName topic, Map<String, ?> facts) {
-        node.router()
-                .dispatch(
-                        new UnifiedMessage(
-                                node.ulids().next(),
-                                topic,
-                                MessageKind.CONTROL,
-                                Guarantee.FIRE_AND_FORGET,
-                                Priority.NORMAL,
-                                Payload.json(Json.write(facts)),
-                                Headers.NONE,
-                                Provenance.local(MpregSystem.FEDERATION, node.info().cluster()),
-                                node.platform().clock().millis(),
-                                UnifiedMessage.NO_DEADLINE));
+        source.publish(topic, facts, Headers.NONE);
     }
 
     /** Logs a problem, at most once a minute for each subject and code. */

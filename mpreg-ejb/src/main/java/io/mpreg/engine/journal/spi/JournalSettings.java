@@ -4,7 +4,6 @@ import static io.mpreg.engine.SettingRanges.between;
 import static io.mpreg.engine.SettingRanges.check;
 
 import java.time.Duration;
-import java.util.Objects;
 
 /**
  * The sizes and limits of a journal.
@@ -44,8 +43,6 @@ public record JournalSettings(
         between("pendingBytes", pendingBytes, bufferBytes, 1L << 30);
         between("pendingRecords", pendingRecords, 1, 1 << 24);
         between("compactFrom", compactFrom, 2, Integer.MAX_VALUE);
-        Objects.requireNonNull(appendWait, "appendWait");
-        Objects.requireNonNull(spin, "spin");
         check(liveShare >= 0 && liveShare <= 0.9, "liveShare", "be 0 to 0.9", liveShare);
         check(segmentBytes % 4096 == 0, "segmentBytes", "be a multiple of 4096", segmentBytes);
         int fewest = RESERVE + 2;

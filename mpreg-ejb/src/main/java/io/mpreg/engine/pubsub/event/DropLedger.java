@@ -3,6 +3,7 @@ package io.mpreg.engine.pubsub.event;
 import io.mpreg.engine.pubsub.spi.Drop;
 import io.mpreg.engine.pubsub.spi.DropReason;
 import io.mpreg.engine.time.Clock;
+import io.mpreg.engine.time.RateLimit;
 import io.mpreg.wire.text.LogText;
 import java.lang.System.Logger;
 import java.time.Duration;

@@ -12,6 +12,7 @@ import io.mpreg.engine.pubsub.spi.PubSubSettings;
 import io.mpreg.engine.route.UnifiedMessage;
 import io.mpreg.engine.time.Clock;
 import io.mpreg.engine.time.Platform;
+import io.mpreg.engine.time.RateLimit;
 import io.mpreg.engine.topic.TopicName;
 import io.mpreg.engine.topic.TopicPattern;
 import java.time.Duration;

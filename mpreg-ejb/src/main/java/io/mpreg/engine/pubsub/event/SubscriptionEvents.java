@@ -1,16 +1,13 @@
 package io.mpreg.engine.pubsub.event;
 
-import io.mpreg.api.Guarantee;
 import io.mpreg.api.Headers;
 import io.mpreg.api.MpregSystem;
 import io.mpreg.api.NodeInfo;
-import io.mpreg.api.Payload;
-import io.mpreg.api.Priority;
+import io.mpreg.engine.event.EventSource;
 import io.mpreg.engine.monitor.Event;
 import io.mpreg.engine.pubsub.spi.SubscriptionTerms;
 import io.mpreg.engine.route.ControlView;
 import io.mpreg.engine.route.MessageKind;
-import io.mpreg.engine.route.Provenance;
 import io.mpreg.engine.route.Router;
 import io.mpreg.engine.route.UnifiedMessage;
 import io.mpreg.engine.time.Clock;
@@ -18,7 +15,6 @@ import io.mpreg.engine.time.UlidSource;
 import io.mpreg.engine.topic.Escape;
 import io.mpreg.engine.topic.Taxonomy;
 import io.mpreg.engine.topic.TopicName;
-import io.mpreg.wire.json.Json;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -37,14 +33,12 @@ public final class SubscriptionEvents {
 
     private final NodeInfo node;
     private final Router router;
-    private final UlidSource ulids;
-    private final Clock clock;
+    private final EventSource source;
 
     public SubscriptionEvents(NodeInfo node, Router router, UlidSource ulids, Clock clock) {
         this.node = node;
         this.router = router;
-        this.ulids = ulids;
-        this.clock = clock;
+        this.source = new EventSource(MpregSystem.PUBSUB, node, router, ulids, clock);
     }
 
     /**
@@ -75,7 +69,7 @@ public final class SubscriptionEvents {
             facts.put("topic", message.topic().value());
             facts.put("messageId", message.id().toString());
             facts.put("error", Map.of("code", code, "message", reason));
-            send(topic, facts, ControlView.headers(message.correlationId(), user));
+            source.publish(topic, facts, ControlView.headers(message.correlationId(), user));
         }
     }
 
@@ -96,7 +90,7 @@ public final class SubscriptionEvents {
             facts.put("messageId", first.trackingId().toString());
             facts.put("reason", drops.reason().name());
             facts.put("dropped", dropped);
-            send(
+            source.publish(
                     SLOW_CONSUMER,
                     facts,
                     Headers.of(Headers.CORRELATION_ID, first.correlationId().toString()));
@@ -114,23 +108,11 @@ public final class SubscriptionEvents {
                     List.copyOf(
                             terms.patterns().patterns().stream().map(Object::toString).toList()));
             terms.group().ifPresent(group -> facts.put("group", group));
-            send(topic, facts, user.isEmpty() ? Headers.NONE : Headers.of(Headers.PRINCIPAL, user));
+            source.publish(
+                    topic,
+                    facts,
+                    user.isEmpty() ? Headers.NONE : Headers.of(Headers.PRINCIPAL, user));
         }
-    }
-
-    private void send(TopicName topic, Map<String, Object> facts, Headers headers) {
-        router.dispatch(
-                new UnifiedMessage(
-                        ulids.next(),
-                        topic,
-                        MessageKind.CONTROL,
-                        Guarantee.FIRE_AND_FORGET,
-                        Priority.NORMAL,
-                        Payload.json(Json.write(facts)),
-                        headers,
-                        Provenance.local(MpregSystem.PUBSUB, node.cluster()),
-                        clock.millis(),
-                        UnifiedMessage.NO_DEADLINE));
     }
 
     private static TopicName topic(String id, String what) {

@@ -6,7 +6,6 @@ import static io.mpreg.engine.SettingRanges.notNegative;
 import io.mpreg.api.queue.Durability;
 import io.mpreg.api.topic.SlowConsumerPolicy;
 import java.time.Duration;
-import java.util.Objects;
 
 /**
  * The limits of pub/sub.
@@ -58,7 +57,6 @@ public record PubSubSettings(
         atLeast("durableMessages", durableMessages, 1);
         atLeast("durableBytes", durableBytes, 1);
         notNegative("durableTime", durableTime);
-        Objects.requireNonNull(durability, "durability");
         atLeast("dropLedger", dropLedger, 1);
         notNegative("quietTime", quietTime);
         notNegative("dedupeWindow", dedupeWindow);

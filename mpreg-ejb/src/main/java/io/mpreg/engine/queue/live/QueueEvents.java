@@ -1,12 +1,11 @@
 package io.mpreg.engine.queue.live;
 
 import io.mpreg.api.Correlation;
-import io.mpreg.api.Guarantee;
 import io.mpreg.api.Headers;
 import io.mpreg.api.MpregSystem;
-import io.mpreg.api.Priority;
 import io.mpreg.api.Ulid;
 import io.mpreg.api.queue.QueueBinding;
+import io.mpreg.engine.event.EventSource;
 import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.monitor.Event;
 import io.mpreg.engine.monitor.EventRun;
@@ -18,12 +17,9 @@ import io.mpreg.engine.queue.spi.OwnerSettings;
 import io.mpreg.engine.queue.spi.StoredMessage;
 import io.mpreg.engine.route.ControlView;
 import io.mpreg.engine.route.MessageKind;
-import io.mpreg.engine.route.Provenance;
-import io.mpreg.engine.route.UnifiedMessage;
 import io.mpreg.engine.topic.Taxonomy;
 import io.mpreg.engine.topic.TopicName;
 import io.mpreg.wire.Payloads;
-import io.mpreg.wire.json.Json;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -49,7 +45,7 @@ public final class QueueEvents {
 
     private final QueueContext shared;
     private final Monitor monitor;
-    private final Provenance provenance;
+    private final EventSource source;
     private final LongAdder operations = new LongAdder();
 
     /** The last topic, which saves parsing it again. It is immutable, so a race is harmless. */
@@ -58,7 +54,13 @@ public final class QueueEvents {
     QueueEvents(QueueContext shared, Monitor monitor) {
         this.shared = shared;
         this.monitor = monitor;
-        this.provenance = Provenance.local(MpregSystem.QUEUE, shared.node.cluster());
+        this.source =
+                new EventSource(
+                        MpregSystem.QUEUE,
+                        shared.node,
+                        shared.router,
+                        shared.ulids,
+                        shared.platform.clock());
         monitor.counts(MpregSystem.QUEUE, operations::sum);
     }
 
@@ -120,7 +122,7 @@ public final class QueueEvents {
             body.put("queue", queue);
             body.putAll(facts);
             body.put("node", shared.node.node());
-            dispatch(
+            source.publish(
                     topic,
                     body,
                     ControlView.headers(
@@ -373,27 +375,12 @@ public final class QueueEvents {
         }
         body.put("node", shared.node.node());
         facts.forEach(body::putIfAbsent);
-        dispatch(
+        source.publish(
                 topic.name(),
                 body,
                 ControlView.headers(
                         correlation(content, id).toString(),
                         content.headers().principal().orElse("")));
-    }
-
-    private void dispatch(TopicName topic, Map<String, Object> body, Headers headers) {
-        shared.router.dispatch(
-                new UnifiedMessage(
-                        shared.ulids.next(),
-                        topic,
-                        MessageKind.CONTROL,
-                        Guarantee.FIRE_AND_FORGET,
-                        Priority.NORMAL,
-                        io.mpreg.api.Payload.json(Json.write(body)),
-                        headers,
-                        provenance,
-                        shared.millis(),
-                        UnifiedMessage.NO_DEADLINE));
     }
 
     private @Nullable TopicName topic(MessageContent content) {

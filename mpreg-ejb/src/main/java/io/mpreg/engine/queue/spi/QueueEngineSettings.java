@@ -11,7 +11,6 @@ import io.mpreg.api.queue.QueueSettings;
 import io.mpreg.api.queue.QueueType;
 import io.mpreg.api.queue.SendStrategy;
 import java.time.Duration;
-import java.util.Objects;
 import java.util.Optional;
 
 /**
@@ -54,8 +53,6 @@ public record QueueEngineSettings(
     public static final String UNROUTABLE = "unroutable";
 
     public QueueEngineSettings {
-        Objects.requireNonNull(queue, "queue");
-        Objects.requireNonNull(noMatch, "noMatch");
         notNegative("maxBackoff", maxBackoff);
         notNegative("groupTime", groupTime);
         notNegative("quietTime", quietTime);

@@ -41,17 +41,6 @@ public record StoredQueue(
         this(number, name, settings, paused, groups, bindings, owner, 0, "", 0);
     }
 
-    /** Creates a queue without an owner. */
-    public StoredQueue(
-            int number,
-            String name,
-            QueueSettings settings,
-            boolean paused,
-            List<StoredGroup> groups,
-            List<QueueBinding> bindings) {
-        this(number, name, settings, paused, groups, bindings, "");
-    }
-
     public StoredQueue {
         Objects.requireNonNull(name, "name");
         Objects.requireNonNull(settings, "settings");

@@ -4,12 +4,12 @@ import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.MpregStorageException;
 import io.mpreg.api.queue.Durability;
+import io.mpreg.concurrent.Futures;
 import io.mpreg.engine.journal.spi.AppendListener;
 import io.mpreg.engine.queue.spi.QueueStore.Progress;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /** A journal write that a caller can block on. */
@@ -41,30 +41,19 @@ final class AwaitedWrite implements AppendListener, Progress {
 
     /** Waits for the write and returns its position. An interrupt does not end the wait. */
     long await() {
-        boolean interrupted = false;
         try {
-            while (true) {
-                try {
-                    return outcome.get(TIMEOUT_MS, TimeUnit.MILLISECONDS);
-                } catch (InterruptedException e) {
-                    interrupted = true;
-                } catch (TimeoutException e) {
-                    throw MpregException.of(
-                            ErrorCode.TIMED_OUT,
-                            "the journal did not answer within " + TIMEOUT_MS + " ms",
-                            Map.of(),
-                            e);
-                } catch (ExecutionException e) {
-                    throw e.getCause() instanceof MpregException known
-                            ? known
-                            : MpregException.of(
-                                    ErrorCode.STORAGE, "a write failed", Map.of(), e.getCause());
-                }
-            }
-        } finally {
-            if (interrupted) {
-                Thread.currentThread().interrupt();
-            }
+            return Futures.getUninterruptibly(outcome, TIMEOUT_MS);
+        } catch (TimeoutException e) {
+            throw MpregException.of(
+                    ErrorCode.TIMED_OUT,
+                    "the journal did not answer within " + TIMEOUT_MS + " ms",
+                    Map.of(),
+                    e);
+        } catch (ExecutionException e) {
+            throw e.getCause() instanceof MpregException known
+                    ? known
+                    : MpregException.of(
+                            ErrorCode.STORAGE, "a write failed", Map.of(), e.getCause());
         }
     }
 }

@@ -13,6 +13,7 @@ import io.mpreg.engine.rpc.graph.ValuePath;
 import io.mpreg.engine.rpc.spi.RpcHost;
 import io.mpreg.engine.rpc.spi.RpcSettings;
 import io.mpreg.engine.time.Timers;
+import io.mpreg.wire.Payloads;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -151,7 +152,7 @@ final class EventWait implements RouteReceiver {
             if (taken || closed) {
                 return;
             }
-            batch.add(PayloadTrees.leaf(value));
+            batch.add(Payloads.toFrame(value));
             boolean fits = host.requestMemory().reserve(value.size());
             batchBytes += fits ? value.size() : 0;
             int full =

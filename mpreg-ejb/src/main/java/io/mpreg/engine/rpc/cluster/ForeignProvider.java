@@ -160,12 +160,4 @@ final class ForeignProvider implements Provider {
     public ProviderHealth health() {
         return health;
     }
-
-    /** Does nothing: the function's own node keeps the idempotency keys. */
-    @Override
-    public void sweep() {}
-
-    /** Does nothing: the carrier ends the open attempts. */
-    @Override
-    public void close() {}
 }

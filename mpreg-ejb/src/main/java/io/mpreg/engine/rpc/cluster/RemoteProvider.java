@@ -107,14 +107,6 @@ final class RemoteProvider implements Provider {
         return health;
     }
 
-    /** Does nothing: the provider's own node keeps the idempotency keys. */
-    @Override
-    public void sweep() {}
-
-    /** Does nothing: the provider's own node, or its loss, ends the open attempts. */
-    @Override
-    public void close() {}
-
     @Override
     public String ownerName() {
         return entry.owner();

@@ -8,7 +8,6 @@ import io.mpreg.wire.json.JsonException;
 import io.mpreg.wire.json.JsonPart;
 import io.mpreg.wire.json.RawJson;
 import java.util.Base64;
-import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -40,17 +39,6 @@ public final class PayloadTrees {
             throw MpregException.of(
                     ErrorCode.CONVERSION, String.valueOf(e.getMessage()), Map.of(), e);
         }
-    }
-
-    /** Wraps a payload as a leaf of a tree. */
-    public static Object leaf(Payload payload) {
-        if (payload.isJson()) {
-            return new RawJson(payload.bytes());
-        }
-        Map<String, Object> binary = new LinkedHashMap<>();
-        binary.put(BYTES, Base64.getEncoder().encodeToString(payload.bytes()));
-        binary.put(CONTENT_TYPE, payload.contentType());
-        return binary;
     }
 
     /** Decodes a {@code $bytes} object; returns null for any other object. */

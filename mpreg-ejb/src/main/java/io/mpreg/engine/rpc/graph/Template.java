@@ -1,6 +1,7 @@
 package io.mpreg.engine.rpc.graph;
 
 import io.mpreg.api.Payload;
+import io.mpreg.wire.Payloads;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -32,7 +33,7 @@ public sealed interface Template {
 
     /** Returns the resolved argument as a part of a larger tree. */
     default Object leaf(Scope scope) throws Unresolvable {
-        return PayloadTrees.leaf(fill(scope));
+        return Payloads.toFrame(fill(scope));
     }
 
     /** Returns the approximate heap size of the constant parts in bytes. */

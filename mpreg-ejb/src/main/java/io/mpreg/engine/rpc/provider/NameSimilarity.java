@@ -1,5 +1,6 @@
 package io.mpreg.engine.rpc.provider;
 
+import io.mpreg.wire.text.EditDistance;
 import java.util.Locale;
 
 /** The similarity of function names, for suggestions in error messages. */
@@ -25,23 +26,6 @@ final class NameSimilarity {
         if (one.length() > MAX_LENGTH || other.length() > MAX_LENGTH) {
             return MAX_LENGTH;
         }
-        String a = one.toLowerCase(Locale.ROOT);
-        String b = other.toLowerCase(Locale.ROOT);
-        int[] above = new int[b.length() + 1];
-        int[] row = new int[b.length() + 1];
-        for (int j = 0; j <= b.length(); j++) {
-            above[j] = j;
-        }
-        for (int i = 1; i <= a.length(); i++) {
-            row[0] = i;
-            for (int j = 1; j <= b.length(); j++) {
-                int change = above[j - 1] + (a.charAt(i - 1) == b.charAt(j - 1) ? 0 : 1);
-                row[j] = Math.min(change, Math.min(above[j], row[j - 1]) + 1);
-            }
-            int[] swap = above;
-            above = row;
-            row = swap;
-        }
-        return above[b.length()];
+        return EditDistance.between(one.toLowerCase(Locale.ROOT), other.toLowerCase(Locale.ROOT));
     }
 }

@@ -37,9 +37,12 @@ public interface Provider extends Interest {
      */
     void invoke(Attempt attempt);
 
-    /** Removes expired idempotency keys. */
-    void sweep();
+    /** Removes expired idempotency keys. Only the node on which the function runs keeps any. */
+    default void sweep() {}
 
-    /** Stops accepting attempts. Waiting attempts fail over; running attempts may finish. */
-    void close();
+    /**
+     * Stops accepting attempts. Waiting attempts fail over; running attempts may finish. The
+     * attempts of a provider elsewhere are ended by its node, its loss or its carrier.
+     */
+    default void close() {}
 }

@@ -1,10 +1,7 @@
 package io.mpreg.engine.rpc.run;
 
-import io.mpreg.api.Guarantee;
 import io.mpreg.api.Headers;
-import io.mpreg.api.MpregSystem;
 import io.mpreg.api.Payload;
-import io.mpreg.api.Priority;
 import io.mpreg.api.rpc.CommandOutcome;
 import io.mpreg.api.rpc.LevelResult;
 import io.mpreg.api.rpc.RpcRequest;
@@ -12,15 +9,13 @@ import io.mpreg.api.topic.Publication;
 import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.route.ControlView;
 import io.mpreg.engine.route.MessageKind;
-import io.mpreg.engine.route.Provenance;
-import io.mpreg.engine.route.UnifiedMessage;
 import io.mpreg.engine.rpc.graph.CommandEnd;
-import io.mpreg.engine.rpc.graph.PayloadTrees;
 import io.mpreg.engine.rpc.provider.Measurement;
 import io.mpreg.engine.rpc.spi.RpcHost;
 import io.mpreg.engine.topic.Taxonomy;
 import io.mpreg.engine.topic.TopicName;
 import io.mpreg.engine.topic.TopicTemplate;
+import io.mpreg.wire.Payloads;
 import io.mpreg.wire.json.Json;
 import io.mpreg.wire.rpc.CallScope;
 import io.mpreg.wire.rpc.LevelForm;
@@ -99,7 +94,7 @@ final class ProgressPublisher {
     private void ended(TopicName topic, CommandRun run, CommandEnd outcome) {
         if (isWanted(topic)) {
             Map<String, @Nullable Object> body = ending(run, outcome);
-            outcome.value().ifPresent(value -> body.put("result", PayloadTrees.leaf(value)));
+            outcome.value().ifPresent(value -> body.put("result", Payloads.toFrame(value)));
             publish(topic, run, body);
         }
     }
@@ -213,27 +208,16 @@ final class ProgressPublisher {
     }
 
     private void publish(TopicName topic, Map<String, @Nullable Object> body) {
-        Payload payload = Payload.json(Json.write(body));
+
         Headers headers =
                 CallScope.inherit(
                         context,
                         ControlView.headers(identity.correlationId(), identity.principal()));
         if (own != null && !topic.isControl()) {
+            Payload payload = Payload.json(Json.write(body));
             own.accept(Publication.on(topic.value()).payload(payload).headers(headers));
-            return;
+        } else {
+            host.events().publish(topic, body, headers);
         }
-        host.router()
-                .dispatch(
-                        new UnifiedMessage(
-                                host.ulids().next(),
-                                topic,
-                                MessageKind.CONTROL,
-                                Guarantee.FIRE_AND_FORGET,
-                                Priority.NORMAL,
-                                payload,
-                                headers,
-                                Provenance.local(MpregSystem.RPC, host.node().cluster()),
-                                host.platform().clock().millis(),
-                                UnifiedMessage.NO_DEADLINE));
     }
 }

@@ -1,6 +1,8 @@
 package io.mpreg.engine.rpc.spi;
 
+import io.mpreg.api.MpregSystem;
 import io.mpreg.api.NodeInfo;
+import io.mpreg.engine.event.EventSource;
 import io.mpreg.engine.memory.MemoryAccount;
 import io.mpreg.engine.memory.MemoryBudget;
 import io.mpreg.engine.monitor.Monitor;
@@ -24,4 +26,10 @@ public record RpcHost(
         Monitor monitor,
         MemoryBudget memory,
         MemoryAccount requestMemory,
-        MemoryAccount idempotencyMemory) {}
+        MemoryAccount idempotencyMemory) {
+
+    /** Returns a source of the events of RPC. */
+    public EventSource events() {
+        return new EventSource(MpregSystem.RPC, node, router, ulids, platform.clock());
+    }
+}

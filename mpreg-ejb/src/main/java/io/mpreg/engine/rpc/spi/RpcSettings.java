@@ -5,7 +5,6 @@ import static io.mpreg.engine.SettingRanges.positive;
 
 import io.mpreg.api.rpc.RpcRequest;
 import java.time.Duration;
-import java.util.Objects;
 
 /**
  * The limits and timeouts of RPC.
@@ -59,7 +58,6 @@ public record RpcSettings(
         positive("progressInterval", progressInterval, MAX_DURATION);
         atLeast("maxEventWaits", maxEventWaits, 0);
         positive("eventTimeout", eventTimeout, MAX_DURATION);
-        Objects.requireNonNull(durable, "durable");
     }
 
     public static RpcSettings defaults() {

@@ -1,23 +1,19 @@
 package io.mpreg.engine.rpc.trigger;
 
 import io.mpreg.api.ErrorCode;
-import io.mpreg.api.Guarantee;
 import io.mpreg.api.Headers;
 import io.mpreg.api.MpregLimitException;
 import io.mpreg.api.MpregSystem;
-import io.mpreg.api.Payload;
-import io.mpreg.api.Priority;
 import io.mpreg.engine.monitor.Event;
 import io.mpreg.engine.route.ControlView;
-import io.mpreg.engine.route.MessageKind;
-import io.mpreg.engine.route.Provenance;
 import io.mpreg.engine.route.UnifiedMessage;
 import io.mpreg.engine.rpc.provider.FunctionFailureLog;
 import io.mpreg.engine.rpc.spi.RpcHost;
+import io.mpreg.engine.time.RateLimit;
 import io.mpreg.engine.topic.Taxonomy;
 import io.mpreg.engine.topic.TopicName;
-import io.mpreg.wire.json.Json;
 import io.mpreg.wire.rpc.CallScope;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.LongAdder;
@@ -33,16 +29,14 @@ final class CircleGuard {
 
     private static final TopicName ALERT =
             Taxonomy.MONITORING_ALERT.topic("warning", "call_circle");
-    private static final long ALERT_PAUSE_NANOS = 1_000_000_000;
+    private static final Duration ALERT_PAUSE = Duration.ofSeconds(1);
 
     private final RpcHost host;
     private final String function;
     private final int maxHops;
     private final LongAdder stopped;
     private final FunctionFailureLog log;
-
-    /** Guarded by this. */
-    private long nextAlert;
+    private final RateLimit alerts;
 
     CircleGuard(RpcHost host, String function, int maxHops, LongAdder stopped) {
         this.host = host;
@@ -50,7 +44,7 @@ final class CircleGuard {
         this.maxHops = maxHops;
         this.stopped = stopped;
         this.log = new FunctionFailureLog(function, host.platform().clock());
-        this.nextAlert = host.platform().clock().nanos();
+        this.alerts = new RateLimit(ALERT_PAUSE, host.platform().clock());
     }
 
     /** Returns the headers of the call that a message causes. */
@@ -125,31 +119,9 @@ final class CircleGuard {
                                     false,
                                     facts));
         }
-        if (mayAlert()) {
-            host.router()
-                    .dispatch(
-                            new UnifiedMessage(
-                                    host.ulids().next(),
-                                    ALERT,
-                                    MessageKind.CONTROL,
-                                    Guarantee.FIRE_AND_FORGET,
-                                    Priority.NORMAL,
-                                    Payload.json(Json.write(facts)),
-                                    ControlView.headers(
-                                            message.correlationId(),
-                                            message.headers().principal().orElse("")),
-                                    Provenance.local(MpregSystem.RPC, host.node().cluster()),
-                                    host.platform().clock().millis(),
-                                    UnifiedMessage.NO_DEADLINE));
+        if (alerts.allows()) {
+            String user = message.headers().principal().orElse("");
+            host.events().publish(ALERT, facts, ControlView.headers(message.correlationId(), user));
         }
-    }
-
-    private synchronized boolean mayAlert() {
-        long now = host.platform().clock().nanos();
-        if (now - nextAlert < 0) {
-            return false;
-        }
-        nextAlert = now + ALERT_PAUSE_NANOS;
-        return true;
     }
 }

@@ -3,7 +3,6 @@ package io.mpreg.engine.session.spi;
 import io.mpreg.engine.transport.LinkSettings;
 import io.mpreg.engine.transport.OutboxSettings;
 import java.time.Duration;
-import java.util.Objects;
 
 /**
  * The limits of a session.
@@ -40,9 +39,6 @@ public record SessionSettings(
     private static final int REGISTRATIONS = 50_000;
 
     public SessionSettings {
-        Objects.requireNonNull(heartbeat, "heartbeat");
-        Objects.requireNonNull(outbox, "outbox");
-        Objects.requireNonNull(links, "links");
         if (maxPayload < 1 || maxFrame < maxPayload || maxPatterns < 1) {
             throw new IllegalArgumentException(
                     "maxPayload and maxPatterns must be positive, and maxFrame >= maxPayload");

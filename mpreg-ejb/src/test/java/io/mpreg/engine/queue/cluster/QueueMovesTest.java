@@ -187,7 +187,8 @@ class QueueMovesTest {
                             QueueEngineSettings.defaults().queue(),
                             false,
                             List.of(new StoredQueue.StoredGroup(0, Optional.of(""))),
-                            List.of()));
+                            List.of(),
+                            ""));
             int n = OwnerLab.IDS.indexOf(id);
             store.putAndDrive(
                     new StoredMessage(

@@ -94,7 +94,8 @@ final class RandomHistory {
                         settings,
                         false,
                         List.of(new StoredQueue.StoredGroup(0, Optional.empty())),
-                        List.of());
+                        List.of(),
+                        "");
         capacity =
                 new QueueCapacity(
                         new QueueMemory(MemoryBudget.unlimited().account("queues"), 4096),

@@ -1,6 +1,5 @@
-package io.mpreg.engine.pubsub.event;
+package io.mpreg.engine.time;
 
-import io.mpreg.engine.time.Clock;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
 
@@ -15,7 +14,7 @@ public final class RateLimit {
     private final Clock clock;
     private final AtomicLong due;
 
-    RateLimit(Duration every, Clock clock) {
+    public RateLimit(Duration every, Clock clock) {
         this.nanos = every.toNanos();
         this.clock = clock;
         this.due = new AtomicLong(clock.nanos());
