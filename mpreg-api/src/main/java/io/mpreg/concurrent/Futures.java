@@ -1,16 +1,31 @@
 package io.mpreg.concurrent;
 
+import java.util.Collection;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Function;
 
-/** Unwraps the results and the failures of futures. */
+/** The common ways to combine futures, wait for them and unwrap their failures. */
 public final class Futures {
 
     private Futures() {}
+
+    /** Returns a future that completes when all of these have; it fails if one of them has. */
+    public static CompletableFuture<Void> allOf(
+            Collection<? extends CompletableFuture<?>> futures) {
+        return CompletableFuture.allOf(futures.toArray(CompletableFuture<?>[]::new));
+    }
+
+    /** Starts an action for each item, and returns {@link #allOf} their results. */
+    public static <T> CompletableFuture<Void> forAll(
+            Collection<T> items, Function<? super T, ? extends CompletableFuture<?>> action) {
+        return CompletableFuture.allOf(
+                items.stream().map(action).toArray(CompletableFuture<?>[]::new));
+    }
 
     /** Waits for a result, also when interrupted, or throws the failure with its own type. */
     public static <T> T join(CompletableFuture<T> future) {

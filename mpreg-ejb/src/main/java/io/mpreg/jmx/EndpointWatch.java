@@ -155,10 +155,7 @@ public final class EndpointWatch implements AutoCloseable {
     @Override
     public void close() {
         closed = true;
-        Timers.Timer due = next;
-        if (due != null) {
-            due.cancel();
-        }
+        Timers.cancel(next);
         if (reader instanceof ThreadTimers own) {
             own.close();
         }

@@ -4,6 +4,7 @@ import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.client.ClientThreads;
 import io.mpreg.client.request.ClientFailures;
+import io.mpreg.concurrent.Futures;
 import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -54,11 +55,7 @@ public final class RestorableSet {
      */
     CompletionStage<?> restoreAll(String target, ClientThreads threads, BooleanSupplier linked) {
         Restoration restoration = new Restoration(target, threads, linked);
-        return CompletableFuture.allOf(
-                        all().stream()
-                                .map(restoration::attempt)
-                                .toArray(CompletableFuture<?>[]::new))
-                .thenRun(restoration::repeatLater);
+        return Futures.forAll(all(), restoration::attempt).thenRun(restoration::repeatLater);
     }
 
     /**

@@ -322,10 +322,7 @@ public final class CacheEngine implements AutoCloseable {
     @Override
     public void close() {
         core.close();
-        Timers.Timer last = timer;
-        if (last != null) {
-            last.cancel();
-        }
+        Timers.cancel(timer);
         receivers.forEach((receiver, pattern) -> router.remove(pattern, receiver));
     }
 

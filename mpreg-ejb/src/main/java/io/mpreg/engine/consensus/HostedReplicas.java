@@ -269,9 +269,7 @@ final class HostedReplicas {
     }
 
     private void awaitAll(Function<RaftReplica, CompletableFuture<Void>> action) {
-        CompletableFuture<Void> all =
-                CompletableFuture.allOf(
-                        byToken.values().stream().map(action).toArray(CompletableFuture<?>[]::new));
+        CompletableFuture<Void> all = Futures.forAll(byToken.values(), action);
         Timers.Timer limit = host.platform().timers().schedule(STOP, () -> all.complete(null));
         cluster.await(all);
         limit.cancel();

@@ -174,9 +174,6 @@ final class NodeAlerts implements AutoCloseable {
     @Override
     public void close() {
         closed = true;
-        Timers.Timer next = timer;
-        if (next != null) {
-            next.cancel();
-        }
+        Timers.cancel(timer);
     }
 }

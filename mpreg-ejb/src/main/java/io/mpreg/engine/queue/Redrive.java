@@ -3,6 +3,7 @@ package io.mpreg.engine.queue;
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.queue.SendReceipt;
+import io.mpreg.concurrent.Futures;
 import io.mpreg.engine.queue.cluster.send.SendOptions;
 import io.mpreg.engine.queue.live.LiveQueue;
 import io.mpreg.engine.queue.live.QueueContext;
@@ -146,11 +147,7 @@ final class Redrive implements Runnable, DeadLetterJob {
             List<Resend> moving = some(all.subList(begun, begun + count));
             begun += count;
             shared.store.drive();
-            CompletableFuture<Void> stored =
-                    CompletableFuture.allOf(
-                            moving.stream()
-                                    .map(Resend::outcome)
-                                    .toArray(CompletableFuture<?>[]::new));
+            CompletableFuture<Void> stored = Futures.forAll(moving, Resend::outcome);
             if (!stored.isDone()) {
                 stored.whenComplete(
                         (ok, failed) -> {

@@ -9,6 +9,7 @@ import io.mpreg.api.queue.Durability;
 import io.mpreg.api.queue.RoutedReceipt;
 import io.mpreg.api.queue.SendReceipt;
 import io.mpreg.api.queue.SendStrategy;
+import io.mpreg.concurrent.Futures;
 import io.mpreg.engine.cluster.spi.ErrorCodec;
 import io.mpreg.engine.gate.Action;
 import io.mpreg.engine.gate.Permissions;
@@ -141,10 +142,7 @@ final class TopicSender {
         for (CandidateQueue queue : chosen) {
             outcomes.add(begin(routed, queue.name(), queue.binding().guarantee()));
         }
-        CompletableFuture<?> all =
-                outcomes.size() == 1
-                        ? outcomes.get(0)
-                        : CompletableFuture.allOf(outcomes.toArray(new CompletableFuture<?>[0]));
+        CompletableFuture<?> all = outcomes.size() == 1 ? outcomes.get(0) : Futures.allOf(outcomes);
         return all.handle((done, failure) -> receipt(routed, chosen, time, outcomes));
     }
 

@@ -85,10 +85,7 @@ public final class Session implements FrameReceiver {
     }
 
     private void cancelExpiry() {
-        Timers.Timer due = expiry;
-        if (due != null) {
-            due.cancel();
-        }
+        Timers.cancel(expiry);
     }
 
     SessionCore core() {

@@ -1,6 +1,7 @@
 package io.mpreg.engine.time;
 
 import java.time.Duration;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Runs tasks later.
@@ -12,6 +13,13 @@ public interface Timers {
 
     /** Runs a task once, after a delay; a task of a stopped timer never runs. */
     Timer schedule(Duration delay, Runnable task);
+
+    /** Cancels a task, if there is one. */
+    static void cancel(@Nullable Timer timer) {
+        if (timer != null) {
+            timer.cancel();
+        }
+    }
 
     /** A task that is due later. */
     interface Timer {

@@ -202,9 +202,7 @@ final class TcpOutput {
             lost = message == null ? current : message;
             current = null;
             message = null;
-            if (timeout != null) {
-                timeout.cancel();
-            }
+            Timers.cancel(timeout);
         }
         if (lost != null && lost.sent != null) {
             lost.sent.failed(CLOSED);

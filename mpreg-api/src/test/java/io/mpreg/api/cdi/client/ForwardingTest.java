@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 
 class ForwardingTest {
 
-    private static final MpregException GONE = MpregException.of(ErrorCode.UNAVAILABLE, "gone");
+    private final MpregException gone = MpregException.of(ErrorCode.UNAVAILABLE, "gone");
 
     interface Greeter {
         String greet(String name);
@@ -32,11 +32,11 @@ class ForwardingTest {
     void anErrorOfTheTargetArrivesAsItIs() {
         Greeter failing =
                 name -> {
-                    throw GONE;
+                    throw gone;
                 };
 
         assertThatThrownBy(() -> Forwarding.to(Greeter.class, () -> failing).greet("a"))
-                .isSameAs(GONE);
+                .isSameAs(gone);
     }
 
     @Test
@@ -45,11 +45,11 @@ class ForwardingTest {
                 Forwarding.to(
                         Greeter.class,
                         () -> {
-                            throw GONE;
+                            throw gone;
                         });
 
         assertThat(new HashSet<>(List.of(client, client, "other"))).hasSize(2);
         assertThat(client.toString()).isNotEmpty();
-        assertThatThrownBy(() -> client.greet("a")).isSameAs(GONE);
+        assertThatThrownBy(() -> client.greet("a")).isSameAs(gone);
     }
 }

@@ -4,6 +4,7 @@ import io.mpreg.api.Correlation;
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.Payload;
+import io.mpreg.concurrent.Futures;
 import io.mpreg.engine.cache.cluster.protocol.PeerMessageCodec;
 import io.mpreg.engine.cache.spi.CachePeers;
 import io.mpreg.engine.cluster.Cluster;
@@ -288,10 +289,7 @@ public final class ClusterPeers implements CachePeers {
 
     /** Completes when all peers have applied the messages so far, or are silent. */
     CompletableFuture<Void> delivered() {
-        return CompletableFuture.allOf(
-                peers.values().stream()
-                        .map(peer -> peer.barrier.await())
-                        .toArray(CompletableFuture<?>[]::new));
+        return Futures.forAll(peers.values(), peer -> peer.barrier.await());
     }
 
     /** Asks all peers for a greeting. A peer that has excluded this node greets at its return. */

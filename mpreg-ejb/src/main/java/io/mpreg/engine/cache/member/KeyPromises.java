@@ -2,6 +2,7 @@ package io.mpreg.engine.cache.member;
 
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
+import io.mpreg.concurrent.Futures;
 import io.mpreg.engine.cache.cluster.PeerCluster;
 import io.mpreg.engine.cache.cluster.ReplicatedKeys;
 import io.mpreg.engine.cache.cluster.protocol.WriteRecord;
@@ -194,7 +195,7 @@ final class KeyPromises {
     private static <T> CompletableFuture<List<T>> each(
             List<String> nodes, Function<String, CompletableFuture<T>> ask) {
         List<CompletableFuture<T>> replies = nodes.stream().map(ask).toList();
-        return CompletableFuture.allOf(replies.toArray(CompletableFuture<?>[]::new))
+        return Futures.allOf(replies)
                 .thenApply(all -> replies.stream().map(CompletableFuture::join).toList());
     }
 

@@ -3,6 +3,7 @@ package io.mpreg.engine.cache.member;
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.Payload;
+import io.mpreg.concurrent.Futures;
 import io.mpreg.engine.cache.cluster.PeerCluster;
 import io.mpreg.engine.cache.region.InFlightLoad;
 import io.mpreg.engine.cache.region.KeyCoordination;
@@ -239,10 +240,7 @@ public final class MemberCache implements KeyCoordination {
 
     private CompletableFuture<Void> announce(boolean votes) {
 
-        return CompletableFuture.allOf(
-                        peers.all().stream()
-                                .map(node -> peers.ask(node, VOTES, votes))
-                                .toArray(CompletableFuture<?>[]::new))
+        return Futures.forAll(peers.all(), node -> peers.ask(node, VOTES, votes))
                 .exceptionally(silent -> null);
     }
 

@@ -3,6 +3,7 @@ package io.mpreg.engine.cluster.spi;
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.MpregRequestException;
+import io.mpreg.concurrent.Futures;
 import io.mpreg.wire.text.LogText;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -29,7 +30,7 @@ public record MemberAnswers<A>(Map<String, A> byNode, List<String> silent) {
      */
     public static <A> CompletableFuture<MemberAnswers<A>> collect(
             Map<String, CompletableFuture<A>> asked, Set<String> absent) {
-        return CompletableFuture.allOf(asked.values().toArray(CompletableFuture<?>[]::new))
+        return Futures.allOf(asked.values())
                 .handle(
                         (all, failure) -> {
                             Map<String, A> given = new TreeMap<>();

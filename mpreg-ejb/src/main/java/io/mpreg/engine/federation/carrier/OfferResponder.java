@@ -1,6 +1,7 @@
 package io.mpreg.engine.federation.carrier;
 
 import io.mpreg.api.federation.FederationKind;
+import io.mpreg.concurrent.Futures;
 import io.mpreg.engine.federation.core.FederationHost;
 import io.mpreg.engine.federation.protocol.Envelope;
 import io.mpreg.engine.federation.protocol.Offer;
@@ -131,8 +132,7 @@ public final class OfferResponder {
     private void announceNow() {
         CompletableFuture<Void> known = announcement.getAndSet(new CompletableFuture<>());
         sendOffers();
-        CompletableFuture.allOf(underWay.values().toArray(CompletableFuture<?>[]::new))
-                .thenAccept(known::complete);
+        Futures.allOf(underWay.values()).thenAccept(known::complete);
     }
 
     private void settle(Map.Entry<String, Long> offer) {

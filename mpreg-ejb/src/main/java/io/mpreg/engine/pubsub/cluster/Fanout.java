@@ -3,6 +3,7 @@ package io.mpreg.engine.pubsub.cluster;
 import io.mpreg.api.Guarantee;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.MpregLimitException;
+import io.mpreg.concurrent.Futures;
 import io.mpreg.engine.cluster.spi.Member;
 import io.mpreg.engine.gate.Permissions;
 import io.mpreg.engine.pubsub.backlog.Backlog;
@@ -113,8 +114,7 @@ final class Fanout implements Forwarder {
         if (pauses.isEmpty()) {
             return null;
         }
-        CompletableFuture<Void> all =
-                CompletableFuture.allOf(pauses.toArray(CompletableFuture[]::new));
+        CompletableFuture<Void> all = Futures.allOf(pauses);
         pauses.clear();
         return all;
     }

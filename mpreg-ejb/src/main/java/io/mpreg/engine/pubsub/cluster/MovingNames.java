@@ -287,7 +287,7 @@ public final class MovingNames implements NameWatcher {
                                             peers.questions.ask(
                                                     heir, TopicQuestions.ADOPT_NAME, request)));
         }
-        peers.await(CompletableFuture.allOf(adoptions.toArray(CompletableFuture<?>[]::new)));
+        peers.await(Futures.allOf(adoptions));
     }
 
     /** Takes in names again after {@link #leave}. */

@@ -1,5 +1,6 @@
 package io.mpreg.engine.pubsub.cluster;
 
+import io.mpreg.concurrent.Futures;
 import io.mpreg.engine.cluster.spi.Member;
 import io.mpreg.engine.cluster.spi.MemberQuestion;
 import io.mpreg.engine.pubsub.buffer.MovedMessages;
@@ -109,7 +110,7 @@ final class NameFetch {
             disk.adopt(message, write.ticket());
             forced.add(write.saved());
         }
-        return CompletableFuture.allOf(forced.toArray(CompletableFuture<?>[]::new))
+        return Futures.allOf(forced)
                 .thenRunAsync(() -> page.replaceAll(disk::spill), peers.workers);
     }
 

@@ -1,5 +1,6 @@
 package io.mpreg.engine.pubsub.cluster;
 
+import io.mpreg.concurrent.Futures;
 import io.mpreg.engine.cluster.Cluster;
 import io.mpreg.engine.cluster.Questions;
 import io.mpreg.engine.cluster.spi.Member;
@@ -106,15 +107,13 @@ final class TopicPeers {
      */
     CompletableFuture<Void> arrived(Duration patience) {
         MemberQuestion<Nothing, Nothing> drain = TopicQuestions.DRAIN.within(patience);
-        return CompletableFuture.allOf(
-                others().stream()
-                        .map(
-                                member ->
-                                        questions
-                                                .ask(member, drain, Nothing.VALUE)
-                                                .thenCompose(drained -> of(member).handled())
-                                                .handle((done, silent) -> true))
-                        .toArray(CompletableFuture<?>[]::new));
+        return Futures.forAll(
+                others(),
+                member ->
+                        questions
+                                .ask(member, drain, Nothing.VALUE)
+                                .thenCompose(drained -> of(member).handled())
+                                .handle((done, silent) -> true));
     }
 
     /** Waits until a future is done, however it ends. */
@@ -126,16 +125,8 @@ final class TopicPeers {
 
     /** Sends the waiting messages to the nodes that still take them. */
     void close() {
-        await(
-                CompletableFuture.allOf(
-                        peers.values().stream()
-                                .map(TopicPeer::handled)
-                                .toArray(CompletableFuture[]::new)));
-        await(
-                CompletableFuture.allOf(
-                        peers.values().stream()
-                                .map(peer -> peer.link.drain())
-                                .toArray(CompletableFuture[]::new)));
+        await(Futures.forAll(peers.values(), TopicPeer::handled));
+        await(Futures.forAll(peers.values(), peer -> peer.link.drain()));
         peers.values().forEach(peer -> peer.reset("this node is stopping"));
     }
 }

@@ -1,6 +1,7 @@
 package io.mpreg.engine.pubsub.cluster;
 
 import io.mpreg.api.MpregSystem;
+import io.mpreg.concurrent.Futures;
 import io.mpreg.engine.cluster.spi.Member;
 import io.mpreg.engine.pubsub.cluster.protocol.Demand;
 import io.mpreg.engine.pubsub.cluster.protocol.TopicQuestions;
@@ -99,13 +100,9 @@ final class WaitLeases {
 
     private CompletableFuture<Void> tell(WaitList change) {
 
-        return CompletableFuture.allOf(
-                        peers.others().stream()
-                                .map(
-                                        member ->
-                                                peers.questions.ask(
-                                                        member, TopicQuestions.WAITS, change))
-                                .toArray(CompletableFuture[]::new))
+        return Futures.forAll(
+                        peers.others(),
+                        member -> peers.questions.ask(member, TopicQuestions.WAITS, change))
                 .exceptionally(silent -> null);
     }
 

@@ -206,7 +206,7 @@ public final class DurableNames implements AutoCloseable {
             known.lifecycle().detachAndWait(before);
             before.end(takenOver(spec.durable().orElse(name), before));
         }
-        cancel(expiries.remove(name));
+        Timers.cancel(expiries.remove(name));
         if (spec.persistent() != known.isPersistent()) {
             known.persistIn(persistence(name, spec.persistent()));
             if (!spec.persistent()) {
@@ -264,9 +264,9 @@ public final class DurableNames implements AutoCloseable {
                                                 .workers()
                                                 .execute(() -> remove(name, subscriber)));
         synchronized (names) {
-            cancel(expiries.put(name, expiry));
+            Timers.cancel(expiries.put(name, expiry));
             if (!subscriber.isDetached()) {
-                cancel(expiries.remove(name));
+                Timers.cancel(expiries.remove(name));
             } else if (names.get(name) == subscriber) {
                 watcher.changed(name, NameWatcher.Change.DETACHED);
             }
@@ -279,7 +279,7 @@ public final class DurableNames implements AutoCloseable {
             if (!subscriber.isDetached() || !names.remove(name, subscriber)) {
                 return;
             }
-            cancel(expiries.remove(name));
+            Timers.cancel(expiries.remove(name));
             store.forget(name);
             watcher.changed(name, NameWatcher.Change.REMOVED);
         }
@@ -354,12 +354,6 @@ public final class DurableNames implements AutoCloseable {
     @Override
     public void close() {
         store.close();
-    }
-
-    private static void cancel(Timers.@Nullable Timer timer) {
-        if (timer != null) {
-            timer.cancel();
-        }
     }
 
     /** A name that was read from the store. */

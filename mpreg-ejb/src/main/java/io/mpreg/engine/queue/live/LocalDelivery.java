@@ -4,6 +4,7 @@ import io.mpreg.api.Headers;
 import io.mpreg.api.Payload;
 import io.mpreg.api.Ulid;
 import io.mpreg.api.queue.Refusal;
+import io.mpreg.concurrent.Futures;
 import io.mpreg.engine.monitor.Activity;
 import io.mpreg.engine.queue.spi.MessageContent;
 import io.mpreg.engine.queue.spi.StoredMessage;
@@ -240,10 +241,7 @@ public final class LocalDelivery extends DeliveryState implements NodeDelivery {
                 from = to;
             }
         }
-        CompletableFuture<?> stored =
-                steps.size() == 1
-                        ? steps.get(0)
-                        : CompletableFuture.allOf(steps.toArray(CompletableFuture<?>[]::new));
+        CompletableFuture<?> stored = steps.size() == 1 ? steps.get(0) : Futures.allOf(steps);
         return consumer.forApplication(stored.thenApply(all -> settled));
     }
 

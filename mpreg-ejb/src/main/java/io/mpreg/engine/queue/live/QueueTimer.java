@@ -30,9 +30,7 @@ final class QueueTimer {
         if (due >= set || off) {
             return;
         }
-        if (timer != null) {
-            timer.cancel();
-        }
+        Timers.cancel(timer);
         set = due;
         long wait = Math.min(MAX_WAIT_MS, Math.max(0, Deadlines.after(due, -shared.now())));
         timer = shared.workers.after(Duration.ofMillis(wait), tick);
@@ -46,8 +44,6 @@ final class QueueTimer {
 
     synchronized void off() {
         off = true;
-        if (timer != null) {
-            timer.cancel();
-        }
+        Timers.cancel(timer);
     }
 }

@@ -128,7 +128,7 @@ final class EventWait implements RouteReceiver {
             return false;
         }
         taken = true;
-        cancel(timeout);
+        Timers.cancel(timeout);
         return true;
     }
 
@@ -159,13 +159,13 @@ final class EventWait implements RouteReceiver {
                     plan.spec().batchCount() == 0 ? EventPlan.MAX_BATCH : plan.spec().batchCount();
             if (fits && batch.size() < full && batchBytes < MAX_BATCH_BYTES) {
                 if (batch.size() == 1 && !within.isZero()) {
-                    cancel(timeout);
+                    Timers.cancel(timeout);
                     due = host.platform().timers().schedule(within, this::batchDue);
                 }
                 return;
             }
             take();
-            cancel(due);
+            Timers.cancel(due);
         }
         delayed(PayloadTrees.payload(batch));
     }
@@ -211,16 +211,10 @@ final class EventWait implements RouteReceiver {
             }
             closed = true;
             host.requestMemory().release(batchBytes);
-            cancel(timeout);
-            cancel(due);
+            Timers.cancel(timeout);
+            Timers.cancel(due);
         }
         host.router().remove(plan.pattern(), this);
         registry.closed(plan);
-    }
-
-    private static void cancel(Timers.@Nullable Timer timer) {
-        if (timer != null) {
-            timer.cancel();
-        }
     }
 }

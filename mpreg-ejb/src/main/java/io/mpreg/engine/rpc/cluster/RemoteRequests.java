@@ -5,6 +5,7 @@ import io.mpreg.api.MpregException;
 import io.mpreg.api.rpc.CommandProgress;
 import io.mpreg.api.rpc.RpcRequest;
 import io.mpreg.api.rpc.RpcResult;
+import io.mpreg.concurrent.Futures;
 import io.mpreg.engine.cluster.Cluster;
 import io.mpreg.engine.cluster.Questions;
 import io.mpreg.engine.cluster.spi.Member;
@@ -242,7 +243,7 @@ public final class RemoteRequests {
                                         }
                                     }));
         }
-        CompletableFuture.allOf(asked.toArray(CompletableFuture<?>[]::new))
+        Futures.allOf(asked)
                 .whenComplete(
                         (none, failure) -> {
                             if (failure == null) {

@@ -280,10 +280,7 @@ final class CommandRun implements Attempt.Listener {
     }
 
     private void release() {
-        Timers.Timer scheduled = timer;
-        if (scheduled != null) {
-            scheduled.cancel();
-        }
+        Timers.cancel(timer);
         Attempt current = attempt;
         if (current != null) {
             current.cancel();

@@ -349,12 +349,8 @@ final class GraphRequest extends OpenRequest implements EventWaits.Listener {
     @Override
     void release() {
         finished = true;
-        if (requestTimer != null) {
-            requestTimer.cancel();
-        }
-        if (heartbeatTimer != null) {
-            heartbeatTimer.cancel();
-        }
+        Timers.cancel(requestTimer);
+        Timers.cancel(heartbeatTimer);
         if (waits != null) {
             waits.close();
         }

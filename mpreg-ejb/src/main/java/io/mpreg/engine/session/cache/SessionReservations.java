@@ -127,9 +127,7 @@ final class SessionReservations implements AutoCloseable {
             closed = true;
             ended = List.copyOf(open.values());
             open.clear();
-            if (timer != null) {
-                timer.cancel();
-            }
+            Timers.cancel(timer);
         }
         ended.forEach(held -> held.reservation().close());
     }

@@ -38,10 +38,7 @@ final class SessionHeartbeat {
 
     void stop() {
         stopped = true;
-        Timers.Timer due = timer;
-        if (due != null) {
-            due.cancel();
-        }
+        Timers.cancel(timer);
     }
 
     private void schedule() {

@@ -4,6 +4,7 @@ import io.mpreg.api.Guarantee;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.Ulid;
 import io.mpreg.api.queue.Durability;
+import io.mpreg.concurrent.Futures;
 import io.mpreg.engine.queue.live.LiveQueue;
 import io.mpreg.engine.queue.live.QueueRecovery;
 import io.mpreg.engine.queue.live.WriteResult;
@@ -91,16 +92,14 @@ final class BatchImport {
                 .filter(one -> !isPresent(one, present))
                 .forEach(this::split);
         store.drive();
-        return CompletableFuture.allOf(
-                        parts.stream()
-                                .map(
-                                        part ->
-                                                part.ref.thenComposeAsync(
-                                                        ref -> putProgress(ref, part.copies),
-                                                        part.copies.equals(StoredCopies.FRESH)
-                                                                ? Runnable::run
-                                                                : workers))
-                                .toArray(CompletableFuture<?>[]::new))
+        return Futures.forAll(
+                        parts,
+                        part ->
+                                part.ref.thenComposeAsync(
+                                        ref -> putProgress(ref, part.copies),
+                                        part.copies.equals(StoredCopies.FRESH)
+                                                ? Runnable::run
+                                                : workers))
                 .whenCompleteAsync(
                         (stored, failure) -> {
                             if (failure == null) {
@@ -279,7 +278,7 @@ final class BatchImport {
                                                 result ->
                                                         store.acknowledged(
                                                                 ref, name, level, result))));
-        return CompletableFuture.allOf(writes.toArray(CompletableFuture<?>[]::new));
+        return Futures.allOf(writes);
     }
 
     private static WriteResult write(Consumer<WriteResult> write) {

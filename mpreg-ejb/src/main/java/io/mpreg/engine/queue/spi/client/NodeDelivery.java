@@ -1,6 +1,7 @@
 package io.mpreg.engine.queue.spi.client;
 
 import io.mpreg.api.queue.Delivery;
+import io.mpreg.concurrent.Futures;
 import java.util.BitSet;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -26,7 +27,7 @@ public interface NodeDelivery extends Delivery<Object> {
     default CompletionStage<BitSet> ackBatch(List<? extends NodeDelivery> batch) {
         List<CompletableFuture<Boolean>> acks =
                 batch.stream().map(one -> one.ack().toCompletableFuture()).toList();
-        return CompletableFuture.allOf(acks.toArray(CompletableFuture<?>[]::new))
+        return Futures.allOf(acks)
                 .thenApply(
                         all -> {
                             BitSet settled = new BitSet(acks.size());
