@@ -21,6 +21,8 @@ import io.mpreg.engine.metric.PrometheusText;
 import io.mpreg.engine.node.LocalNode;
 import io.mpreg.engine.system.NodeSettings;
 import io.mpreg.engine.time.Platform;
+import io.mpreg.engine.time.Scheduler;
+import io.mpreg.engine.time.SerialLoop;
 import io.mpreg.wire.Fields;
 import io.mpreg.wire.json.Json;
 import io.mpreg.wire.text.LogText;
@@ -29,7 +31,6 @@ import java.lang.System.Logger.Level;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Supplier;
@@ -54,12 +55,12 @@ public final class Administration implements AutoCloseable {
     private static final long RETRY_AFTER_MS = 1_000;
 
     private final LocalNode node;
-    private final Platform platform;
     private final boolean secured;
     private final OpenApi api = new OpenApi();
     private final RequestReader reader;
     private final Routes routes;
     private final MetricHistory history;
+    private final SerialLoop sampling;
     private final Semaphore slots = new Semaphore(MAX_REQUESTS);
     private final LongAdder refused = new LongAdder();
     private volatile Runnable onSample = () -> {};
@@ -72,7 +73,6 @@ public final class Administration implements AutoCloseable {
             Platform platform,
             List<EffectiveSetting> configuration) {
         this.node = node;
-        this.platform = platform;
         secured = settings.gate().access().secured();
         reader = new RequestReader(api, settings.session().maxFrame());
         history = new MetricHistory(node.metrics(), platform.clock());
@@ -85,7 +85,8 @@ public final class Administration implements AutoCloseable {
                         configuration,
                         Row.of(api.document().fields()));
         node.monitor().gauge("rest.refused", refused::sum);
-        sampleLater();
+        sampling = new Scheduler(platform.workers(), platform, () -> closed).loop();
+        sampling.every(MetricHistory.STEP, this::sample);
     }
 
     /** Sets an action that runs on a worker after each periodic reading of the metrics. */
@@ -93,22 +94,7 @@ public final class Administration implements AutoCloseable {
         onSample = action;
     }
 
-    private void sampleLater() {
-        platform.timers().schedule(MetricHistory.STEP, this::sampleOnWorker);
-    }
-
-    private void sampleOnWorker() {
-        try {
-            if (!closed) {
-                platform.workers().execute(this::sample);
-            }
-        } catch (RejectedExecutionException busy) {
-            sampleLater();
-        }
-    }
-
     private void sample() {
-        sampleLater();
         history.sample();
         onSample.run();
     }
@@ -243,5 +229,6 @@ public final class Administration implements AutoCloseable {
     @Override
     public void close() {
         closed = true;
+        sampling.close();
     }
 }

@@ -2,9 +2,11 @@ package io.mpreg.engine.admin;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.mpreg.api.Payload;
 import io.mpreg.engine.node.SimulatedFederation;
 import io.mpreg.engine.system.NodeIdentity;
 import io.mpreg.engine.system.NodeSettings;
+import io.mpreg.wire.Fields;
 import io.mpreg.wire.json.Json;
 import java.io.IOException;
 import java.io.InputStream;
@@ -42,6 +44,17 @@ class RecordedRestTest extends RestFixture {
     static final List<String> FILES =
             List.of("queues", "systems", "permissions", "cluster", "repair", "federation");
 
+    /** The optional fields that no recording has. */
+    private static final Set<String> UNRECORDED =
+            Set.of(
+                    "Registry.obstacle",
+                    "DeadLetter.topic",
+                    "Sent.provisional",
+                    "Subscription.group",
+                    "Event.target");
+
+    private static final Pattern SUCCESS =
+            Pattern.compile("> (\\w+) ([^ ?\n]+).*\n< (20\\d) .*\n(?:< \\w+: .*\n)*< (.*)");
     private static final Pattern ULID = Pattern.compile("(?<![0-9A-Z])0[0-9A-HJKMNP-TV-Z]{25}");
     private static final Pattern VARIABLE = Pattern.compile("(?<!\")\\$(\\w+)");
     private static final Pattern REMEMBERED =
@@ -104,17 +117,64 @@ class RecordedRestTest extends RestFixture {
                     .values()
                     .forEach(one -> missing.add(RestObject.of(one).text("operationId")));
         }
+        successes().forEach(success -> missing.remove(success.match.id()));
+        assertThat(missing).isEmpty();
+    }
+
+    /* The fixture refuses the opposite: a field of a response that its schema lacks. */
+    @Test
+    void everyFieldOfAResponseSchemaOccursInARecording() throws IOException {
+        start();
+        Set<String> described = new HashSet<>();
+        Set<String> seen = new HashSet<>(UNRECORDED);
+        for (Success success : successes()) {
+            Fields response = success.match.operation().object("responses").object(success.status);
+            Fields schema = response.object("content").object(Payload.JSON).object("schema");
+            collect(success.match.id(), schema, success.body, described, seen);
+        }
+        described.removeIf(field -> seen.contains(field) || field.endsWith("Page.cursor"));
+        assertThat(described).isEmpty();
+    }
+
+    private static void collect(
+            String place, Fields schema, Object value, Set<String> described, Set<String> seen) {
+        String name = schema.text("$ref", place).replace("#/components/schemas/", "");
+        if (value instanceof List<?> items) {
+            items.forEach(item -> collect(name, schema.object("items"), item, described, seen));
+        } else if (value instanceof Map<?, ?> object) {
+            Fields resolved = API.resolve(schema);
+            Map<String, Fields> properties = resolved.object("properties").each(Fields::of);
+            properties.keySet().forEach(field -> described.add(name + "." + field));
+            object.forEach(
+                    (field, inner) -> {
+                        seen.add(name + "." + field);
+                        Fields of =
+                                properties.getOrDefault(
+                                        field, resolved.object("additionalProperties"));
+                        collect(name + "." + field, of, inner, described, seen);
+                    });
+        }
+    }
+
+    private record Success(OpenApi.Match match, String status, Object body) {}
+
+    private static List<Success> successes() throws IOException {
+        List<Success> all = new ArrayList<>();
         for (String name : FILES) {
-            List<String> lines = lines(name);
-            for (int i = 1; i < lines.size(); i++) {
-                if (lines.get(i).startsWith("< 20")) {
-                    String[] request =
-                            lines.get(i - 1).replace("$Location", "/tasks/t").split("[ ?]", -1);
-                    missing.remove(API.match(request[1], request[2]).id());
-                }
+            Matcher exchange =
+                    SUCCESS.matcher(
+                            String.join("\n", lines(name)).replace("$Location", "/tasks/t"));
+            while (exchange.find()) {
+                String json =
+                        exchange.group(4).replace("(the document)", "{}").replace("\":*", "\":0");
+                all.add(
+                        new Success(
+                                API.match(exchange.group(1), exchange.group(2)),
+                                exchange.group(3),
+                                Json.parse(json.getBytes(StandardCharsets.UTF_8))));
             }
         }
-        assertThat(missing).isEmpty();
+        return all;
     }
 
     @AfterEach

@@ -8,10 +8,10 @@ import io.mpreg.engine.gate.Permissions;
 import io.mpreg.engine.node.LocalNode;
 import io.mpreg.engine.queue.QueueAdministration;
 import io.mpreg.engine.session.DetachedCaller;
+import io.mpreg.engine.session.OperationTable;
 import io.mpreg.engine.session.PayloadCodec;
 import io.mpreg.engine.session.spi.SessionClient;
 import io.mpreg.wire.Fields;
-import io.mpreg.wire.form.Nothing;
 import io.mpreg.wire.form.Operation;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,24 +21,15 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** One request of one caller at this node. */
-public final class Inquiry {
-    private final LocalNode node;
-    private final DetachedCaller detached;
-    private final Fields given;
+/**
+ * One request of one caller at this node.
+ *
+ * @param given the parameters and the fields of the body, whose types have been checked
+ */
+public record Inquiry(LocalNode node, DetachedCaller detached, Fields given) {
 
     public Inquiry(LocalNode node, Caller caller, Map<String, ?> given) {
-        this(node, node.sessions().detached(caller), given);
-    }
-
-    private Inquiry(LocalNode node, DetachedCaller detached, Map<String, ?> given) {
-        this.node = node;
-        this.detached = detached;
-        this.given = new Fields(given, Fields.Source.CLIENT);
-    }
-
-    public LocalNode node() {
-        return node;
+        this(node, node.sessions().detached(caller), new Fields(given, Fields.Source.CLIENT));
     }
 
     public String nodeId() {
@@ -49,21 +40,12 @@ public final class Inquiry {
         return detached.client();
     }
 
-    public DetachedCaller detached() {
-        return detached;
-    }
-
     public Permissions permissions() {
         return client().permissions();
     }
 
     public Caller caller() {
         return permissions().caller();
-    }
-
-    /** Returns the parameters and the fields of the body, whose types have been checked. */
-    public Fields given() {
-        return given;
     }
 
     /** Returns a parameter or field; empty if absent. */
@@ -73,12 +55,17 @@ public final class Inquiry {
 
     /** Returns the same caller's inquiry with other fields. */
     public Inquiry about(Map<String, ?> fields) {
-        return new Inquiry(node, detached, fields);
+        return new Inquiry(node, detached, new Fields(fields, given.source()));
     }
 
-    /** Checks the action {@code monitor} on the name of an operation. */
-    public void authorizeMonitor(String operation) {
-        permissions().authorize(Action.MONITOR, operation);
+    /** Checks the permission of the operation that shows the same facts, or has the same effect. */
+    public void authorize(Operation<?, ?> operation) {
+        OperationTable.ALL.authorize(permissions(), operation.name());
+    }
+
+    /** Returns whether the caller may see what an operation of the action {@code monitor} shows. */
+    public boolean monitors(Operation<?, ?> operation) {
+        return permissions().allows(Action.MONITOR, operation.name());
     }
 
     /** Does the work of an operation of the client protocol, whose request is this inquiry. */
@@ -86,19 +73,9 @@ public final class Inquiry {
         return perform(operation.name(), request -> work.apply(operation.request().read(request)));
     }
 
-    /** Does the work of an operation that has no forms. */
+    /** Does the work of an operation without reading its request by a form. */
     public <R> R perform(String op, Function<Fields, R> work) {
         return detached.perform(op, () -> work.apply(Fields.request(given.fields())));
-    }
-
-    /** Does the work of an operation whose request the caller has made, and drops the result. */
-    public void execute(Operation<?, ?> operation, Runnable work) {
-        detached.perform(
-                operation.name(),
-                () -> {
-                    work.run();
-                    return Nothing.VALUE;
-                });
     }
 
     /** Performs an operation, and returns its reply as the protocol writes it. */

@@ -48,7 +48,7 @@ final class CallResource {
     }
 
     Row functions(Inquiry in) {
-        in.authorizeMonitor("rpc.list");
+        in.authorize(RpcForms.LIST);
         Map<String, List<FunctionInfo>> providers =
                 in.client().rpc().functions("#").stream()
                         .collect(Collectors.groupingBy(FunctionInfo::name));
@@ -89,7 +89,7 @@ final class CallResource {
     }
 
     private Map<String, Row> ownFigures(Inquiry in) {
-        in.authorizeMonitor("rpc.analytics");
+        in.authorize(RpcForms.ANALYTICS);
         Map<String, Double> rates = history.rates().by(Metric.RPC_CALLS, "function");
         return in.node().rpc().functionReports().stream()
                 .filter(report -> in.permissions().seesFunction(report.function()))
@@ -109,7 +109,7 @@ final class CallResource {
     }
 
     private static Stream<CallView> visible(Inquiry in, Predicate<String> ids) {
-        in.authorizeMonitor("rpc.active");
+        in.authorize(RpcForms.ACTIVE);
         return in.node()
                 .rpc()
                 .calls(ids)

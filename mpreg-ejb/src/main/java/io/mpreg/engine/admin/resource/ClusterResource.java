@@ -53,7 +53,7 @@ final class ClusterResource {
 
     /* The answer "no" is an error, because a probe looks at nothing but the status. */
     static Row safeToStop(Inquiry in) {
-        in.authorizeMonitor("cluster.replicas");
+        in.authorize(ReplicaForms.GROUPS);
         String node = in.text("node").isEmpty() ? in.nodeId() : in.text("node");
         List<String> reasons = in.client().clusterAdministration().reasonsToStay(node);
         if (!reasons.isEmpty()) {

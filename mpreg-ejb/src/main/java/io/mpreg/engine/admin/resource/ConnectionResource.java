@@ -12,16 +12,15 @@ import io.mpreg.engine.admin.inquiry.Paging;
 import io.mpreg.engine.admin.inquiry.Row;
 import io.mpreg.engine.cluster.spi.MemberAnswers;
 import io.mpreg.engine.federation.spi.FederationPort;
-import io.mpreg.engine.gate.Action;
 import io.mpreg.engine.session.spi.BreakerForms;
 import io.mpreg.engine.session.spi.BreakerForms.SessionBreaker;
 import io.mpreg.engine.session.spi.SessionForms;
 import io.mpreg.wire.federation.FederationForms;
 import io.mpreg.wire.federation.FederationForms.BreakerAction;
 import io.mpreg.wire.form.FieldTypes;
+import io.mpreg.wire.form.Operation;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /** Sessions of clients, links to other clusters, and the circuit breakers of both. */
@@ -48,7 +47,7 @@ final class ConnectionResource {
     }
 
     static Stream<Row> sessions(Inquiry in) {
-        in.authorizeMonitor(SessionForms.LIST.name());
+        in.authorize(SessionForms.LIST);
         return in.node().sessions().descriptions().map(Row::of);
     }
 
@@ -57,9 +56,7 @@ final class ConnectionResource {
         FederationStatus status = in.perform(FederationForms.STATUS, none -> federation.status());
         List<FederationPlan.Edge> edges = List.of();
         List<String> unanswered = List.of();
-        if (!status.gateway().isEmpty()
-                && status.enabled()
-                && in.permissions().allows(Action.MONITOR, FederationForms.PLAN.name())) {
+        if (!status.gateway().isEmpty() && status.enabled() && in.monitors(FederationForms.PLAN)) {
             try {
                 edges = federation.plan().edges();
             } catch (MpregException silent) {
@@ -88,7 +85,7 @@ final class ConnectionResource {
     }
 
     static Stream<Row> breakers(Inquiry in) {
-        in.authorizeMonitor(BreakerForms.LIST.name());
+        in.authorize(BreakerForms.LIST);
         Stream<Row> ofSessions = in.node().sessions().breakers().map(one -> breaker(in, one));
         Stream<Row> ofLinks =
                 in.node().federation().stream()
@@ -116,7 +113,7 @@ final class ConnectionResource {
     }
 
     private static boolean holds(Inquiry in) {
-        in.permissions().authorize(Action.TRANSPORT, BreakerForms.CHANGE.name());
+        in.authorize(BreakerForms.CHANGE);
         return in.node()
                 .sessions()
                 .descriptions()
@@ -138,14 +135,19 @@ final class ConnectionResource {
 
     static Row change(Inquiry in, BreakerAction action) {
         String id = in.text("breaker");
+        Operation<?, ?> operation =
+                id.startsWith(LINK) ? FederationForms.BREAKER : BreakerForms.CHANGE;
+        return in.perform(operation.name(), request -> change(in, id, action));
+    }
+
+    private static Row change(Inquiry in, String id, BreakerAction action) {
         boolean open = action == BreakerAction.OPEN;
-        if (id.startsWith(LINK)) {
-            FederationClient links = in.client().federation();
-            Consumer<String> change = open ? links::openBreaker : links::resetBreaker;
-            in.execute(FederationForms.BREAKER, () -> change.accept(id.substring(LINK.length())));
+        if (!id.startsWith(LINK)) {
+            in.detached().changeBreaker(new BreakerForms.Change(id, action));
+        } else if (open) {
+            in.client().federation().openBreaker(id.substring(LINK.length()));
         } else {
-            BreakerForms.Change change = new BreakerForms.Change(id, action);
-            in.execute(BreakerForms.CHANGE, () -> in.detached().changeBreaker(change));
+            in.client().federation().resetBreaker(id.substring(LINK.length()));
         }
         return new Row().with("breaker", id).with("state", open ? "OPEN" : "CLOSED");
     }

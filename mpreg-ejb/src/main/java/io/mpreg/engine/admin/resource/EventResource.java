@@ -15,6 +15,8 @@ import io.mpreg.engine.time.Clock;
 import io.mpreg.wire.DurationText;
 import io.mpreg.wire.Fields;
 import io.mpreg.wire.InstantText;
+import io.mpreg.wire.form.FieldTypes;
+import io.mpreg.wire.form.Form;
 import io.mpreg.wire.monitor.MonitorForms;
 import java.time.DateTimeException;
 import java.time.Instant;
@@ -26,6 +28,20 @@ import java.util.stream.IntStream;
  * members itself.
  */
 final class EventResource {
+    static final Form<Alert> ALERT =
+            Form.builder(Alert.class)
+                    .rename("type", "alert")
+                    .order("alert severity id subjectKind subject message node since")
+                    .build();
+    static final Form<SystemPair> PAIR =
+            Form.builder(SystemPair.class)
+                    .rename("from", "source")
+                    .rename("to", "target")
+                    .as("p50Ms", FieldTypes.ROUNDED)
+                    .as("p95Ms", FieldTypes.ROUNDED)
+                    .as("p99Ms", FieldTypes.ROUNDED)
+                    .build();
+
     private final Clock clock;
 
     EventResource(Clock clock) {
@@ -36,23 +52,7 @@ final class EventResource {
         ClusterAnswer<Alert> all = in.client().monitor().alerts();
         return Paging.by("severity", "subject", "id", "node")
                 .searching("alert", "severity", "message")
-                .page(in, all.items().stream().map(EventResource::alert), all.unanswered());
-    }
-
-    private static Row alert(Alert alert) {
-        return new Row()
-                .with("alert", alert.type())
-                .with("severity", alert.severity())
-                .withFrom(
-                        MonitorForms.ALERT.json(alert),
-                        "id",
-                        "subjectKind",
-                        "subject",
-                        "message",
-                        "node",
-                        "since",
-                        "value",
-                        "threshold");
+                .page(in, all.items().stream().map(ALERT::json).map(Row::of), all.unanswered());
     }
 
     static Row timeline(Inquiry in) {
@@ -118,20 +118,6 @@ final class EventResource {
         ClusterAnswer<SystemPair> all = in.client().monitor().pairs();
         return Paging.by("source", "source", "target")
                 .searching("target")
-                .page(in, all.items().stream().map(EventResource::pair), all.unanswered());
-    }
-
-    private static Row pair(SystemPair pair) {
-        return new Row()
-                .with("source", pair.from())
-                .with("target", pair.to())
-                .withFrom(
-                        MonitorForms.PAIR.json(pair),
-                        "count",
-                        "perSecond",
-                        "errorRate",
-                        "p50Ms",
-                        "p95Ms",
-                        "p99Ms");
+                .page(in, all.items().stream().map(PAIR::json).map(Row::of), all.unanswered());
     }
 }

@@ -8,7 +8,6 @@ import io.mpreg.engine.admin.inquiry.MemberSteps;
 import io.mpreg.engine.admin.inquiry.MemberSteps.Step;
 import io.mpreg.engine.admin.inquiry.Row;
 import io.mpreg.engine.cluster.spi.MemberAnswers;
-import io.mpreg.engine.gate.Action;
 import io.mpreg.wire.Fields;
 import io.mpreg.wire.form.Form;
 import io.mpreg.wire.monitor.MonitorForms;
@@ -98,7 +97,7 @@ final class HealthResource {
     }
 
     private static boolean sees(Inquiry in, Alert alert) {
-        return in.permissions().allows(Action.MONITOR, "monitor.alerts")
+        return in.monitors(MonitorForms.ALERTS)
                 && (!alert.subjectKind().equals("queue")
                         || in.permissions().seesQueue(alert.subject()));
     }

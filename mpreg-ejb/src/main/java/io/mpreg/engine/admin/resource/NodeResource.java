@@ -21,6 +21,8 @@ import io.mpreg.engine.session.spi.ClusterForms.ListedMember;
 import io.mpreg.engine.session.spi.ClusterForms.Members;
 import io.mpreg.engine.time.Clock;
 import io.mpreg.wire.Fields;
+import io.mpreg.wire.form.Form;
+import io.mpreg.wire.monitor.MonitorForms;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.HashMap;
@@ -33,6 +35,9 @@ import java.util.stream.Stream;
 
 /** The cluster as a whole: overview, members, configuration, and the caller's rights. */
 final class NodeResource {
+    static final Form<EffectiveSetting> SETTING =
+            Form.builder(EffectiveSetting.class).rename("fallback", "default").build();
+
     private static final Paging NODES = Paging.by("node", "node").searching("state", "version");
     private static final Paging SETTINGS =
             Paging.by("key", "key").searching("value", "source").large();
@@ -109,7 +114,7 @@ final class NodeResource {
     }
 
     private OverviewPart ownOverview(Inquiry in) {
-        in.authorizeMonitor("monitor.metrics");
+        in.authorize(MonitorForms.METRICS);
         MetricHistory.Rates rates = history.rates();
         MetricSnapshot now = rates.values();
         Collection<QueueGauges> queues = in.node().queues().gauges().values();
@@ -162,7 +167,7 @@ final class NodeResource {
         }
         view.members().forEach(member -> members.put(member.node(), row(member)));
         MemberAnswers<Row> all = figures.everywhere(in);
-        if (in.permissions().allows(Action.MONITOR, ClusterForms.REGISTRY.name())) {
+        if (in.monitors(ClusterForms.REGISTRY)) {
             for (RegistryStatus.Node known :
                     in.client().clusterAdministration().registry().nodes()) {
                 members.computeIfPresent(
@@ -187,11 +192,11 @@ final class NodeResource {
 
     private Row ownFigures(Inquiry in) {
         Row row = new Row();
-        if (in.permissions().allows(Action.MONITOR, "monitor.health")) {
+        if (in.monitors(MonitorForms.HEALTH)) {
             HealthResource.NodeHealth health = HealthResource.ofNode(in);
             row.with("status", health.status()).with("reasons", health.reasons());
         }
-        if (in.permissions().allows(Action.MONITOR, "monitor.metrics")) {
+        if (in.monitors(MonitorForms.METRICS)) {
             MetricHistory.Rates rates = history.rates();
             row.putAll(usage(rates.values()));
             row.with("uptimeMs", TimeUnit.NANOSECONDS.toMillis(clock.nanos() - started))
@@ -207,17 +212,7 @@ final class NodeResource {
 
     /* The configuration includes the rules, so it needs the same permission. */
     Row settings(Inquiry in) {
-        in.authorizeMonitor("security.rules");
-        return SETTINGS.page(
-                in,
-                configuration.stream()
-                        .map(
-                                setting ->
-                                        new Row()
-                                                .with("key", setting.key())
-                                                .with("value", setting.value())
-                                                .with("default", setting.fallback())
-                                                .with("source", setting.source())),
-                List.of());
+        in.permissions().authorize(Action.MONITOR, "security.rules");
+        return SETTINGS.page(in, configuration.stream().map(SETTING::json).map(Row::of), List.of());
     }
 }

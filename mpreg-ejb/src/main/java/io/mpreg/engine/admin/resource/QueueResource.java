@@ -24,6 +24,7 @@ import io.mpreg.wire.queue.QueueForms;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -92,7 +93,7 @@ final class QueueResource {
     }
 
     private Stream<Row> own(Inquiry in) {
-        in.authorizeMonitor("queue.list");
+        in.authorize(QueueForms.LIST);
         QueueAdministration queues = in.queues();
         return in.node().queues().gauges().entrySet().stream()
                 .filter(queue -> in.permissions().seesQueue(queue.getKey()))
@@ -198,14 +199,15 @@ final class QueueResource {
         }
     }
 
-    static Row pause(Inquiry in) {
-        in.execute(QueueForms.PAUSE, () -> in.client().queues().pause(in.text("queue")));
-        return new Row().with("paused", true);
-    }
-
-    static Row resume(Inquiry in) {
-        in.execute(QueueForms.RESUME, () -> in.client().queues().resume(in.text("queue")));
-        return new Row().with("paused", false);
+    static Row setPaused(Inquiry in, boolean paused) {
+        Consumer<String> change =
+                paused ? in.client().queues()::pause : in.client().queues()::resume;
+        return in.perform(
+                paused ? QueueForms.PAUSE : QueueForms.RESUME,
+                queue -> {
+                    change.accept(queue);
+                    return new Row().with("paused", paused);
+                });
     }
 
     private static void checkConditions(Inquiry in) {

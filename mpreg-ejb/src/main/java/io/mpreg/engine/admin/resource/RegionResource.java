@@ -14,6 +14,7 @@ import io.mpreg.engine.cache.spi.LastInvalidation;
 import io.mpreg.engine.cluster.spi.MemberAnswers;
 import io.mpreg.engine.gate.Action;
 import io.mpreg.engine.metric.Metric;
+import io.mpreg.engine.session.spi.ClusterForms;
 import io.mpreg.wire.Fields;
 import io.mpreg.wire.cache.EntryForms;
 import io.mpreg.wire.cache.RegionForms;
@@ -80,7 +81,7 @@ final class RegionResource {
     }
 
     private List<RegionPart> ownRegions(Inquiry in) {
-        in.authorizeMonitor("cluster.catalog");
+        in.authorize(ClusterForms.CATALOG);
         Map<String, Double> rates = history.rates().by(Metric.CACHE_REQUESTS, "region");
         return in.node().cache().regionStats().entrySet().stream()
                 .filter(region -> in.permissions().seesRegion(region.getKey()))

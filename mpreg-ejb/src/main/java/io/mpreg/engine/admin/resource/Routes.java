@@ -36,19 +36,9 @@ public final class Routes {
             Row document) {
         steps = new MemberSteps(node);
         add("GET /openapi.json", in -> document);
-        cluster(new NodeResource(steps, history, platform.clock(), data, configuration));
-        monitor(new HealthResource(steps), new EventResource(platform.clock()));
-        ConsumerResource consumers = new ConsumerResource(steps);
-        queues(new QueueResource(steps, history, consumers), consumers);
-        messages(new TaskResource(platform), new TransactionResource(steps));
-        topics();
-        calls(new CallResource(steps, history));
-        cache(new RegionResource(steps, history));
-        connections(new ConnectionResource(steps));
-        steps.serve(platform.workers());
-    }
 
-    private void cluster(NodeResource nodes) {
+        NodeResource nodes =
+                new NodeResource(steps, history, platform.clock(), data, configuration);
         add("GET /me", nodes::me);
         add("GET /overview", nodes::overview);
         add("GET /nodes", nodes::list);
@@ -61,29 +51,28 @@ public final class Routes {
         add("POST /replicas/place", ClusterResource::place);
         add("POST /replicas/replace", ClusterResource::replace);
         add("POST /replicas/rebalance", ClusterResource::rebalance);
-    }
 
-    private void monitor(HealthResource health, EventResource events) {
+        HealthResource health = new HealthResource(steps);
+        EventResource events = new EventResource(platform.clock());
         add("GET /health", health::ofCluster);
         add("GET /alerts", EventResource::alerts);
         add("GET /timeline", EventResource::timeline);
         add("GET /events", events::search);
         add("GET /pairs", EventResource::pairs);
-    }
 
-    private void queues(QueueResource queues, ConsumerResource consumers) {
+        ConsumerResource consumers = new ConsumerResource(steps);
+        QueueResource queues = new QueueResource(steps, history, consumers);
         add("GET /queues", queues::list);
         add("GET /queues/{queue}", queues::get);
         add("PUT /queues/{queue}", queues::put);
         add("PATCH /queues/{queue}", queues::patch);
         addAtQueue("DELETE /queues/{queue}", queues::delete);
-        add("POST /queues/{queue}/pause", QueueResource::pause);
-        add("POST /queues/{queue}/resume", QueueResource::resume);
+        add("POST /queues/{queue}/pause", in -> QueueResource.setPaused(in, true));
+        add("POST /queues/{queue}/resume", in -> QueueResource.setPaused(in, false));
         add("GET /queues/{queue}/consumers", consumers::list);
         addAtQueue("DELETE /queues/{queue}/consumers/{consumer}", ConsumerResource::disconnect);
-    }
 
-    private void messages(TaskResource tasks, TransactionResource transactions) {
+        TaskResource tasks = new TaskResource(platform);
         add("POST /queues/{queue}/messages", MessageResource::send);
         add("DELETE /queues/{queue}/messages", MessageResource::purge);
         addAtQueue("GET /queues/{queue}/messages", MessageResource::waiting);
@@ -95,6 +84,8 @@ public final class Routes {
         addList("GET /tasks", TaskResource.TASKS, tasks::own);
         addAt("GET /tasks/{task}", TaskResource::holder, tasks::get);
         addAt("DELETE /tasks/{task}", TaskResource::holder, tasks::cancel);
+
+        TransactionResource transactions = new TransactionResource(steps);
         addList("GET /transactions", TransactionResource.UNDECIDED, TransactionResource::own);
         addAt(
                 "POST /transactions/{transaction}/commit",
@@ -104,30 +95,25 @@ public final class Routes {
                 "POST /transactions/{transaction}/rollback",
                 in -> transactions.holder(in, TransactionForms.ROLLBACK),
                 TransactionResource::rollback);
-    }
 
-    private void topics() {
         add("GET /topics/{topic}/receivers", TopicResource::explain);
         add("POST /topics/{topic}/messages", TopicResource::publish);
         addList("GET /subscriptions", TopicResource.SUBSCRIPTIONS, TopicResource::subscriptions);
         addList("GET /drops", TopicResource.DROPS, TopicResource::drops);
-    }
 
-    private void calls(CallResource calls) {
+        CallResource calls = new CallResource(steps, history);
         add("GET /functions", calls::functions);
         addList("GET /calls", CallResource.CALLS, CallResource::ownCalls);
         add("GET /calls/{id}", calls::graph);
         add("DELETE /calls/{id}", CallResource::cancel);
-    }
 
-    private void cache(RegionResource regions) {
+        RegionResource regions = new RegionResource(steps, history);
         add("GET /regions", regions::list);
         add("GET /regions/{region}/entries", RegionResource::keys);
         add("GET /regions/{region}/entries/{key}", regions::entry);
         add("POST /regions/{region}/invalidate", RegionResource::invalidate);
-    }
 
-    private void connections(ConnectionResource connections) {
+        ConnectionResource connections = new ConnectionResource(steps);
         addList("GET /sessions", ConnectionResource.SESSIONS, ConnectionResource::sessions);
         add("DELETE /sessions", ConnectionResource::end);
         add("DELETE /sessions/{session}", ConnectionResource::end);
@@ -142,6 +128,8 @@ public final class Routes {
                 "POST /breakers/{breaker}/reset",
                 connections::holder,
                 in -> ConnectionResource.change(in, BreakerAction.RESET));
+
+        steps.serve(platform.workers());
     }
 
     /** Answers a request for a route, such as {@code PUT /queues/{queue}}. */

@@ -33,7 +33,7 @@ final class TopicResource {
     }
 
     static Stream<Row> subscriptions(Inquiry in) {
-        in.authorizeMonitor(Permissions.OTHERS);
+        in.permissions().authorize(Action.MONITOR, Permissions.OTHERS);
         return in.node()
                 .exchange()
                 .subscriptionViews()
@@ -68,7 +68,7 @@ final class TopicResource {
     }
 
     static Stream<Row> drops(Inquiry in) {
-        in.authorizeMonitor(Permissions.OTHERS);
+        in.permissions().authorize(Action.MONITOR, Permissions.OTHERS);
         return in.node().exchange().drops().stream()
                 .filter(drop -> in.permissions().allows(Action.SUBSCRIBE, drop.topic()))
                 .map(drop -> row(drop).with("node", in.nodeId()));

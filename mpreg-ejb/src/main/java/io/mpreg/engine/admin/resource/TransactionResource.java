@@ -8,7 +8,6 @@ import io.mpreg.engine.admin.inquiry.Paging;
 import io.mpreg.engine.admin.inquiry.Row;
 import io.mpreg.engine.cluster.spi.MemberAnswers;
 import io.mpreg.engine.gate.Action;
-import io.mpreg.engine.session.OperationTable;
 import io.mpreg.wire.form.FieldTypes;
 import io.mpreg.wire.form.Operation;
 import io.mpreg.wire.transaction.TransactionForms;
@@ -46,7 +45,7 @@ final class TransactionResource {
     }
 
     private static Stream<UndecidedTransaction> undecided(Inquiry in) {
-        OperationTable.ALL.authorize(in.permissions(), TransactionForms.LIST.name());
+        in.authorize(TransactionForms.LIST);
         return in.client().transactions().undecided(Integer.MAX_VALUE).stream();
     }
 
