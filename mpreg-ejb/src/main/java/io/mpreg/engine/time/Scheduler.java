@@ -67,21 +67,29 @@ public final class Scheduler implements Executor {
 
     /** Polls a condition. The result is false if it has not come true within the limit. */
     public CompletableFuture<Boolean> until(BooleanSupplier condition, Duration limit) {
-        return untilAnswered(
-                () -> CompletableFuture.completedFuture(condition.getAsBoolean()), limit);
+        return until(condition, limit, POLL);
+    }
+
+    /** Polls a condition with a pause of its own. */
+    public CompletableFuture<Boolean> until(
+            BooleanSupplier condition, Duration limit, Duration pause) {
+        return poll(
+                () -> CompletableFuture.completedFuture(condition.getAsBoolean()),
+                Deadlines.after(now(), limit),
+                pause,
+                new CompletableFuture<>());
     }
 
     /** Polls a condition whose answer takes time. A failed answer counts as false. */
     public CompletableFuture<Boolean> untilAnswered(
             Supplier<CompletableFuture<Boolean>> condition, Duration limit) {
-        CompletableFuture<Boolean> result = new CompletableFuture<>();
-        poll(condition, Deadlines.after(now(), limit), result);
-        return result;
+        return poll(condition, Deadlines.after(now(), limit), POLL, new CompletableFuture<>());
     }
 
-    private void poll(
+    private CompletableFuture<Boolean> poll(
             Supplier<CompletableFuture<Boolean>> condition,
             long end,
+            Duration pause,
             CompletableFuture<Boolean> result) {
         condition
                 .get()
@@ -91,9 +99,10 @@ public final class Scheduler implements Executor {
                             if (met || now() >= end) {
                                 result.complete(met);
                             } else {
-                                after(POLL, () -> poll(condition, end, result));
+                                after(pause, () -> poll(condition, end, pause, result));
                             }
                         });
+        return result;
     }
 
     private long now() {

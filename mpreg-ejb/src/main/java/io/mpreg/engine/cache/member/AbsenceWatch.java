@@ -134,7 +134,7 @@ final class AbsenceWatch {
     }
 
     private void schedulePoll() {
-        timers.schedule(POLL, () -> peers.cluster().workers().execute(this::poll));
+        peers.cluster().workers().after(POLL, this::poll);
     }
 
     private void poll() {

@@ -47,7 +47,7 @@ public final class ClusterPeers implements CachePeers {
     private static final MemberQuestion<Nothing, Nothing> GREET =
             question(FrameType.CACHE_GREET, BodyCodec.NOTHING, BodyCodec.NOTHING);
     private static final Duration LAG_PAUSE = Duration.ofMillis(5);
-    private static final int LAG_PAUSES = 50;
+    private static final Duration MAX_LAG = Duration.ofMillis(250);
 
     /** The events of the peers. */
     interface Listener {
@@ -316,17 +316,7 @@ public final class ClusterPeers implements CachePeers {
      * Waits briefly until this node has applied broadcasts of each node, and yields whether it has.
      */
     CompletableFuture<Boolean> whenApplied(VectorClock counts) {
-        return whenApplied(counts, LAG_PAUSES);
-    }
-
-    private CompletableFuture<Boolean> whenApplied(VectorClock counts, int pauses) {
-        boolean applied = hasApplied(counts);
-        if (applied || pauses == 0) {
-            return CompletableFuture.completedFuture(applied);
-        }
-        CompletableFuture<Void> paused = new CompletableFuture<>();
-        timers.schedule(LAG_PAUSE, () -> paused.complete(null));
-        return paused.thenCompose(later -> whenApplied(counts, pauses - 1));
+        return cluster.workers().until(() -> hasApplied(counts), MAX_LAG, LAG_PAUSE);
     }
 
     private boolean hasApplied(VectorClock counts) {

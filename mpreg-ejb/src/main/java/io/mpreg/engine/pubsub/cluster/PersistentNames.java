@@ -214,7 +214,10 @@ final class PersistentNames {
         if (earlier != null) {
             return earlier;
         }
-        CompletableFuture<Void> polled = poll(topic, ADOPTION.dividedBy(POLL));
+        CompletableFuture<Void> polled =
+                peers.workers
+                        .until(() -> isCollected(topic) || peers.shared.isClosed(), ADOPTION, POLL)
+                        .thenRun(() -> requireCollected(topic));
         polled.whenComplete(
                 (collected, failure) -> {
                     polls.remove(topic);
@@ -225,16 +228,6 @@ final class PersistentNames {
                     }
                 });
         return mine;
-    }
-
-    private CompletableFuture<Void> poll(TopicName topic, long left) {
-        CompletableFuture<Void> turn = new CompletableFuture<>();
-        if (left == 0 || isCollected(topic) || peers.shared.isClosed()) {
-            turn.complete(null);
-            return turn.thenRun(() -> requireCollected(topic));
-        }
-        peers.workers.after(POLL, () -> turn.complete(null));
-        return turn.thenCompose(later -> poll(topic, left - 1));
     }
 
     private @Nullable Name uncollected(TopicName topic) {

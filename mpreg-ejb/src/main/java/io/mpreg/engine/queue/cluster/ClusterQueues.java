@@ -99,8 +99,7 @@ public final class ClusterQueues implements AutoCloseable {
         if (!foreign.isEmpty()) {
             Queue<Integer> left = new ConcurrentLinkedQueue<>(foreign);
             context.registry().expectAllNodes();
-            context.registry()
-                    .onCurrent(() -> context.cluster().workers().execute(() -> drop(left)));
+            context.registry().onCurrent(() -> context.workers().execute(() -> drop(left)));
         }
     }
 
@@ -137,7 +136,7 @@ public final class ClusterQueues implements AutoCloseable {
     }
 
     private void scheduleRound() {
-        context.schedule(context.cluster().settings().gossipInterval(), this::round);
+        context.workers().after(context.cluster().settings().gossipInterval(), this::round);
     }
 
     private void round() {

@@ -19,7 +19,6 @@ import io.mpreg.engine.time.Scheduler;
 import io.mpreg.engine.time.Timers;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -60,16 +59,6 @@ public record OwnerContext(
     /** Returns the context of a caller on another node. */
     public ClientContext client(Caller caller) {
         return new ClientContext(caller, Codecs.plain(), gate, workers());
-    }
-
-    /** Runs a task on a worker after a delay. */
-    public Timers.Timer schedule(Duration delay, Runnable task) {
-        return workers().after(delay, task);
-    }
-
-    /** Polls a condition. The result is false if it has not come true within the limit. */
-    public CompletableFuture<Boolean> until(BooleanSupplier condition, Duration limit) {
-        return workers().until(condition, limit);
     }
 
     /** Makes an attempt after a pause. */

@@ -118,7 +118,9 @@ public final class Parking implements ParkedSends {
         BooleanSupplier led =
                 () -> directory.locate(target).state() != QueueLocation.State.ELECTING;
         if (!led.getAsBoolean()
-                && !(waits && context.await(context.until(led, context.settings().ownerWait())))) {
+                && !(waits
+                        && context.await(
+                                context.workers().until(led, context.settings().ownerWait())))) {
             throw directory.locate(target).refusal(target, false);
         }
     }
