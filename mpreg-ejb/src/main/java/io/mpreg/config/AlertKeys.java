@@ -2,6 +2,7 @@ package io.mpreg.config;
 
 import io.mpreg.engine.alert.AlertSettings;
 import io.mpreg.engine.alert.AlertType;
+import io.mpreg.wire.DurationText;
 import io.mpreg.wire.text.ListText;
 import java.time.Duration;
 import java.util.EnumMap;
@@ -77,7 +78,7 @@ final class AlertKeys {
             return AlertSettings.OFF;
         }
         return switch (unit) {
-            case SECONDS -> ValueParser.duration(text).toNanos() / 1e9;
+            case SECONDS -> DurationText.of(text).toNanos() / 1e9;
             case SHARE -> share(text);
             case COUNT -> Integer.parseInt(text);
         };

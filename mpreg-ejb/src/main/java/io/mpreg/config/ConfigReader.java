@@ -2,6 +2,7 @@ package io.mpreg.config;
 
 import io.mpreg.api.MpregConfigException;
 import io.mpreg.engine.admin.spi.EffectiveSetting;
+import io.mpreg.wire.DurationText;
 import io.mpreg.wire.text.ListText;
 import io.mpreg.wire.text.MalformedTextException;
 import io.mpreg.wire.text.SavedText;
@@ -140,7 +141,7 @@ final class ConfigReader {
                         + " to "
                         + ValueParser.text(max)
                         + ", such as 500ms, 30s or PT1M",
-                text -> ValueParser.within(ValueParser.duration(text), min, max));
+                text -> ValueParser.within(DurationText.of(text), min, max));
     }
 
     long size(String key, long otherwise, long min, long max) {

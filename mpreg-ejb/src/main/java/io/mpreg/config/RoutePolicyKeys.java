@@ -7,6 +7,7 @@ import io.mpreg.api.route.RoutePolicy;
 import io.mpreg.api.route.RoutePolicyInfo.Source;
 import io.mpreg.engine.node.NodeRouting;
 import io.mpreg.engine.route.PolicyBook;
+import io.mpreg.wire.DurationText;
 import io.mpreg.wire.text.ListText;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -81,7 +82,7 @@ final class RoutePolicyKeys {
                         priorities = ValueParser.constants(Priority.class, commas(value));
                 case "prefer-local" -> local = at < 0 || ValueParser.flag(value);
                 case "max-hops" -> hops = OptionalInt.of(Integer.parseInt(value));
-                case "max-latency" -> latency = Optional.of(ValueParser.duration(value));
+                case "max-latency" -> latency = Optional.of(DurationText.of(value));
                 case "max-cost" -> cost = OptionalDouble.of(Double.parseDouble(value));
                 case "min-reliability" ->
                         reliability = OptionalDouble.of(Double.parseDouble(value));

@@ -1,6 +1,5 @@
 package io.mpreg.config;
 
-import io.mpreg.wire.DurationText;
 import io.mpreg.wire.text.ListText;
 import java.math.BigDecimal;
 import java.time.Duration;
@@ -116,10 +115,6 @@ final class ValueParser {
             throw new IllegalArgumentException(text);
         }
         return value;
-    }
-
-    static Duration duration(String text) {
-        return DurationText.of(text);
     }
 
     static long size(String text) {

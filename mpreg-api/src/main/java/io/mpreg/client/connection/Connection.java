@@ -115,11 +115,6 @@ public final class Connection implements AutoCloseable {
         return operation.reply().read(ClientFailures.awaitNewOperation(operation.name(), reply));
     }
 
-    /** Starts an operation at the node. The stage completes as that of {@link #ask}. */
-    public <Q, R> CompletionStage<R> callAsync(Operation<Q, R> operation, Q request) {
-        return ask(Request.of(operation, request), operation.reply()::read);
-    }
-
     /**
      * Sends a request. The stage completes on the reader thread, so do not give it to an
      * application.

@@ -6,11 +6,11 @@ import io.mpreg.api.Payload;
 import io.mpreg.api.monitor.MonitorEvent;
 import io.mpreg.api.queue.TopicQueues;
 import io.mpreg.api.rpc.Cacheability;
-import io.mpreg.engine.topic.Escape;
 import io.mpreg.engine.topic.TopicName;
 import io.mpreg.engine.topic.TopicPattern;
 import io.mpreg.wire.json.Json;
 import io.mpreg.wire.json.RawPaths;
+import io.mpreg.wire.name.SegmentEscape;
 import java.util.Map;
 import java.util.Optional;
 
@@ -123,7 +123,7 @@ public final class DataSources {
     private static Optional<TopicPattern> pattern(String queue) {
         try {
             return Optional.of(
-                    TopicPattern.of(Escape.text(queue.substring(TOPIC_QUEUES.length()))));
+                    TopicPattern.of(SegmentEscape.text(queue.substring(TOPIC_QUEUES.length()))));
         } catch (MpregRequestException onlyASimilarName) {
             return Optional.empty();
         }

@@ -1,19 +1,13 @@
 package io.mpreg.engine.node;
 
-import io.mpreg.api.Guarantee;
 import io.mpreg.api.Headers;
-import io.mpreg.api.MpregSystem;
-import io.mpreg.api.Payload;
-import io.mpreg.api.Priority;
 import io.mpreg.engine.gate.Action;
 import io.mpreg.engine.gate.Denials;
 import io.mpreg.engine.monitor.NodeMonitor;
 import io.mpreg.engine.route.MessageKind;
-import io.mpreg.engine.route.Provenance;
 import io.mpreg.engine.route.UnifiedMessage;
 import io.mpreg.engine.topic.Taxonomy;
 import io.mpreg.engine.topic.TopicName;
-import io.mpreg.wire.json.Json;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.concurrent.RejectedExecutionException;
@@ -70,18 +64,8 @@ final class DenialEvents {
                         denial.reason(),
                         "node",
                         systems.info().node());
-        UnifiedMessage event =
-                new UnifiedMessage(
-                        systems.ulids().next(),
-                        topic,
-                        MessageKind.CONTROL,
-                        Guarantee.FIRE_AND_FORGET,
-                        Priority.NORMAL,
-                        Payload.json(Json.write(body)),
-                        user.isEmpty() ? Headers.NONE : Headers.of(Headers.PRINCIPAL, user),
-                        Provenance.local(MpregSystem.TRANSPORT, systems.info().cluster()),
-                        systems.platform().clock().millis(),
-                        UnifiedMessage.NO_DEADLINE);
+        Headers headers = user.isEmpty() ? Headers.NONE : Headers.of(Headers.PRINCIPAL, user);
+        UnifiedMessage event = systems.events().control(topic, body, headers);
         try {
             // The denying thread may hold the lock of a system.
             systems.platform().workers().execute(() -> systems.router().dispatch(event));

@@ -2,7 +2,6 @@ package io.mpreg.engine.node;
 
 import io.mpreg.api.Guarantee;
 import io.mpreg.api.Headers;
-import io.mpreg.api.MpregSystem;
 import io.mpreg.api.Payload;
 import io.mpreg.api.Priority;
 import io.mpreg.api.monitor.Alert;
@@ -13,8 +12,6 @@ import io.mpreg.engine.journal.spi.JournalState;
 import io.mpreg.engine.memory.MemoryBudget;
 import io.mpreg.engine.metric.Metric;
 import io.mpreg.engine.route.MessageKind;
-import io.mpreg.engine.route.Provenance;
-import io.mpreg.engine.route.UnifiedMessage;
 import io.mpreg.engine.system.NodeSettings;
 import io.mpreg.engine.time.Timers;
 import io.mpreg.engine.topic.Taxonomy;
@@ -156,19 +153,14 @@ final class NodeAlerts implements AutoCloseable {
                 "MPREG alert, {0}: {1}",
                 state,
                 LogText.of(alert.message()));
-        systems.router()
-                .dispatch(
-                        new UnifiedMessage(
-                                systems.ulids().next(),
-                                Taxonomy.MONITORING_ALERT.topic(state, alert.type()),
-                                MessageKind.CONTROL,
-                                Guarantee.FIRE_AND_FORGET,
-                                Priority.HIGH,
-                                Payload.json(Json.write(MonitorForms.ALERT.json(alert))),
-                                Headers.of(Headers.CORRELATION_ID, alert.id()),
-                                Provenance.local(MpregSystem.TRANSPORT, systems.info().cluster()),
-                                systems.platform().clock().millis(),
-                                UnifiedMessage.NO_DEADLINE));
+        systems.events()
+                .publish(
+                        Taxonomy.MONITORING_ALERT.topic(state, alert.type()),
+                        MessageKind.CONTROL,
+                        Guarantee.FIRE_AND_FORGET,
+                        Priority.HIGH,
+                        Payload.json(Json.write(MonitorForms.ALERT.json(alert))),
+                        Headers.of(Headers.CORRELATION_ID, alert.id()));
     }
 
     @Override

@@ -1,9 +1,11 @@
 package io.mpreg.engine.node;
 
+import io.mpreg.api.MpregSystem;
 import io.mpreg.api.NodeInfo;
 import io.mpreg.engine.cache.CacheEngine;
 import io.mpreg.engine.cluster.Cluster;
 import io.mpreg.engine.cluster.spi.Group;
+import io.mpreg.engine.event.EventSource;
 import io.mpreg.engine.federation.FederationEngine;
 import io.mpreg.engine.federation.spi.FederatedNode;
 import io.mpreg.engine.federation.spi.FederationPort;
@@ -52,6 +54,7 @@ final class Systems implements AutoCloseable {
     private final TopicSystem topics;
     private final CallSystem calls;
     private final OpenParts parts;
+    private final EventSource events;
     private final MonitorQueries queries;
     private final Optional<FederationPort> federation;
     private final TransactionEngine transactions;
@@ -76,6 +79,9 @@ final class Systems implements AutoCloseable {
         this.topics = topics;
         this.calls = calls;
         this.parts = parts;
+        events =
+                new EventSource(
+                        MpregSystem.TRANSPORT, info(), router(), ulids(), platform().clock());
         queries = new MonitorQueries(monitor(), info(), platform(), gate(), cluster());
         federation = routing.federation().map(this::federate);
         transactions =
@@ -143,7 +149,7 @@ final class Systems implements AutoCloseable {
     }
 
     private void start(Cluster members) {
-        MembershipEvents.register(this, members);
+        MembershipEvents.register(events, members);
         sharedRegistry().orElseThrow().start();
         members.start();
     }
@@ -174,6 +180,11 @@ final class Systems implements AutoCloseable {
 
     Metrics metrics() {
         return node.metrics();
+    }
+
+    /** Returns the source of the events about the node itself. */
+    EventSource events() {
+        return events;
     }
 
     MonitorQueries queries() {

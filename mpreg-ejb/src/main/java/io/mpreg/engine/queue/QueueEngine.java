@@ -61,25 +61,12 @@ public final class QueueEngine implements AutoCloseable {
     private final Map<String, NoteLog> logs = new ConcurrentHashMap<>();
 
     /**
-     * Recovers the queues of a node that is alone.
+     * Recovers the queues of a node, and its replicas if it is a member of a cluster.
      *
      * @param store closed with the engine
      * @param memory the budget for the queues' heap use
      * @throws io.mpreg.api.MpregStorageException if the store cannot be read
      */
-    public QueueEngine(
-            QueueEngineSettings settings,
-            NodeInfo node,
-            Platform platform,
-            UlidSource ulids,
-            Router router,
-            Monitor monitor,
-            QueueStore store,
-            MemoryBudget memory) {
-        this(settings, node, platform, ulids, router, monitor, store, memory, Optional.empty());
-    }
-
-    /** Recovers the queues of a node, and its replicas if it is a member of a cluster. */
     public QueueEngine(
             QueueEngineSettings settings,
             NodeInfo node,

@@ -342,8 +342,7 @@ final class RouteSelection implements Consumer<RouteSelection.Entry> {
                 interest,
                 entry.pattern(),
                 reach.node().isEmpty() ? node.node() : reach.node(),
-                reach.cluster().isEmpty() ? node.cluster() : reach.cluster(),
-                TrafficClass.of(interest.kind(), query.topic()).weight());
+                reach.cluster().isEmpty() ? node.cluster() : reach.cluster());
     }
 
     /** An entry of the topic table: an interest with one of its patterns. */

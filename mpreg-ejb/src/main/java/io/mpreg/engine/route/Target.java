@@ -9,7 +9,5 @@ import io.mpreg.engine.topic.TopicPattern;
  * @param pattern the matching pattern; one of them if several match
  * @param node the receiver's node
  * @param cluster the cluster of that node
- * @param weight the receiver's weight when one of several is chosen
  */
-public record Target(
-        Interest interest, TopicPattern pattern, String node, String cluster, double weight) {}
+public record Target(Interest interest, TopicPattern pattern, String node, String cluster) {}

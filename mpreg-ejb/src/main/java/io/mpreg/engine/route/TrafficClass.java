@@ -5,17 +5,17 @@ import io.mpreg.engine.topic.TopicPattern;
 
 /** A class of messages with similar latency from sender to receiver. */
 public enum TrafficClass {
-    CACHE_INVALIDATION(2, 2.0),
-    CACHE_COORDINATION(3, 1.5),
-    CACHE_GOSSIP(5, 1.0),
-    CACHE_MONITORING(10, 0.5),
-    RPC(10, 2.0),
-    PUBSUB(5, 1.0),
-    QUEUE(15, 1.5),
-    /** Events of the node: as fast as pub/sub, with a higher weight. */
-    CONTROL(5, 2.0),
+    CACHE_INVALIDATION(2),
+    CACHE_COORDINATION(3),
+    CACHE_GOSSIP(5),
+    CACHE_MONITORING(10),
+    RPC(10),
+    PUBSUB(5),
+    QUEUE(15),
+    /** Events of the node: as fast as pub/sub. */
+    CONTROL(5),
     /** Messages between clusters; the link's latency is added. */
-    FEDERATION(5, 1.0);
+    FEDERATION(5);
 
     private static final TopicPattern INVALIDATION = TopicPattern.of("mpreg.cache.invalidation.#");
     private static final TopicPattern COORDINATION = TopicPattern.of("mpreg.cache.coordination.#");
@@ -23,21 +23,14 @@ public enum TrafficClass {
     private static final TopicPattern OTHER = TopicPattern.of("mpreg.cache.#");
 
     private final double initialMs;
-    private final double weight;
 
-    TrafficClass(double initialMs, double weight) {
+    TrafficClass(double initialMs) {
         this.initialMs = initialMs;
-        this.weight = weight;
     }
 
     /** Returns the latency assumed before any measurement, in milliseconds. */
     public double initialMs() {
         return initialMs;
-    }
-
-    /** Returns a receiver's weight when one of several is chosen. */
-    public double weight() {
-        return weight;
     }
 
     /** Returns the class of a message on a topic for a kind of interest. */

@@ -2,7 +2,6 @@ package io.mpreg.engine.topic;
 
 import io.mpreg.engine.topic.TopicTemplate.One;
 import io.mpreg.engine.topic.TopicTemplate.Two;
-import java.util.List;
 
 /** The templates of the topics that are reserved for the node. */
 public final class Taxonomy {
@@ -92,41 +91,6 @@ public final class Taxonomy {
 
     public static final Two FEDERATION_ENVELOPE =
             TopicTemplate.two("federation.{source_cluster}.{target_pattern%}");
-
-    /** All templates. */
-    public static final List<TopicTemplate> ALL =
-            List.of(
-                    RPC_COMMAND_STARTED,
-                    RPC_COMMAND_PROGRESS,
-                    RPC_COMMAND_COMPLETED,
-                    RPC_COMMAND_FAILED,
-                    RPC_FUNCTION_COMPLETED,
-                    RPC_FUNCTION_FAILED,
-                    RPC_LEVEL_STARTED,
-                    RPC_LEVEL_COMPLETED,
-                    RPC_DEPENDENCY_RESOLVED,
-                    QUEUE_ENQUEUED,
-                    QUEUE_PROCESSING,
-                    QUEUE_COMPLETED,
-                    QUEUE_FAILED,
-                    QUEUE_DLQ,
-                    QUEUE_BOUND,
-                    QUEUE_UNBOUND,
-                    SUBSCRIPTION_CREATED,
-                    SUBSCRIPTION_DELETED,
-                    CACHE_INVALIDATION,
-                    CACHE_COORDINATION,
-                    CACHE_GOSSIP,
-                    CACHE_EVENTS,
-                    CACHE_ANALYTICS,
-                    CACHE_FEDERATION_SYNC,
-                    CLUSTER_JOIN,
-                    CLUSTER_LEAVE,
-                    FEDERATION_FORWARD,
-                    GOSSIP_MEMBERSHIP,
-                    MONITORING_ALERT,
-                    SECURITY_DENIED,
-                    FEDERATION_ENVELOPE);
 
     private Taxonomy() {}
 }

@@ -2,7 +2,6 @@ package io.mpreg.engine.topic;
 
 import io.mpreg.api.MpregRequestException;
 import io.mpreg.wire.name.TemplateText;
-import java.util.List;
 import java.util.Optional;
 
 /**
@@ -29,21 +28,6 @@ public abstract sealed class TopicTemplate {
     /** A template with two parameters. */
     public static Two two(String text) {
         return new Two(text);
-    }
-
-    /** Returns the pattern that matches all topics of this template. */
-    public TopicPattern pattern() {
-        return TopicPattern.of(text.fill());
-    }
-
-    /** Extracts the parameter values from a topic; empty if the topic does not match. */
-    public Optional<List<String>> read(TopicName topic) {
-        return text.read(topic.value());
-    }
-
-    /** Returns the parameter names in order. */
-    public List<String> names() {
-        return text.names();
     }
 
     final String fill(String... values) {
@@ -79,11 +63,6 @@ public abstract sealed class TopicTemplate {
             } catch (MpregRequestException e) {
                 return Optional.empty();
             }
-        }
-
-        /** Returns the pattern for a value, for a template with wildcards. */
-        public TopicPattern pattern(String value) {
-            return TopicPattern.of(fill(value));
         }
     }
 

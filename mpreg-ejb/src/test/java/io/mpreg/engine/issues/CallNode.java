@@ -70,7 +70,8 @@ final class CallNode {
                         router,
                         monitor,
                         store,
-                        MemoryBudget.unlimited());
+                        MemoryBudget.unlimited(),
+                        Optional.empty());
         exchange =
                 new Exchange(
                         PubSubSettings.defaults(),

@@ -24,6 +24,7 @@ import io.mpreg.engine.time.UlidSource;
 import io.mpreg.engine.time.VirtualTime;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
@@ -51,7 +52,8 @@ class DeliveryIdOfAFormerNodeTest {
                         new UnifiedRouter(NODE),
                         monitor,
                         new MemoryStore(),
-                        MemoryBudget.unlimited());
+                        MemoryBudget.unlimited(),
+                        Optional.empty());
         QueueClient client =
                 engine.client(
                         new ClientContext(

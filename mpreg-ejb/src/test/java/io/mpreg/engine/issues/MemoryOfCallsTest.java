@@ -62,7 +62,8 @@ class MemoryOfCallsTest {
                         router,
                         Monitor.OFF,
                         new MemoryStore(),
-                        MemoryBudget.unlimited());
+                        MemoryBudget.unlimited(),
+                        Optional.empty());
         RpcEngine rpc =
                 new RpcEngine(
                         RpcSettings.defaults(),

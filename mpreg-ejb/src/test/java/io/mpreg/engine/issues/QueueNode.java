@@ -29,6 +29,7 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 
 /** The queues of a node on virtual time, with a clock that people can set. */
@@ -73,7 +74,8 @@ final class QueueNode implements AutoCloseable {
                         new UnifiedRouter(NODE),
                         monitor,
                         store,
-                        memory);
+                        memory,
+                        Optional.empty());
         client = client();
     }
 

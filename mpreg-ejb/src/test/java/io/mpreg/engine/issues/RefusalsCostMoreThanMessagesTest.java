@@ -33,6 +33,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
@@ -62,7 +63,8 @@ class RefusalsCostMoreThanMessagesTest {
                     new UnifiedRouter(NODE),
                     monitor,
                     new MemoryStore(),
-                    MemoryBudget.unlimited());
+                    MemoryBudget.unlimited(),
+                    Optional.empty());
     private final QueueClient client =
             engine.client(
                     new ClientContext(

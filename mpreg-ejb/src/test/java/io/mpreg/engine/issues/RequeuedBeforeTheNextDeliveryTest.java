@@ -29,6 +29,7 @@ import io.mpreg.engine.time.VirtualTime;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -53,7 +54,8 @@ class RequeuedBeforeTheNextDeliveryTest {
                     new UnifiedRouter(NODE),
                     monitor,
                     new MemoryStore(),
-                    MemoryBudget.unlimited());
+                    MemoryBudget.unlimited(),
+                    Optional.empty());
     private final QueueClient client =
             engine.client(
                     new ClientContext(

@@ -71,7 +71,8 @@ class ResultLookupTest {
                         router,
                         Monitor.OFF,
                         store,
-                        MemoryBudget.unlimited());
+                        MemoryBudget.unlimited(),
+                        Optional.empty());
         RpcEngine rpc =
                 new RpcEngine(
                         RpcSettings.defaults(),

@@ -28,6 +28,7 @@ import java.lang.reflect.Type;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.Executor;
 
@@ -77,7 +78,8 @@ final class QueueFixture {
                         router,
                         monitor,
                         store,
-                        MemoryBudget.unlimited());
+                        MemoryBudget.unlimited(),
+                        Optional.empty());
         client = client(tasks::add);
     }
 

@@ -33,6 +33,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
@@ -72,7 +73,8 @@ class QueueStressTest {
                         new UnifiedRouter(QueueFixture.NODE),
                         Monitor.OFF,
                         store,
-                        MemoryBudget.unlimited());
+                        MemoryBudget.unlimited(),
+                        Optional.empty());
         client =
                 engine.client(
                         new ClientContext(

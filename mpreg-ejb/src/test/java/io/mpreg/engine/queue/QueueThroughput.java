@@ -33,6 +33,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Arrays;
+import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -112,7 +113,8 @@ final class QueueThroughput {
                                                 replay,
                                                 relocation),
                                 platform),
-                        MemoryBudget.unlimited());
+                        MemoryBudget.unlimited(),
+                        Optional.empty());
         client =
                 engine.client(
                         new ClientContext(

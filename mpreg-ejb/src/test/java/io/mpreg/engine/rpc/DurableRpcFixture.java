@@ -73,7 +73,8 @@ final class DurableRpcFixture {
                         router,
                         Monitor.OFF,
                         journal == null ? store : journal.store(),
-                        MemoryBudget.unlimited());
+                        MemoryBudget.unlimited(),
+                        Optional.empty());
         rpc =
                 new RpcEngine(
                         RpcSettings.defaults(),

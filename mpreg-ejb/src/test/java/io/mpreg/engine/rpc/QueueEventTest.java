@@ -17,6 +17,7 @@ import io.mpreg.engine.queue.QueueEngine;
 import io.mpreg.engine.queue.spi.QueueEngineSettings;
 import io.mpreg.engine.time.Platform;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
@@ -32,7 +33,8 @@ class QueueEventTest {
                     fixture.router,
                     Monitor.OFF,
                     new MemoryStore(),
-                    MemoryBudget.unlimited());
+                    MemoryBudget.unlimited(),
+                    Optional.empty());
     private final QueueClient queues = engine.client(fixture.context("app"));
 
     private CompletableFuture<RpcResult> await(EventDependency event) {

@@ -121,7 +121,8 @@ public final class SessionNode implements AutoCloseable {
                         router,
                         monitor,
                         new MemoryStore(),
-                        MemoryBudget.unlimited());
+                        MemoryBudget.unlimited(),
+                        Optional.empty());
         exchange =
                 new Exchange(
                         pubSub,

@@ -27,7 +27,7 @@ class ControlTopicsTest {
         }
         assertThat(known)
                 .containsAll(
-                        Taxonomy.ALL.stream()
+                        TaxonomyTest.templates().stream()
                                 .map(Object::toString)
                                 .filter(text -> text.startsWith("mpreg."))
                                 .toList())

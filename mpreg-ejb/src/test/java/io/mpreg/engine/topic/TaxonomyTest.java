@@ -4,29 +4,48 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.mpreg.api.MpregRequestException;
+import io.mpreg.wire.name.SegmentEscape;
+import io.mpreg.wire.name.TemplateText;
+import java.lang.reflect.Field;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
 class TaxonomyTest {
 
+    /** Returns all templates of the node. */
+    static List<TopicTemplate> templates() throws IllegalAccessException {
+        List<TopicTemplate> all = new ArrayList<>();
+        for (Field field : Taxonomy.class.getFields()) {
+            all.add((TopicTemplate) field.get(null));
+        }
+        assertThat(all).isNotEmpty();
+        return all;
+    }
+
+    private static TemplateText text(TopicTemplate template) {
+        return new TemplateText(template.toString(), template instanceof TopicTemplate.Two ? 2 : 1);
+    }
+
     @Test
-    void everyTemplateMakesTopicsOfItsPattern() {
-        for (TopicTemplate template : Taxonomy.ALL) {
-            assertThat(template.names()).isNotEmpty();
+    void everyTemplateMakesTopicsOfItsPattern() throws Exception {
+        for (TopicTemplate template : templates()) {
+            TemplateText text = text(template);
+            assertThat(text.names()).isNotEmpty();
             if (template instanceof TopicTemplate.Two two) {
                 TopicName topic = two.topic("x", "y");
-                assertThat(template.pattern().matches(topic)).isTrue();
-                assertThat(template.read(topic)).contains(List.of("x", "y"));
+                assertThat(TopicPattern.of(text.fill()).matches(topic)).isTrue();
+                assertThat(text.read(topic.value())).contains(List.of("x", "y"));
             } else {
-                String filled = ((TopicTemplate.One) template).pattern("x").value();
-                assertThat(template.read(TopicName.of(filled.replace("#", "rest"))))
+                String filled = TopicPattern.of(template.fill("x")).value();
+                assertThat(text.read(TopicName.of(filled.replace("#", "rest")).value()))
                         .contains(List.of("x"));
             }
         }
         assertThat(Taxonomy.QUEUE_DLQ.topic("orders.eu").value())
                 .isEqualTo("mpreg.queue.orders%2Eeu.dlq");
-        assertThat(Taxonomy.FEDERATION_FORWARD.pattern("eu").value())
+        assertThat(Taxonomy.FEDERATION_FORWARD.fill("eu"))
                 .isEqualTo("mpreg.federation.forward.eu.#");
     }
 
@@ -51,8 +70,8 @@ class TaxonomyTest {
                 text.appendCodePoint(
                         random.nextBoolean() ? random.nextInt(128) : random.nextInt(0xD000));
             }
-            String segment = Escape.segment(text.toString());
-            assertThat(Escape.text(segment))
+            String segment = SegmentEscape.segment(text.toString());
+            assertThat(SegmentEscape.text(segment))
                     .as("seed %d, case %d", seed, i)
                     .isEqualTo(text.toString());
             assertThat(TopicName.of(segment).value()).doesNotContain(".");
@@ -61,6 +80,6 @@ class TaxonomyTest {
 
     @Test
     void marksAreEscapedAsReleasedClientsExpect() {
-        assertThat(Escape.segment("Bu\u0308cher")).isEqualTo("Bu%CC%88cher");
+        assertThat(SegmentEscape.segment("Bu\u0308cher")).isEqualTo("Bu%CC%88cher");
     }
 }

@@ -51,8 +51,7 @@ final class ConsistencyChecker {
                         ? RegionFingerprints.NOTHING
                         : RegionCoordinator.of(region).fingerprints();
         PeerMessage.Check question = new PeerMessage.Check(name, round, fingerprints, repair);
-        Open check =
-                new Open(new RegionComparison(name, region, others), new CompletableFuture<>());
+        Open check = new Open(new RegionComparison(region, others), new CompletableFuture<>());
         check.comparison()
                 .state(
                         outbox.self(),

@@ -3,7 +3,6 @@ package io.mpreg.engine.cache.cluster;
 import io.mpreg.api.cache.CacheCheck;
 import io.mpreg.api.cache.CacheDifference;
 import io.mpreg.api.cache.RegionSpec;
-import io.mpreg.engine.cache.cluster.ConsistencyReport.NodeState;
 import io.mpreg.engine.cache.operation.ChangeCause;
 import io.mpreg.engine.cache.operation.InvalidationCascade;
 import io.mpreg.engine.cache.region.Region;
@@ -117,9 +116,7 @@ final class ConsistencyRepair {
 
     private static CacheCheck check(ConsistencyReport report, int repaired) {
         Map<String, Long> nodes = new HashMap<>();
-        for (Map.Entry<String, NodeState> node : report.nodes().entrySet()) {
-            nodes.put(CachePeers.node(node.getKey()), node.getValue().entries());
-        }
+        report.entries().forEach((id, entries) -> nodes.put(CachePeers.node(id), entries));
         return new CacheCheck(
                 report.keys(),
                 report.differences().stream()

@@ -3,7 +3,6 @@ package io.mpreg.engine.cache.cluster;
 import io.mpreg.api.cache.CacheDifference;
 import io.mpreg.api.cache.CacheDifference.Kind;
 import io.mpreg.api.cache.RegionSpec;
-import io.mpreg.engine.cache.cluster.ConsistencyReport.NodeState;
 import io.mpreg.engine.cache.cluster.protocol.PeerMessage;
 import io.mpreg.engine.cache.cluster.protocol.RegionFingerprints;
 import io.mpreg.engine.cache.region.Region;
@@ -25,10 +24,9 @@ final class RegionComparison {
 
     private static final int MAX_DIFFERENCES = 1000;
 
-    private final String name;
     private final @Nullable Region region;
     private final Set<String> silent;
-    private final Map<String, NodeState> nodes = new HashMap<>();
+    private final Map<String, Long> entries = new HashMap<>();
     private final List<CacheDifference> differences = new ArrayList<>();
     private final Set<String> elsewhere = new HashSet<>();
     private boolean cut;
@@ -39,8 +37,7 @@ final class RegionComparison {
      * @param region the region, if this node has it
      * @param asked the nodes that should reply
      */
-    RegionComparison(String name, @Nullable Region region, Set<String> asked) {
-        this.name = name;
+    RegionComparison(@Nullable Region region, Set<String> asked) {
         this.region = region;
         this.silent = new HashSet<>(asked);
     }
@@ -57,11 +54,9 @@ final class RegionComparison {
         return silent.isEmpty();
     }
 
-    /** Records the state that a node reports. */
+    /** Records the number of entries that a node reports. */
     synchronized void state(String node, PeerMessage.Checked answer) {
-        nodes.put(
-                node,
-                new NodeState(answer.entries(), answer.fingerprints().whole(), answer.held()));
+        entries.put(node, answer.entries());
     }
 
     private void compare(String from, Region here, PeerMessage.Checked answer) {
@@ -101,8 +96,8 @@ final class RegionComparison {
 
     synchronized ConsistencyReport report() {
         long here = region == null ? 0 : region.size();
-        long most = nodes.values().stream().mapToLong(NodeState::entries).max().orElse(0);
+        long most = entries.values().stream().mapToLong(Long::longValue).max().orElse(0);
         return new ConsistencyReport(
-                name, Math.max(most, here + elsewhere.size()), nodes, silent, differences, cut);
+                Math.max(most, here + elsewhere.size()), entries, silent, differences, cut);
     }
 }

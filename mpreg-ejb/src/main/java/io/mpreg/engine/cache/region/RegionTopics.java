@@ -21,7 +21,7 @@ public final class RegionTopics {
 
     RegionTopics(String region, RegionSpec.Mode mode) {
         name = region;
-        segment = segment(region);
+        segment = SegmentEscape.bounded(region);
         boolean replicated = mode == RegionSpec.Mode.REPLICATED;
         writes = new CacheTopic(coordination(replicated ? "replication" : "invalidation"));
         for (CacheEvent event : CacheEvent.values()) {
@@ -59,15 +59,11 @@ public final class RegionTopics {
 
     /** Returns the topic of an invalidation in a region that this node does not have. */
     public static TopicName invalidation(KeyRef id) {
-        return invalidation(segment(id.region()), id.key());
+        return invalidation(SegmentEscape.bounded(id.region()), id.key());
     }
 
     private static TopicName invalidation(String region, String key) {
-        return TopicName.of("mpreg.cache.invalidation." + region + '.' + segment(key));
-    }
-
-    /** Percent-escapes a text into one topic segment, or uses its digest if that is too long. */
-    public static String segment(String text) {
-        return SegmentEscape.bounded(text);
+        return TopicName.of(
+                "mpreg.cache.invalidation." + region + '.' + SegmentEscape.bounded(key));
     }
 }

@@ -22,10 +22,10 @@ import io.mpreg.engine.federation.rule.ClusterDirectory;
 import io.mpreg.engine.federation.rule.Export;
 import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.time.Deadlines;
-import io.mpreg.engine.topic.Escape;
 import io.mpreg.engine.topic.Taxonomy;
 import io.mpreg.wire.bin.BinaryReader;
 import io.mpreg.wire.bin.BinaryWriter;
+import io.mpreg.wire.name.SegmentEscape;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -196,7 +196,8 @@ public final class CacheCarrier {
                         changed.by().name());
         host.events.publish(
                 Taxonomy.CACHE_FEDERATION_SYNC.topic(envelope.source(), host.self), facts);
-        host.events.announce(envelope.source(), "cache." + Escape.segment(message.name()), facts);
+        host.events.announce(
+                envelope.source(), "cache." + SegmentEscape.segment(message.name()), facts);
         return CompletableFuture.completedFuture(true);
     }
 }

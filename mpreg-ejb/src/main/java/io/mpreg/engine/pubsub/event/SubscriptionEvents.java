@@ -12,9 +12,9 @@ import io.mpreg.engine.route.Router;
 import io.mpreg.engine.route.UnifiedMessage;
 import io.mpreg.engine.time.Clock;
 import io.mpreg.engine.time.UlidSource;
-import io.mpreg.engine.topic.Escape;
 import io.mpreg.engine.topic.Taxonomy;
 import io.mpreg.engine.topic.TopicName;
+import io.mpreg.wire.name.SegmentEscape;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -116,6 +116,6 @@ public final class SubscriptionEvents {
     }
 
     private static TopicName topic(String id, String what) {
-        return TopicName.of(PREFIX + Escape.segment(id) + "." + what);
+        return TopicName.of(PREFIX + SegmentEscape.segment(id) + "." + what);
     }
 }

@@ -9,9 +9,9 @@ import io.mpreg.engine.rpc.graph.EventPlan;
 import io.mpreg.engine.rpc.graph.LazyJson;
 import io.mpreg.engine.rpc.graph.ValueCondition;
 import io.mpreg.engine.rpc.graph.ValuePath;
-import io.mpreg.engine.topic.Escape;
 import io.mpreg.engine.topic.TopicName;
 import io.mpreg.engine.topic.TopicPattern;
+import io.mpreg.wire.name.SegmentEscape;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -95,9 +95,9 @@ final class EventMatcher {
                     || READS.contains(String.valueOf(map.get("event")))) {
                 return false;
             }
-            StringBuilder entry = new StringBuilder(Escape.segment(region));
+            StringBuilder entry = new StringBuilder(SegmentEscape.segment(region));
             for (String segment : key.split("\\.", -1)) {
-                entry.append('.').append(Escape.segment(segment));
+                entry.append('.').append(SegmentEscape.segment(segment));
             }
             return pattern.matches(TopicName.of(entry.toString()));
         } catch (ValuePath.Missing | MpregRequestException e) {

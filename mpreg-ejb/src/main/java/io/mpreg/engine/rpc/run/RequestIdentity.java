@@ -5,7 +5,7 @@ import io.mpreg.api.MpregRequestException;
 import io.mpreg.api.MpregSystem;
 import io.mpreg.api.rpc.RpcRequest;
 import io.mpreg.engine.time.UlidSource;
-import io.mpreg.engine.topic.Escape;
+import io.mpreg.wire.name.SegmentEscape;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -64,7 +64,7 @@ public record RequestIdentity(
 
     /** Checks that the escaped id fits into a topic. */
     private static String checkedAsSegment(String id) {
-        int bytes = Escape.segment(id).getBytes(StandardCharsets.UTF_8).length;
+        int bytes = SegmentEscape.segment(id).getBytes(StandardCharsets.UTF_8).length;
         if (bytes > MAX_ESCAPED_BYTES) {
             throw MpregRequestException.field(
                     "requestId",
