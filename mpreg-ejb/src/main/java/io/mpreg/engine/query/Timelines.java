@@ -14,7 +14,9 @@ import io.mpreg.engine.cluster.spi.MemberQuestion;
 import io.mpreg.engine.monitor.MonitorReader;
 import io.mpreg.engine.monitor.NodeMonitor;
 import io.mpreg.engine.monitor.RecordedEvent;
-import io.mpreg.wire.Fields;
+import io.mpreg.wire.form.FieldType;
+import io.mpreg.wire.form.FieldTypes;
+import io.mpreg.wire.form.Form;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -52,37 +54,24 @@ public final class Timelines {
     private static final Duration FEDERATED_TIMEOUT = Duration.ofSeconds(4);
     private static final int MAX_FOREIGN_QUESTIONS = 16;
 
-    private record Question(TimelineKey key, String id, List<String> passed, Duration timeout) {
+    record Question(TimelineKey key, String id, List<String> passed, Duration timeout) {
+
+        private static final FieldType<Duration> BOUNDED =
+                FieldTypes.WHOLE.convert(
+                        millis ->
+                                Duration.ofMillis(
+                                        Math.max(
+                                                1, Math.min(millis, FEDERATED_TIMEOUT.toMillis()))),
+                        Duration::toMillis);
 
         /** The encoding between members. Clusters exchange it too, so it must not change. */
         static final BodyCodec<Question> CODEC =
-                BodyCodec.FIELDS.convert(Question::read, Question::fields);
-
-        private static Question read(Fields fields) {
-            return new Question(
-                    fields.choice("key", TimelineKey.class, TimelineKey.MESSAGE),
-                    fields.text("id"),
-                    fields.texts("passed"),
-                    Duration.ofMillis(
-                            Math.max(
-                                    1,
-                                    Math.min(
-                                            fields.whole("timeoutMs"),
-                                            FEDERATED_TIMEOUT.toMillis()))));
-        }
-
-        private Fields fields() {
-            return new Fields(
-                    Map.of(
-                            "key",
-                            key.name(),
-                            "id",
-                            id,
-                            "passed",
-                            passed,
-                            "timeoutMs",
-                            timeout.toMillis()));
-        }
+                BodyCodec.of(
+                        Form.builder(Question.class)
+                                .preset("key", TimelineKey.MESSAGE)
+                                .required("id")
+                                .as("timeout", BOUNDED)
+                                .build());
 
         /* The next step must end first, so that its partial answer arrives. */
         Question forNextStep(String cluster) {
