@@ -7,6 +7,10 @@ import io.mpreg.api.transaction.DeferredOperation;
 import io.mpreg.api.transaction.TransactionClient;
 import io.mpreg.api.transaction.UndecidedTransaction;
 import io.mpreg.client.connection.Connection;
+import io.mpreg.client.request.ClientFailures;
+import io.mpreg.client.request.Request;
+import io.mpreg.wire.form.Operation;
+import io.mpreg.wire.json.RawJson;
 import io.mpreg.wire.transaction.TransactionForms;
 import io.mpreg.wire.transaction.TransactionForms.Contents;
 import io.mpreg.wire.transaction.TransactionForms.Lookup;
@@ -25,6 +29,8 @@ public final class RemoteTransactions implements TransactionClient {
     /** The size of the operations in one request, unless it has only one. */
     private static final int REQUEST_BYTES = 60 << 10;
 
+    private record Encoded(DeferredOperation operation, RawJson json) {}
+
     private final Connection connection;
 
     public RemoteTransactions(Connection connection) {
@@ -42,8 +48,10 @@ public final class RemoteTransactions implements TransactionClient {
                 operations,
                 any -> false,
                 part ->
-                        connection.call(
-                                TransactionForms.PREPARE, new Preparation(transaction, part)));
+                        call(
+                                TransactionForms.PREPARE,
+                                new Preparation(transaction, List.of()),
+                                part));
     }
 
     @Override
@@ -73,7 +81,8 @@ public final class RemoteTransactions implements TransactionClient {
                 waits,
                 part -> {
                     deliver(part, refused);
-                    for (DeferredOperation one : part) {
+                    for (Encoded encoded : part) {
+                        DeferredOperation one = encoded.operation;
                         MpregException refusal = refused.get(one.id());
                         if (refusal != null && TransientRefusals.includes(refusal)) {
                             stalled.put(target(one), refusal);
@@ -83,10 +92,9 @@ public final class RemoteTransactions implements TransactionClient {
         return refused;
     }
 
-    private void deliver(List<DeferredOperation> part, Map<Ulid, MpregException> refused) {
+    private void deliver(List<Encoded> part, Map<Ulid, MpregException> refused) {
         try {
-            connection
-                    .call(TransactionForms.DELIVER, part)
+            call(TransactionForms.DELIVER, List.of(), part)
                     .forEach(one -> refused.put(one.operation(), one.error()));
         } catch (MpregRequestException e) {
             if ("op".equals(e.details().get("field"))) {
@@ -94,11 +102,20 @@ public final class RemoteTransactions implements TransactionClient {
             }
             // An operation that is too long or malformed for a frame must not hold up the others.
             if (part.size() == 1) {
-                refused.put(part.get(0).id(), e);
+                refused.put(part.get(0).operation.id(), e);
                 return;
             }
             part.forEach(one -> deliver(List.of(one), refused));
         }
+    }
+
+    /* Puts the JSON that was measured into a request, so that it is not written again. */
+    private <Q, R> R call(Operation<Q, R> op, Q withoutOperations, List<Encoded> part) {
+        Request request =
+                Request.of(op, withoutOperations)
+                        .with("operations", part.stream().map(Encoded::json).toList());
+        return op.reply()
+                .read(ClientFailures.awaitNewOperation(op.name(), connection.request(request)));
     }
 
     private static String target(DeferredOperation operation) {
@@ -108,12 +125,13 @@ public final class RemoteTransactions implements TransactionClient {
     private static void inRequests(
             List<? extends DeferredOperation> operations,
             Predicate<DeferredOperation> skipped,
-            Consumer<List<DeferredOperation>> request) {
-        List<DeferredOperation> part = new ArrayList<>();
+            Consumer<List<Encoded>> request) {
+        List<Encoded> part = new ArrayList<>();
 
         long bytes = 0;
         for (DeferredOperation operation : operations) {
-            int size = TransactionForms.DEFERRED.toBytes(operation).length;
+            RawJson json = new RawJson(TransactionForms.DEFERRED.toBytes(operation));
+            int size = json.utf8().length;
             if (!part.isEmpty() && bytes + size > REQUEST_BYTES) {
                 request.accept(part);
                 part = new ArrayList<>();
@@ -121,7 +139,7 @@ public final class RemoteTransactions implements TransactionClient {
                 bytes = 0;
             }
             if (!skipped.test(operation)) {
-                part.add(operation);
+                part.add(new Encoded(operation, json));
 
                 bytes += size;
             }

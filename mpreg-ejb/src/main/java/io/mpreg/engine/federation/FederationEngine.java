@@ -123,7 +123,7 @@ public final class FederationEngine implements FederationPort, AutoCloseable {
                         host,
                         directory,
                         relay,
-                        OfferResponder.register(host, directory, relay, interests, rpc));
+                        new OfferResponder(host, directory, relay, interests, rpc));
         host.node.router().federate(announcer);
         TimelineCarrier.register(host, relay);
         host.node

@@ -30,6 +30,11 @@ public record ClientContext(
         this(caller, codec, gate, callbacks, gate.permissions(caller));
     }
 
+    /** Returns a context with these services for another caller, with that one's permissions. */
+    public ClientContext forCaller(Caller other) {
+        return new ClientContext(other, codec, gate, callbacks);
+    }
+
     /** Encodes a value and checks the payload limit. */
     public Payload encode(@Nullable Object value) {
         Payload payload = codec.encode(value);

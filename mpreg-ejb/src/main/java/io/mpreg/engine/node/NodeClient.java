@@ -11,7 +11,6 @@ import io.mpreg.api.replica.ReplicaClient;
 import io.mpreg.api.route.Explanation;
 import io.mpreg.api.route.RouteKind;
 import io.mpreg.api.route.RoutingClient;
-import io.mpreg.api.rpc.RpcClient;
 import io.mpreg.api.topic.TopicClient;
 import io.mpreg.api.transaction.TransactionClient;
 import io.mpreg.engine.cache.CacheClients;
@@ -23,6 +22,7 @@ import io.mpreg.engine.gate.Permissions;
 import io.mpreg.engine.pubsub.Burst;
 import io.mpreg.engine.queue.spi.client.NodeQueueClient;
 import io.mpreg.engine.route.MessageKind;
+import io.mpreg.engine.rpc.spi.SessionRpc;
 import io.mpreg.engine.session.spi.ClusterAdministration;
 import io.mpreg.engine.session.spi.SessionClient;
 import io.mpreg.engine.topic.TopicName;
@@ -45,7 +45,7 @@ final class NodeClient implements SessionClient {
     private final Executor calls;
     private final Executor queueing;
     private final LocalTransactions transactions;
-    private volatile @Nullable RpcClient rpc;
+    private volatile @Nullable SessionRpc rpc;
     private volatile @Nullable TopicClient topics;
     private volatile @Nullable NodeQueueClient queues;
     private volatile @Nullable CacheClients regions;
@@ -76,8 +76,8 @@ final class NodeClient implements SessionClient {
     }
 
     @Override
-    public RpcClient rpc() {
-        RpcClient known = rpc;
+    public SessionRpc rpc() {
+        SessionRpc known = rpc;
         if (known != null) {
             return known;
         }

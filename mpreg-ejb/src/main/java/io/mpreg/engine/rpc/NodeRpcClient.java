@@ -11,7 +11,6 @@ import io.mpreg.api.rpc.FunctionHandler;
 import io.mpreg.api.rpc.FunctionInfo;
 import io.mpreg.api.rpc.FunctionReport;
 import io.mpreg.api.rpc.FunctionSpec;
-import io.mpreg.api.rpc.RpcClient;
 import io.mpreg.api.rpc.RpcPlan;
 import io.mpreg.api.rpc.RpcRequest;
 import io.mpreg.api.rpc.RpcResult;
@@ -20,7 +19,7 @@ import io.mpreg.engine.gate.CallRights;
 import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.route.Router;
 import io.mpreg.engine.rpc.cluster.ClusterRpc;
-import io.mpreg.engine.rpc.durable.DurableCalls;
+import io.mpreg.engine.rpc.durable.KeptCalls;
 import io.mpreg.engine.rpc.provider.Providers;
 import io.mpreg.engine.rpc.run.OpenRequest;
 import io.mpreg.engine.rpc.run.OpenRequests;
@@ -42,7 +41,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The RPC operations of one client of the node. */
-final class NodeRpcClient implements RpcClient, SessionRpc {
+final class NodeRpcClient implements SessionRpc {
 
     private static final String SINGLE = "call";
 
@@ -50,7 +49,7 @@ final class NodeRpcClient implements RpcClient, SessionRpc {
     private final ClientFunctions registry;
     private final Providers providers;
 
-    private final Supplier<DurableCalls> durable;
+    private final Optional<KeptCalls> durable;
     private final ClientContext context;
     private final Router router;
     private final @Nullable ClusterRpc cluster;
@@ -60,7 +59,7 @@ final class NodeRpcClient implements RpcClient, SessionRpc {
             OpenRequests requests,
             ClientFunctions registry,
             Providers providers,
-            Supplier<DurableCalls> durable,
+            Optional<KeptCalls> durable,
             ClientContext context,
             @Nullable ClusterRpc cluster) {
         this.router = router;
@@ -152,7 +151,7 @@ final class NodeRpcClient implements RpcClient, SessionRpc {
 
     @Override
     public Optional<RpcResult> result(String requestId) {
-        Optional<RpcResult> here = durable.get().result(requestId, context);
+        Optional<RpcResult> here = durable().result(requestId, context);
         return here.isPresent() || cluster == null
                 ? here
                 : cluster.requests().result(requestId, context);
@@ -168,7 +167,8 @@ final class NodeRpcClient implements RpcClient, SessionRpc {
     public CompletableFuture<Boolean> cancelAsync(String requestId) {
         boolean here =
                 requests.cancel(requestId, context.permissions())
-                        || durable.get().cancel(requestId, context.permissions());
+                        || (durable.isPresent()
+                                && durable().cancel(requestId, context.permissions()));
         return here || cluster == null
                 ? CompletableFuture.completedFuture(here)
                 : cluster.requests().cancel(requestId, context);
@@ -246,14 +246,18 @@ final class NodeRpcClient implements RpcClient, SessionRpc {
     private CompletableFuture<String> submitDurable(RpcRequest given) {
         RpcRequest request = authorized(given, true);
         return cluster == null || request.requestId().isEmpty()
-                ? durable.get().submit(request, context, Optional.empty())
+                ? durable().submit(request, context, Optional.empty())
                 : cluster.requests().submit(request, context);
     }
 
     private CompletableFuture<RpcResult> executeDurable(RpcRequest given) {
         RpcRequest request = authorized(given, true);
         return cluster == null || request.requestId().isEmpty()
-                ? durable.get().execute(request, context)
+                ? durable().execute(request, context)
                 : cluster.requests().execute(request, context);
+    }
+
+    private KeptCalls durable() {
+        return durable.orElseThrow(KeptCalls::missing);
     }
 }

@@ -2,7 +2,6 @@ package io.mpreg.engine.rpc;
 
 import io.mpreg.api.NodeInfo;
 import io.mpreg.api.rpc.FunctionReport;
-import io.mpreg.api.rpc.RpcClient;
 import io.mpreg.api.rpc.RpcRequest;
 import io.mpreg.engine.gate.CallRights;
 import io.mpreg.engine.gate.Caller;
@@ -20,7 +19,6 @@ import io.mpreg.engine.rpc.await.EventWaitRegistry;
 import io.mpreg.engine.rpc.cluster.ClusterRpc;
 import io.mpreg.engine.rpc.cluster.FederatedRpc;
 import io.mpreg.engine.rpc.durable.CallServices;
-import io.mpreg.engine.rpc.durable.DurableCalls;
 import io.mpreg.engine.rpc.durable.KeptCalls;
 import io.mpreg.engine.rpc.durable.WaitingResults;
 import io.mpreg.engine.rpc.provider.ProviderSelector;
@@ -30,6 +28,7 @@ import io.mpreg.engine.rpc.spi.CallView;
 import io.mpreg.engine.rpc.spi.ForeignCalls;
 import io.mpreg.engine.rpc.spi.RpcHost;
 import io.mpreg.engine.rpc.spi.RpcSettings;
+import io.mpreg.engine.rpc.spi.SessionRpc;
 import io.mpreg.engine.rpc.trigger.TopicTriggers;
 import io.mpreg.engine.time.Platform;
 import io.mpreg.engine.time.UlidSource;
@@ -68,7 +67,7 @@ public final class RpcEngine implements AutoCloseable {
     private final LongAdder droppedResults = new LongAdder();
     private final @Nullable ClusterRpc cluster;
     // Not final, because the stored requests may reach the triggers while they are resumed.
-    private volatile DurableCalls durable = DurableCalls.NONE;
+    private final Optional<KeptCalls> durable;
 
     /** Creates an engine without other systems, limits of memory or rules of access. */
     public RpcEngine(
@@ -133,13 +132,20 @@ public final class RpcEngine implements AutoCloseable {
                         new TreeCodec(),
                         gate.withoutPayloadLimit(),
                         platform.workers());
-        topics = new TopicTriggers(host, requests, () -> durable, neighbours.topics(), own);
+        topics = new TopicTriggers(host, requests, this::durable, neighbours.topics(), own);
         new BuiltIns(host)
                 .register(new ClientFunctions(host, requests, providers, topics, own, null));
-        Optional<KeptCalls> kept = neighbours.queues().map(clients -> keep(clients.apply(own)));
-        kept.ifPresent(calls -> durable = calls);
+        durable = neighbours.queues().map(clients -> keep(clients.apply(own)));
+
         cluster =
-                neighbours.members().map(members -> join(members, kept.orElseThrow())).orElse(null);
+                neighbours
+                        .members()
+                        .map(members -> join(members, durable.orElseThrow()))
+                        .orElse(null);
+    }
+
+    private KeptCalls durable() {
+        return durable.orElseThrow(KeptCalls::missing);
     }
 
     private KeptCalls keep(NodeQueueClient queues) {
@@ -160,7 +166,7 @@ public final class RpcEngine implements AutoCloseable {
     }
 
     /** Creates the RPC operations of one client, which owns the functions it registers. */
-    public RpcClient client(ClientContext context) {
+    public SessionRpc client(ClientContext context) {
         return new NodeRpcClient(
                 host.router(),
                 requests,
@@ -172,7 +178,7 @@ public final class RpcEngine implements AutoCloseable {
                         context,
                         cluster == null ? null : cluster.functions()),
                 providers,
-                () -> durable,
+                durable,
                 context,
                 cluster);
     }
@@ -223,14 +229,14 @@ public final class RpcEngine implements AutoCloseable {
     /** Fails as the submission of a durable request would fail now, and stores nothing. */
     public void checkSubmission(ClientContext context, RpcRequest request) {
         CallRights.authorizeCall(context.permissions(), request, true);
-        durable.check(request, context);
+        durable().check(request, context);
     }
 
     @Override
     public void close() {
         topics.close();
         Optional.ofNullable(cluster).ifPresent(ClusterRpc::close);
-        durable.close();
+        durable.ifPresent(KeptCalls::close);
         requests.close();
         providers.close();
     }

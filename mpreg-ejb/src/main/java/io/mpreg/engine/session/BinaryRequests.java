@@ -131,14 +131,17 @@ final class BinaryRequests {
 
     private void dispatch(int type, BinaryReader in) {
         switch (type) {
-            case MessageType.JSON -> json.decode(in.rest());
+            case MessageType.JSON -> {
+                // It counts its frames itself.
+                json.decode(in.rest());
+                return;
+            }
             case MessageType.PUBLISH -> {
                 long number = in.number();
                 Publication publication = PublishForm.publication(in);
                 if (passesBreaker(number, "publish", BreakerRule.IF_ALLOWED)) {
                     TopicOperations.publish(session, number, publication);
                 }
-                session.wellFormed();
             }
             case MessageType.SEND -> {
                 long number = in.number();
@@ -146,7 +149,6 @@ final class BinaryRequests {
                 if (passesBreaker(number, "queue.send", BreakerRule.IF_ALLOWED)) {
                     SendOperations.send(session, number, addressed);
                 }
-                session.wellFormed();
             }
             case MessageType.ACK -> {
                 long number = in.number();
@@ -154,7 +156,6 @@ final class BinaryRequests {
                 if (passesBreaker(number, "queue.ack", BreakerRule.UNLESS_FORCED)) {
                     handlers.consumers().ack(number, delivery);
                 }
-                session.wellFormed();
             }
             case MessageType.ACKS -> {
                 long number = in.number();
@@ -162,26 +163,17 @@ final class BinaryRequests {
                 if (passesBreaker(number, "queue.ack", BreakerRule.UNLESS_FORCED)) {
                     handlers.consumers().ack(number, deliveries);
                 }
-                session.wellFormed();
             }
-            case MessageType.CALL -> {
-                call(in.number(), CallForm.call(in));
-                session.wellFormed();
+            case MessageType.CALL -> call(in.number(), CallForm.call(in));
+            case MessageType.RETURN -> returned(InvokeForm.returned(in));
+            case MessageType.PACKED -> packed(in);
+            case MessageType.PART -> part(PartForm.part(in));
+            default -> {
+                session.host().counts().malformed();
+                return;
             }
-            case MessageType.RETURN -> {
-                returned(InvokeForm.returned(in));
-                session.wellFormed();
-            }
-            case MessageType.PACKED -> {
-                packed(in);
-                session.wellFormed();
-            }
-            case MessageType.PART -> {
-                part(PartForm.part(in));
-                session.wellFormed();
-            }
-            default -> session.host().counts().malformed();
         }
+        session.wellFormed();
     }
 
     private boolean passesBreaker(long number, String op, BreakerRule rule) {

@@ -73,7 +73,7 @@ public final class Session implements FrameReceiver {
                                 left.isNegative() ? Duration.ZERO : left,
                                 () -> host.platform().workers().execute(this::expired));
         if (core.isClosed()) {
-            cancelExpiry();
+            Timers.cancel(expiry);
         }
     }
 
@@ -82,10 +82,6 @@ public final class Session implements FrameReceiver {
                 CloseCode.POLICY,
                 ErrorCode.NOT_AUTHENTICATED.id()
                         + ": the token has expired; connect with a new one");
-    }
-
-    private void cancelExpiry() {
-        Timers.cancel(expiry);
     }
 
     SessionCore core() {
@@ -187,7 +183,7 @@ public final class Session implements FrameReceiver {
     }
 
     private void releaseMemory() {
-        cancelExpiry();
+        Timers.cancel(expiry);
         incompleteFrame.close();
         binary.close();
     }

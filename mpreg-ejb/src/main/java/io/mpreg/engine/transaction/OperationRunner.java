@@ -1,7 +1,6 @@
 package io.mpreg.engine.transaction;
 
 import io.mpreg.api.Correlation;
-import io.mpreg.api.Headers;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.queue.QueueMessage;
 import io.mpreg.api.queue.SendStrategy;
@@ -181,26 +180,24 @@ final class OperationRunner {
         if (operation instanceof DeferredOperation.Publish publish) {
             Publication publication = publish.publication();
             return new DeferredOperation.Publish(
-                    publish.id(), publication.headers(stamped(sender, publication.headers())));
+                    publish.id(),
+                    publication.headers(PrincipalHeader.of(sender, publication.headers())));
         }
         if (operation instanceof DeferredOperation.Send send) {
             return new DeferredOperation.Send(
                     send.id(),
                     send.queue(),
-                    send.message().headers(stamped(sender, send.message().headers())));
+                    send.message().headers(PrincipalHeader.of(sender, send.message().headers())));
         }
         if (operation instanceof DeferredOperation.SendVia routed) {
             return new DeferredOperation.SendVia(
                     routed.id(),
                     routed.topic(),
-                    routed.message().headers(stamped(sender, routed.message().headers())),
+                    routed.message()
+                            .headers(PrincipalHeader.of(sender, routed.message().headers())),
                     routed.strategy(),
                     routed.strategySet());
         }
         return operation;
-    }
-
-    private static Headers stamped(Caller sender, Headers headers) {
-        return PrincipalHeader.of(sender, headers);
     }
 }

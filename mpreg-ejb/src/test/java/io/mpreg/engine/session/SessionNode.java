@@ -10,7 +10,6 @@ import io.mpreg.api.federation.FederationClient;
 import io.mpreg.api.monitor.MonitorClient;
 import io.mpreg.api.route.Explanation;
 import io.mpreg.api.route.RoutingClient;
-import io.mpreg.api.rpc.RpcClient;
 import io.mpreg.api.topic.TopicClient;
 import io.mpreg.engine.cache.CacheEngine;
 import io.mpreg.engine.cache.spi.CacheSettings;
@@ -40,6 +39,7 @@ import io.mpreg.engine.route.PolicyBook;
 import io.mpreg.engine.route.UnifiedRouter;
 import io.mpreg.engine.rpc.RpcEngine;
 import io.mpreg.engine.rpc.spi.RpcSettings;
+import io.mpreg.engine.rpc.spi.SessionRpc;
 import io.mpreg.engine.session.spi.ClusterAdministration;
 import io.mpreg.engine.session.spi.SessionClient;
 import io.mpreg.engine.session.spi.SessionSettings;
@@ -218,7 +218,7 @@ public final class SessionNode implements AutoCloseable {
         }
 
         private final ClientContext context;
-        private final RpcClient calls;
+        private final SessionRpc calls;
         private final TopicClient topics;
         private final NodeQueueClient queueing;
 
@@ -268,7 +268,7 @@ public final class SessionNode implements AutoCloseable {
         }
 
         @Override
-        public RpcClient rpc() {
+        public SessionRpc rpc() {
             return calls;
         }
 

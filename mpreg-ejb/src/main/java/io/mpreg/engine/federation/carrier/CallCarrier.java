@@ -184,7 +184,7 @@ public final class CallCarrier {
                 new Envelope(
                         Envelope.Type.CALL,
                         List.of(host.self, cluster),
-                        reference(number),
+                        host.reference(number),
                         0,
                         false,
                         message.toBytes(),
@@ -197,12 +197,8 @@ public final class CallCarrier {
         };
     }
 
-    private Envelope.Reference reference(long number) {
-        return new Envelope.Reference(host.node.info().node(), number, 0);
-    }
-
     private void signal(Envelope.Type type, String cluster, long number) {
-        relay.send(Envelope.signal(type, host.self, cluster, reference(number), Records.EMPTY));
+        relay.send(host.signal(type, cluster, number, Records.EMPTY));
     }
 
     private Optional<Outgoing> answered(Envelope answer) {

@@ -66,7 +66,7 @@ public final class OfferResponder {
     private final PacedTask updates;
     private long offers;
 
-    private OfferResponder(
+    public OfferResponder(
             FederationHost host,
             ClusterDirectory directory,
             Relay relay,
@@ -80,38 +80,26 @@ public final class OfferResponder {
         permissions = new ForeignIdentity<>(host, ClientContext::permissions);
         announceLater = host.storeLoop.coalescing(this::announceNow);
         updates = new PacedTask(host.storeLoop, host.clock, this::sendOffers);
-    }
-
-    public static OfferResponder register(
-            FederationHost host,
-            ClusterDirectory directory,
-            Relay relay,
-            LocalInterests interests,
-            ForeignCalls rpc) {
-        OfferResponder responder = new OfferResponder(host, directory, relay, interests, rpc);
-        Runnable update = host.storeLoop.coalescing(responder::update);
+        Runnable update = host.storeLoop.coalescing(this::update);
         relay.on(
                 Envelope.Type.QUESTION,
                 envelope -> {
-                    if (responder.isNews(envelope)) {
+                    if (isNews(envelope)) {
                         update.run();
                     }
                 });
         relay.on(
                 Envelope.Type.ADOPTED,
-                adopted ->
-                        responder.settle(
-                                Map.entry(adopted.source(), adopted.reference().sequence())));
+                adopted -> settle(Map.entry(adopted.source(), adopted.reference().sequence())));
         interests.onChange(
                 () -> {
-                    if (!responder.askers.isEmpty()) {
+                    if (!askers.isEmpty()) {
                         update.run();
                     }
                 });
         directory.onChange(update);
         // Nobody announces deleted queues, or those that a send creates.
         host.storeLoop.every(host.settings.heartbeat(), update);
-        return responder;
     }
 
     /**

@@ -60,13 +60,7 @@ public final class TimelineCarrier {
         CompletableFuture<byte[]> answer = new CompletableFuture<>();
         open.put(key, answer);
         host.node.platform().timers().schedule(timeout, () -> end(key, Records.EMPTY));
-        relay.send(
-                Envelope.signal(
-                        Envelope.Type.TIMELINE,
-                        host.self,
-                        cluster,
-                        new Envelope.Reference(host.node.info().node(), key.getValue(), 0),
-                        question));
+        relay.send(host.signal(Envelope.Type.TIMELINE, cluster, key.getValue(), question));
         return answer;
     }
 

@@ -9,6 +9,7 @@ import io.mpreg.api.queue.QueueClient;
 import io.mpreg.api.queue.QueueSpec;
 import io.mpreg.concurrent.Futures;
 import io.mpreg.engine.cluster.Cluster;
+import io.mpreg.engine.federation.protocol.Envelope;
 import io.mpreg.engine.federation.spi.FederatedNode;
 import io.mpreg.engine.federation.spi.FederationSettings;
 import io.mpreg.engine.gate.Caller;
@@ -141,5 +142,15 @@ public final class FederationHost {
                         String.valueOf(cause.getMessage()),
                         Map.of(),
                         cause);
+    }
+
+    /** Returns an envelope without a message, whose answer comes back to this node. */
+    public Envelope signal(Envelope.Type type, String cluster, long number, byte[] body) {
+        return Envelope.signal(type, self, cluster, reference(number), body);
+    }
+
+    /** Returns a reference to something that this node has numbered. */
+    public Envelope.Reference reference(long number) {
+        return new Envelope.Reference(node.info().node(), number, 0);
     }
 }

@@ -45,9 +45,7 @@ record PathUpdate(List<Announcement> announced, List<String> withdrawn) {
             out.number(one.epoch()).number(Math.max(0, one.expiresAt() - now) / 1_000_000);
             out.number(one.links().size());
             one.links().forEach((peer, metrics) -> write(out.text(peer), metrics));
-            out.number(one.rules().size());
-            one.rules().forEach(rule -> write(out, rule));
-            out.end();
+            out.list(one.rules(), PathUpdate::write).end();
         }
         return out.toBytes();
     }
@@ -66,11 +64,8 @@ record PathUpdate(List<Announcement> announced, List<String> withdrawn) {
         out.flag(link.unsteady());
     }
 
-    private static void write(BinaryWriter out, RuleOutline rule) {
-        out.text(rule.id()).text(rule.pattern().value()).number(rule.kinds().size());
-        rule.kinds().forEach(out::text);
-        out.number(rule.targets().size());
-        rule.targets().forEach(out::text);
+    private static void write(RuleOutline rule, BinaryWriter out) {
+        out.text(rule.id()).text(rule.pattern().value()).texts(rule.kinds()).texts(rule.targets());
         out.text(rule.fromPrefix()).text(rule.toPrefix());
     }
 
@@ -122,18 +117,13 @@ record PathUpdate(List<Announcement> announced, List<String> withdrawn) {
                             in.flag()));
         }
         links.remove(destination);
-        List<RuleOutline> rules = new ArrayList<>();
-        for (long left = in.number(); left > 0; left--) {
-            rules.add(
-                    new RuleOutline(
-                            text(in),
-                            TopicPattern.of(in.text()),
-                            names(in),
-                            names(in),
-                            text(in),
-                            text(in)));
-        }
-        return new Announcement(destination, path, epoch, expiresAt, links, rules);
+        return new Announcement(
+                destination, path, epoch, expiresAt, links, in.list(PathUpdate::rule));
+    }
+
+    private static RuleOutline rule(BinaryReader in) {
+        return new RuleOutline(
+                text(in), TopicPattern.of(in.text()), names(in), names(in), text(in), text(in));
     }
 
     private static double value(BinaryReader in, long max) {
@@ -141,11 +131,7 @@ record PathUpdate(List<Announcement> announced, List<String> withdrawn) {
     }
 
     private static List<String> names(BinaryReader in) {
-        List<String> names = new ArrayList<>();
-        for (long left = in.number(); left > 0; left--) {
-            names.add(name(in));
-        }
-        return names;
+        return in.list(PathUpdate::name);
     }
 
     private static String name(BinaryReader in) {

@@ -28,8 +28,7 @@ public record Offer(
 
     public void write(BinaryWriter out) {
         out.number(question).list(topics, (pattern, to) -> to.text(pattern.value()));
-        out.list(bindings, (pattern, to) -> to.text(pattern.value()));
-        out.texts(queues);
+        out.list(bindings, (pattern, to) -> to.text(pattern.value())).texts(queues);
         out.list(functions, (function, to) -> to.text(function.name()).text(function.details()));
     }
 

@@ -139,13 +139,7 @@ final class ClusterSurvey {
         Question question = table.question(cluster);
         if (!question.equals(asked.put(cluster, question)) && !question.items().isEmpty()) {
             long held = table.isCurrent(cluster) ? offerDigests.getOrDefault(cluster, 0L) : 0;
-            sender.accept(
-                    Envelope.signal(
-                            Envelope.Type.QUESTION,
-                            host.self,
-                            cluster,
-                            new Envelope.Reference(host.node.info().node(), held, 0),
-                            question.toBytes()));
+            sender.accept(host.signal(Envelope.Type.QUESTION, cluster, held, question.toBytes()));
         }
     }
 

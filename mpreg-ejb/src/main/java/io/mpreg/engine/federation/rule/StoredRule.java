@@ -41,11 +41,7 @@ record StoredRule(
     byte[] toBytes() {
         return BinaryWriter.record(
                 out -> {
-                    out.flag(imported)
-                            .text(id)
-                            .number(stamp)
-                            .text(node)
-                            .octet(rule == null ? 0 : 1);
+                    out.flag(imported).text(id).number(stamp).text(node).flag(rule != null);
                     if (rule != null) {
                         RuleFormat.write(out, rule);
                     }

@@ -9,7 +9,6 @@ import io.mpreg.engine.rpc.provider.Measurement;
 import io.mpreg.wire.bin.Arguments;
 import io.mpreg.wire.bin.BinaryReader;
 import io.mpreg.wire.bin.BinaryWriter;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -63,8 +62,7 @@ final class CallFrames {
                             .text(invocation.function())
                             .text(invocation.correlationId())
                             .text(invocation.principal())
-                            .number(invocation.roles().size());
-            invocation.roles().forEach(out::text);
+                            .texts(invocation.roles());
             Arguments.positional(out, invocation.args());
             Arguments.named(out, invocation.kwargs());
             if (hasHeaders) {
@@ -100,10 +98,7 @@ final class CallFrames {
         }
 
         private static Set<String> roles(BinaryReader in) {
-            List<String> roles = new ArrayList<>();
-            for (long left = in.number(); left > 0; left--) {
-                roles.add(in.text());
-            }
+            List<String> roles = in.list(BinaryReader::text);
             return roles.isEmpty() ? Set.of() : Set.copyOf(roles);
         }
     }

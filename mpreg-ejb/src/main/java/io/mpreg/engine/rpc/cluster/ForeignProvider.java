@@ -88,16 +88,14 @@ final class ForeignProvider implements Provider {
 
         @Override
         public void progressed(byte[] progress) {
-            CallFrames.Progress frame =
-                    CallFrames.Progress.read(BinaryReader.record(progress, 0, progress.length));
+            CallFrames.Progress frame = CallFrames.Progress.read(BinaryReader.record(progress));
             attempt.progress(frame.percent(), frame.step());
         }
 
         @Override
         public void ended(byte[] result) {
             close();
-            CallFrames.End frame =
-                    CallFrames.End.read(BinaryReader.record(result, 0, result.length));
+            CallFrames.End frame = CallFrames.End.read(BinaryReader.record(result));
             if (!frame.node().isEmpty()) {
                 attempt.ranOn(reach.cluster() + "/" + frame.node());
             }

@@ -38,8 +38,7 @@ final class QueryAnswers implements Questions.Handler<RequestQuery, Fields> {
     }
 
     private CompletableFuture<Fields> answer(RequestQuery query) {
-        ClientContext caller =
-                new ClientContext(query.caller(), own.codec(), own.gate(), own.callbacks());
+        ClientContext caller = own.forCaller(query.caller());
         Permissions by = caller.permissions();
         String id = query.id();
         QueuedCalls durable = calls.get();

@@ -3,28 +3,16 @@ package io.mpreg.engine.rpc.durable;
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.engine.gate.ClientContext;
-import io.mpreg.engine.rpc.graph.Graph;
 import java.time.Duration;
 import java.util.Map;
 
 /** A valid durable request that is not stored yet. */
-public final class CallDraft {
+public record CallDraft(
+        StoredCall call, Map<String, Integer> levels, ClientContext caller, Duration timeout) {
     /**
      * Extra waiting time, so that the request's own, more specific timeout outcome arrives first.
      */
     private static final Duration GRACE = Duration.ofSeconds(2);
-
-    final StoredCall call;
-    final Map<String, Integer> levels;
-    private final ClientContext caller;
-    private final Duration timeout;
-
-    CallDraft(StoredCall call, Graph graph, ClientContext caller, Duration timeout) {
-        this.call = call;
-        this.levels = graph.levelsByName();
-        this.caller = caller;
-        this.timeout = timeout;
-    }
 
     public String id() {
         return call.requestId();
@@ -32,14 +20,6 @@ public final class CallDraft {
 
     public String digest() {
         return call.digest();
-    }
-
-    public ClientContext caller() {
-        return caller;
-    }
-
-    public Duration timeout() {
-        return timeout;
     }
 
     /** Returns how long the caller waits for the result. */

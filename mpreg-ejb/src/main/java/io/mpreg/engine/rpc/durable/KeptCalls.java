@@ -1,5 +1,7 @@
 package io.mpreg.engine.rpc.durable;
 
+import io.mpreg.api.ErrorCode;
+import io.mpreg.api.MpregException;
 import io.mpreg.api.Payload;
 import io.mpreg.api.rpc.RpcRequest;
 import io.mpreg.api.rpc.RpcResult;
@@ -14,11 +16,11 @@ import java.util.function.LongSupplier;
 
 /**
  * The durable requests of a node. It validates new ones and passes them to its own queues, or to
- * the replicated ones of its cluster.
+ * the replicated ones of its cluster. Each stays in storage until its result is stored.
  *
  * <p><b>Threads.</b> Thread-safe.
  */
-public final class KeptCalls implements DurableCalls {
+public final class KeptCalls {
     private final CallServices services;
     private final QueuedCalls own;
     private volatile CallStore store;
@@ -71,7 +73,7 @@ public final class KeptCalls implements DurableCalls {
                         caller,
                         clock.getAsLong(),
                         publication),
-                graph,
+                graph.levelsByName(),
                 caller,
                 timeout);
     }
@@ -82,41 +84,55 @@ public final class KeptCalls implements DurableCalls {
         ClientContext node = services.own();
         return new CallDraft(
                 call,
-                services.requests().check(call.request(), node),
-                new ClientContext(call.caller(), node.codec(), node.gate(), node.callbacks()),
+                services.requests().check(call.request(), node).levelsByName(),
+                node.forCaller(call.caller()),
                 services.host().settings().timeoutOf(call.request()));
     }
 
-    @Override
+    /**
+     * Stores a request. Once the future yields the id, the request will run even after a crash.
+     *
+     * @param publication the publication of the command's value, made before the request ends
+     */
     public CompletableFuture<String> submit(
             RpcRequest request, ClientContext caller, Optional<ResultPublication> publication) {
         CallDraft draft = draft(request, caller, publication);
         return storeOf(draft).submit(draft);
     }
 
-    @Override
+    /**
+     * Stores a request and yields its result. After the request's timeout the future fails, but the
+     * request continues.
+     */
     public CompletableFuture<RpcResult> execute(RpcRequest request, ClientContext caller) {
         CallDraft draft = draft(request, caller, Optional.empty());
         return storeOf(draft).execute(draft);
     }
 
-    @Override
+    /** Fails as {@link #submit} would fail now, and stores nothing. */
     public void check(RpcRequest request, ClientContext caller) {
         own.check(draft(request, caller, Optional.empty()));
     }
 
-    @Override
+    /** Returns the result of a request; empty if the request is unknown or has not ended. */
     public Optional<RpcResult> result(String requestId, ClientContext caller) {
         return own.result(requestId, caller);
     }
 
-    @Override
+    /** Cancels a request; returns false if no open request has that id. */
     public boolean cancel(String requestId, Permissions by) {
         return own.cancel(requestId, by);
     }
 
-    @Override
+    /** Stops running requests; open requests resume at the next start. */
     public void close() {
         own.close();
+    }
+
+    /** Returns the refusal of an engine that was created without queues. */
+    public static MpregException missing() {
+        return MpregException.of(
+                ErrorCode.UNAVAILABLE,
+                "this node has no queues, which durable requests need; use FIRE_AND_FORGET");
     }
 }

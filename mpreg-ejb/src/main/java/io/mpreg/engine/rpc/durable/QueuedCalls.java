@@ -149,7 +149,7 @@ public final class QueuedCalls implements CallStore {
     }
 
     private PendingCall accept(CallDraft draft) {
-        StoredCall call = draft.call;
+        StoredCall call = draft.call();
         ClientContext caller = draft.caller();
         if (closed) {
             throw OpenRequests.stopping();
@@ -158,7 +158,7 @@ public final class QueuedCalls implements CallStore {
             createAndOpen();
         }
         PendingCall fresh = new PendingCall(call);
-        fresh.levels(draft.levels);
+        fresh.levels(draft.levels());
         PendingCall known = pendingCalls.putIfAbsent(call.requestId(), fresh);
         if (known != null) {
             requireSame(

@@ -10,14 +10,12 @@ import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.rpc.run.RequestIdentity;
 import io.mpreg.wire.Fields;
+import io.mpreg.wire.Sha256;
 import io.mpreg.wire.form.Form;
 import io.mpreg.wire.json.Json;
 import io.mpreg.wire.json.JsonException;
 import io.mpreg.wire.rpc.CallReader;
 import io.mpreg.wire.rpc.RequestForm;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -60,7 +58,7 @@ record StoredCall(
                                 request.requestId(identity.requestId())
                                         .correlationId(identity.correlationId())
                                         .delivery(Guarantee.FIRE_AND_FORGET));
-        object.put("digest", digest(Json.write(object.get("commands"))));
+        object.put("digest", Sha256.hex(Json.write(object.get("commands"))));
         object.put("since", now);
         object.put("caller", Caller.FORM.json(by.caller()));
         publication.ifPresent(to -> object.put("publish", PUBLICATION.json(to)));
@@ -117,13 +115,5 @@ record StoredCall(
 
     String correlationId() {
         return request.correlationId().orElse("");
-    }
-
-    private static String digest(byte[] commands) {
-        try {
-            return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(commands));
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java platform has SHA-256", e);
-        }
     }
 }

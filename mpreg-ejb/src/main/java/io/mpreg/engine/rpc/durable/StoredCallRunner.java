@@ -171,8 +171,7 @@ final class StoredCallRunner {
             execution =
                     requests.accept(
                             call.request().delivery(Guarantee.FIRE_AND_FORGET),
-                            new ClientContext(
-                                    call.caller(), own.codec(), own.gate(), own.callbacks()));
+                            own.forCaller(call.caller()));
         } catch (MpregException e) {
             failed(pending, e);
             return;
@@ -267,7 +266,7 @@ final class StoredCallRunner {
         if (retryable && !isExpired(pending.call())) {
             postpone(pending, String.valueOf(error.getMessage()));
         } else {
-            store(pending, encode(failedResult(pending, error)));
+            store(pending, failedResult(pending, error));
         }
     }
 
@@ -302,12 +301,10 @@ final class StoredCallRunner {
                 pending,
                 end != null
                         ? end.result()
-                        : encode(
-                                failedResult(
-                                        pending,
-                                        MpregException.of(
-                                                ErrorCode.CANCELLED,
-                                                "the request was cancelled"))));
+                        : failedResult(
+                                pending,
+                                MpregException.of(
+                                        ErrorCode.CANCELLED, "the request was cancelled")));
     }
 
     private static Payload encode(RpcResult result) {
@@ -357,13 +354,12 @@ final class StoredCallRunner {
     private void notStored(PendingCall pending, Payload result, MpregException error) {
         if (error.code() == ErrorCode.PAYLOAD_TOO_LARGE) {
             Payload substitute =
-                    encode(
-                            failedResult(
-                                    pending,
-                                    MpregException.of(
-                                            error.code(),
-                                            "the request has run, but its result cannot be stored: "
-                                                    + error.getMessage())));
+                    failedResult(
+                            pending,
+                            MpregException.of(
+                                    error.code(),
+                                    "the request has run, but its result cannot be stored: "
+                                            + error.getMessage()));
             if (substitute.size() < result.size()) {
                 store(pending, substitute);
                 return;
@@ -387,14 +383,6 @@ final class StoredCallRunner {
         postpone(pending, reason);
     }
 
-    /** Builds a result in which every command ends with the same error. */
-    private RpcResult failedResult(PendingCall pending, MpregException error) {
-        RpcRequest request = pending.call().request();
-        Map<String, Integer> levels = pending.levels();
-        return failedResult(
-                request, error, host.node().node(), levels == null ? levels(request) : levels);
-    }
-
     private Map<String, Integer> levels(RpcRequest request) {
         try {
             return requests.check(request, own).levelsByName();
@@ -403,8 +391,11 @@ final class StoredCallRunner {
         }
     }
 
-    private static RpcResult failedResult(
-            RpcRequest request, MpregException error, String node, Map<String, Integer> levels) {
+    /** Builds a result in which every command ends with the same error. */
+    private Payload failedResult(PendingCall pending, MpregException error) {
+        RpcRequest request = pending.call().request();
+        Map<String, Integer> levels =
+                Objects.requireNonNullElseGet(pending.levels(), () -> levels(request));
         CommandStatus status =
                 switch (error.code()) {
                     case CANCELLED -> CommandStatus.CANCELLED;
@@ -423,18 +414,19 @@ final class StoredCallRunner {
                                             error.code().id(), String.valueOf(error.getMessage()))),
                             Optional.empty(),
                             levels.getOrDefault(command.name(), 0),
-                            node,
+                            host.node().node(),
                             0,
                             0,
                             0));
         }
-        return new RpcResult(
-                request.requestId().orElse(""),
-                request.correlationId().orElse(""),
-                Map.of(),
-                outcomes,
-                outcomes.isEmpty() ? 100 : 0,
-                List.of(),
-                Optional.empty());
+        return encode(
+                new RpcResult(
+                        request.requestId().orElse(""),
+                        request.correlationId().orElse(""),
+                        Map.of(),
+                        outcomes,
+                        outcomes.isEmpty() ? 100 : 0,
+                        List.of(),
+                        Optional.empty()));
     }
 }

@@ -13,7 +13,6 @@ import io.mpreg.wire.name.VersionConstraint;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -74,12 +73,8 @@ public final class GraphBuilder {
         for (int i = 0; i < commands.size(); i++) {
             declaredEvents(i, commands.get(i));
         }
-        for (int i = 0; i < commands.size(); i++) {
-            arguments(commands.get(i));
-        }
-        for (int i = 0; i < commands.size(); i++) {
-            dependants.add(new ArrayList<>());
-        }
+        commands.forEach(this::arguments);
+        commands.forEach(command -> dependants.add(new ArrayList<>()));
         for (int i = 0; i < commands.size(); i++) {
             link(i);
         }
@@ -324,8 +319,8 @@ public final class GraphBuilder {
                 requirements(command),
                 args.get(index),
                 kwargs.get(index),
-                List.copyOf((Collection<Integer>) needs.get(index)),
-                List.copyOf((Collection<Integer>) waits.get(index)),
+                List.copyOf(needs.get(index)),
+                List.copyOf(waits.get(index)),
                 dependants.get(index),
                 level);
     }

@@ -103,7 +103,10 @@ final class TemplateParser {
         if (value instanceof Object[] array) {
             return list(command, place, Arrays.asList(array), depth);
         }
-        return payload(command, place, caller.encode(value), depth);
+        Payload encoded = caller.encode(value);
+        return encoded.isJson()
+                ? json(command, place, encoded.bytes(), depth)
+                : new Template.Constant(encoded);
     }
 
     private static boolean isPlain(@Nullable Object value) {
@@ -118,12 +121,6 @@ final class TemplateParser {
                 || value instanceof Short
                 || value instanceof Byte
                 || value instanceof Float;
-    }
-
-    private Template payload(String command, String place, Payload payload, int depth) {
-        return payload.isJson()
-                ? json(command, place, payload.bytes(), depth)
-                : new Template.Constant(payload);
     }
 
     private Template json(String command, String place, byte[] utf8, int depth) {
@@ -233,10 +230,7 @@ final class TemplateParser {
     }
 
     private static Template reference(String command, String place, String text) {
-        int end = 0;
-        while (end < text.length() && text.charAt(end) != '.' && text.charAt(end) != '[') {
-            end++;
-        }
+        int end = ValuePath.endOfField(text, 0);
         if (end == 0) {
             throw GraphBuilder.badGraph(
                     command, place, "the reference '" + text + "' names no command");

@@ -70,7 +70,7 @@ public record ValuePath(List<Object> steps) {
         return steps.isEmpty() ? WHOLE : new ValuePath(steps);
     }
 
-    private static int endOfField(String text, int from) {
+    static int endOfField(String text, int from) {
         int end = from;
         while (end < text.length() && text.charAt(end) != '.' && text.charAt(end) != '[') {
             end++;

@@ -49,7 +49,7 @@ final class FunctionContext implements RpcContext, RelayedCall {
 
     @Override
     public List<Value> args() {
-        ValueCodec codec = provider.owner().codec();
+        ValueCodec codec = provider.owner.codec();
         List<Payload> args = invocation.args();
         List<Value> values = new ArrayList<>(args.size());
         for (int i = 0; i < args.size(); i++) {
@@ -63,7 +63,7 @@ final class FunctionContext implements RpcContext, RelayedCall {
         if (invocation.kwargs().isEmpty()) {
             return Map.of();
         }
-        ValueCodec codec = provider.owner().codec();
+        ValueCodec codec = provider.owner.codec();
         Map<String, Value> values = new LinkedHashMap<>();
         invocation.kwargs().forEach((name, arg) -> values.put(name, new Value(arg, codec)));
         return Collections.unmodifiableMap(values);
@@ -93,7 +93,7 @@ final class FunctionContext implements RpcContext, RelayedCall {
     @SuppressWarnings("TypeParameterUnusedInFormals") // the Type argument names T
     private <T> @Nullable T decode(String argument, Payload payload, Type type) {
         try {
-            return provider.owner().codec().decode(payload, type);
+            return provider.owner.codec().decode(payload, type);
         } catch (MpregException e) {
             throw MpregException.of(
                     ErrorCode.CONVERSION,
@@ -163,7 +163,7 @@ final class FunctionContext implements RpcContext, RelayedCall {
 
     @Override
     public Duration timeLeft() {
-        return Duration.ofNanos(Math.max(0, invocation.deadline() - provider.clock().nanos()));
+        return Duration.ofNanos(Math.max(0, invocation.deadline() - provider.clock.nanos()));
     }
 
     @Override
@@ -176,7 +176,7 @@ final class FunctionContext implements RpcContext, RelayedCall {
         attempt.onCancel(
                 () -> {
                     try {
-                        provider.owner()
+                        provider.owner
                                 .callbacks()
                                 .execute(() -> Correlation.run(correlationId(), action));
                     } catch (RejectedExecutionException e) {
@@ -209,7 +209,7 @@ final class FunctionContext implements RpcContext, RelayedCall {
 
     @Override
     public boolean wantsUsage() {
-        return invocation.measured() && provider.owner().caller().origin() != Caller.Origin.REMOTE;
+        return invocation.measured() && provider.owner.caller().origin() != Caller.Origin.REMOTE;
     }
 
     @Override

@@ -46,7 +46,7 @@ final class FunctionRun implements Runnable {
         this.provider = provider;
         this.attempt = attempt;
         this.ended = ended;
-        this.queuedAt = attempt.invocation().measured() ? provider.clock().nanos() : 0;
+        this.queuedAt = attempt.invocation().measured() ? provider.clock.nanos() : 0;
     }
 
     Attempt attempt() {
@@ -81,11 +81,11 @@ final class FunctionRun implements Runnable {
             return List.of();
         }
         List<FunctionRun> ready = new ArrayList<>(2);
-        Gatherer<Successors> gatherer = provider.successors();
+        Gatherer<Successors> gatherer = provider.successors;
         gatherer.during(
                 () -> {
                     Objects.requireNonNull(gatherer.current())
-                            .collect(provider.owner().callbacks(), ready);
+                            .collect(provider.owner.callbacks(), ready);
                     finish(end);
                 });
         return ready;
@@ -126,12 +126,8 @@ final class FunctionRun implements Runnable {
         FunctionContext context = new FunctionContext(provider, attempt);
         Headers headers = context.headers();
         span =
-                provider.monitor()
-                        .span(
-                                Spans.Step.EXECUTE,
-                                context.function(),
-                                headers,
-                                context.correlationId());
+                provider.monitor.span(
+                        Spans.Step.EXECUTE, context.function(), headers, context.correlationId());
         Object before =
                 Correlation.enter(
                         CallScope.of(
@@ -141,7 +137,7 @@ final class FunctionRun implements Runnable {
             result =
                     attempt.invocation().measured()
                             ? measure(context)
-                            : provider.handler().invoke(context);
+                            : provider.handler.invoke(context);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return failure(e);
@@ -162,11 +158,11 @@ final class FunctionRun implements Runnable {
 
     private @Nullable Object measure(FunctionContext context) throws Exception {
         Supplier<Optional<CommandOutcome.Usage>> meter =
-                context.wantsUsage() ? provider.clock().threadUsage() : Optional::empty;
+                context.wantsUsage() ? provider.clock.threadUsage() : Optional::empty;
         measured = context;
-        startedAt = provider.clock().nanos();
+        startedAt = provider.clock.nanos();
         try {
-            return provider.handler().invoke(context);
+            return provider.handler.invoke(context);
         } finally {
             context.used(meter.get());
         }
@@ -180,7 +176,7 @@ final class FunctionRun implements Runnable {
             attempt.measured(
                     new Measurement(
                             startedAt - queuedAt,
-                            provider.clock().nanos() - startedAt,
+                            provider.clock.nanos() - startedAt,
                             measured.usage()));
         }
         releaseSlot();
@@ -196,12 +192,12 @@ final class FunctionRun implements Runnable {
     private AttemptEnd encode(@Nullable Object value) {
         try {
             Payload payload =
-                    value instanceof Value ready ? ready.payload() : provider.owner().encode(value);
+                    value instanceof Value ready ? ready.payload() : provider.owner.encode(value);
             return new AttemptEnd.Returned(payload);
         } catch (MpregException e) {
             return unsendable(e);
         } catch (RuntimeException e) {
-            provider.failures().failed(attempt.invocation(), e);
+            provider.failures.failed(attempt.invocation(), e);
             return unsendable(e);
         }
     }
@@ -233,7 +229,7 @@ final class FunctionRun implements Runnable {
                     ? new AttemptEnd.Lost(text(cause), true)
                     : new AttemptEnd.Raised(text(cause));
         }
-        provider.failures().failed(attempt.invocation(), cause);
+        provider.failures.failed(attempt.invocation(), cause);
         return new AttemptEnd.Raised(text(cause));
     }
 

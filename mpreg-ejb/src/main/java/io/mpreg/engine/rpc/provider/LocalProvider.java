@@ -24,15 +24,15 @@ final class LocalProvider implements Provider {
     private final String id;
     private final FunctionOffer offer;
     private final NodeInfo node;
-    private final ClientContext owner;
-    private final FunctionHandler handler;
-    private final Clock clock;
-    private final Monitor monitor;
+    final ClientContext owner;
+    final FunctionHandler handler;
+    final Clock clock;
+    final Monitor monitor;
     private final Bulkhead<FunctionRun> bulkhead;
     private final IdempotencyWindow window;
-    private final FunctionFailureLog failures;
+    final FunctionFailureLog failures;
     private final ProviderHealth health;
-    private final Gatherer<FunctionRun.Successors> successors;
+    final Gatherer<FunctionRun.Successors> successors;
     private volatile boolean closed;
 
     LocalProvider(
@@ -187,30 +187,6 @@ final class LocalProvider implements Provider {
 
     boolean isClosed() {
         return closed;
-    }
-
-    ClientContext owner() {
-        return owner;
-    }
-
-    FunctionHandler handler() {
-        return handler;
-    }
-
-    Monitor monitor() {
-        return monitor;
-    }
-
-    Clock clock() {
-        return clock;
-    }
-
-    Gatherer<FunctionRun.Successors> successors() {
-        return successors;
-    }
-
-    FunctionFailureLog failures() {
-        return failures;
     }
 
     @Override

@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.random.RandomGenerator;
+import java.util.stream.Collectors;
 
 /**
  * The selection of a provider for a command: this cluster, then highest matching version, then
@@ -191,15 +192,12 @@ public final class ProviderSelector {
     public String noProviderMessage(CommandPlan.Requirements required, Priority priority) {
         List<RpcPlan.Candidate> candidates = candidates(required, priority);
         if (!candidates.isEmpty()) {
-            StringBuilder text =
-                    new StringBuilder("no provider of '" + required.function() + "' fits:");
-            for (RpcPlan.Candidate candidate : candidates.stream().limit(SUGGESTIONS).toList()) {
-                text.append(' ').append(candidate.provider());
-                text.append(" on ").append(candidate.node()).append(": ");
-                text.append(candidate.reason()).append(';');
-            }
-            text.setLength(text.length() - 1);
-            return text.toString();
+            String reasons =
+                    candidates.stream()
+                            .limit(SUGGESTIONS)
+                            .map(one -> one.provider() + " on " + one.node() + ": " + one.reason())
+                            .collect(Collectors.joining("; "));
+            return "no provider of '" + required.function() + "' fits: " + reasons;
         }
         List<String> similar = similar(required.function());
         return "nobody provides the function '"
@@ -207,9 +205,7 @@ public final class ProviderSelector {
                 + "'"
                 + (similar.isEmpty()
                         ? ""
-                        : "; the nearest names are "
-                                + String.join(
-                                        ", ", similar.stream().map(n -> "'" + n + "'").toList()));
+                        : "; the nearest names are '" + String.join("', '", similar) + "'");
     }
 
     private List<String> similar(String function) {

@@ -11,7 +11,6 @@ import io.mpreg.engine.gate.Permissions;
 import io.mpreg.engine.route.Router;
 import io.mpreg.engine.rpc.spi.RpcHost;
 import io.mpreg.wire.name.Version;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -20,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
 
 /**
  * The node's providers, each registered in the router under its function's name.
@@ -207,37 +207,25 @@ public final class Providers {
 
     /** Lists the callable functions, merging providers with identical offers. */
     public List<FunctionInfo> functions() {
-        Map<FunctionInfo, List<String>> nodes = new LinkedHashMap<>();
-        for (Provider provider : byId.values()) {
-            if (suspension(provider).isPresent()) {
-                continue;
-            }
-            List<String> at =
-                    nodes.computeIfAbsent(
-                            provider.offer().info(List.of()), info -> new ArrayList<>());
-            if (!at.contains(provider.node())) {
-                at.add(provider.node());
-            }
-        }
-        List<FunctionInfo> functions = new ArrayList<>();
-        nodes.forEach(
-                (info, at) ->
-                        functions.add(
-                                new FunctionInfo(
-                                        info.name(),
-                                        info.functionId(),
-                                        info.version(),
-                                        info.resources(),
-                                        info.tags(),
-                                        info.idempotent(),
-                                        info.description(),
-                                        info.parameters(),
-                                        info.result(),
-                                        at.stream().sorted().toList())));
-        functions.sort(
-                Comparator.comparing(FunctionInfo::name)
-                        .thenComparing(info -> Version.parse("version", info.version())));
-        return functions;
+        Map<FunctionInfo, List<Provider>> alike =
+                byId.values().stream()
+                        .filter(provider -> suspension(provider).isEmpty())
+                        .collect(
+                                Collectors.groupingBy(
+                                        provider -> provider.offer().info(List.of()),
+                                        LinkedHashMap::new,
+                                        Collectors.toList()));
+        return alike.values().stream()
+                .map(Providers::describe)
+                .sorted(
+                        Comparator.comparing(FunctionInfo::name)
+                                .thenComparing(info -> Version.parse("version", info.version())))
+                .toList();
+    }
+
+    private static FunctionInfo describe(List<Provider> alike) {
+        List<String> nodes = alike.stream().map(Provider::node).distinct().sorted().toList();
+        return alike.get(0).offer().info(nodes);
     }
 
     private static final class Pairing {

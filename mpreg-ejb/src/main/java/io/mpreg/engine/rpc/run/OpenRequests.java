@@ -112,8 +112,7 @@ public final class OpenRequests {
     private OpenRequest create(RpcRequest given, ClientContext caller) {
         RpcRequest request = given.deadline().isEmpty() ? given : withinDeadline(given);
         if (SingleCall.suits(request)) {
-            checkTimes(request);
-            caller.gate().admitHeaders(caller.caller(), request.headers());
+            checkTerms(request, caller);
             Command command = request.commands().get(0);
             CommandPlan plan = singles.plan(command);
             Optional<CallArguments> arguments = SingleCallPlanner.arguments(command, caller);
@@ -135,19 +134,19 @@ public final class OpenRequests {
                     "delivery",
                     "calls are FIRE_AND_FORGET or AT_LEAST_ONCE, not " + request.delivery());
         }
-        checkTimes(request);
-        caller.gate().admitHeaders(caller.caller(), request.headers());
+        checkTerms(request, caller);
         Graph graph = GraphBuilder.of(services.settings(), request.commands(), caller);
         ProgressTerms.of(request, caller).authorize(graph, caller);
         return graph;
     }
 
-    private static void checkTimes(RpcRequest request) {
+    private static void checkTerms(RpcRequest request, ClientContext caller) {
         Optional<Duration> timeout = request.timeout();
         if (timeout.isPresent() && (timeout.get().isNegative() || timeout.get().isZero())) {
             throw MpregRequestException.field(
                     "timeout", "it must be positive, was " + timeout.get());
         }
+        caller.gate().admitHeaders(caller.caller(), request.headers());
     }
 
     /**

@@ -10,28 +10,7 @@ import java.util.concurrent.CompletableFuture;
  * The forms of RPC operations that do not wait for other nodes, for the thread that reads a
  * connection.
  */
-public interface SessionRpc {
-    /** Returns these operations of a client; a client that lacks them is called directly. */
-    static SessionRpc of(RpcClient client) {
-        return client instanceof SessionRpc own
-                ? own
-                : new SessionRpc() {
-                    @Override
-                    public Registration registerHere(FunctionSpec spec, FunctionHandler handler) {
-                        return client.register(spec, handler);
-                    }
-
-                    @Override
-                    public CompletableFuture<?> announced() {
-                        return CompletableFuture.completedFuture(true);
-                    }
-
-                    @Override
-                    public CompletableFuture<Boolean> cancelAsync(String requestId) {
-                        return CompletableFuture.completedFuture(client.cancel(requestId));
-                    }
-                };
-    }
+public interface SessionRpc extends RpcClient {
 
     /** Registers a function; other nodes can call it once {@link #announced} completes. */
     Registration registerHere(FunctionSpec spec, FunctionHandler handler);

@@ -90,7 +90,7 @@ final class TopicTrigger implements StoringListener {
      */
     TopicTrigger(TopicTriggers triggers, FunctionOffer offer, Caller provider, TopicClient topics) {
         this.triggers = triggers;
-        this.host = triggers.host();
+        this.host = triggers.host;
         this.offer = offer;
         this.provider = provider;
         this.topics = topics;
@@ -189,7 +189,7 @@ final class TopicTrigger implements StoringListener {
     private void call(UnifiedMessage message) {
         CompletableFuture<RpcResult> result;
         try {
-            result = triggers.requests().accept(request(message), caller(message)).result();
+            result = triggers.requests.accept(request(message), caller(message)).result();
         } catch (RuntimeException e) {
             result = CompletableFuture.failedFuture(e);
         }
@@ -283,8 +283,7 @@ final class TopicTrigger implements StoringListener {
     private void notStored(UnifiedMessage message, MpregException why) {
         boolean fromFunction = isFromFunction(message);
         boolean kept =
-                mayRetry(why)
-                        && triggers.retries().reserve(MessageWeight.of(message), fromFunction);
+                mayRetry(why) && triggers.retries.reserve(MessageWeight.of(message), fromFunction);
         if (kept) {
             retryLater(message, 0);
         } else {
@@ -305,7 +304,7 @@ final class TopicTrigger implements StoringListener {
     }
 
     private CompletionStage<String> submit(UnifiedMessage message) {
-        if (triggers.retries().isCongested() && !isFromFunction(message)) {
+        if (triggers.retries.isCongested() && !isFromFunction(message)) {
             return CompletableFuture.failedFuture(
                     MpregException.of(
                             ErrorCode.LIMIT_REACHED,
@@ -355,7 +354,7 @@ final class TopicTrigger implements StoringListener {
     }
 
     private void release(UnifiedMessage message) {
-        triggers.retries().release(MessageWeight.of(message), isFromFunction(message));
+        triggers.retries.release(MessageWeight.of(message), isFromFunction(message));
     }
 
     /** Derives the request id from the message id, so that a redelivery causes no second call. */

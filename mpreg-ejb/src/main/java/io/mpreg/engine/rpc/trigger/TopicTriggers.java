@@ -12,7 +12,7 @@ import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.gate.Permissions;
 import io.mpreg.engine.route.Interest;
 import io.mpreg.engine.route.InterestKind;
-import io.mpreg.engine.rpc.durable.DurableCalls;
+import io.mpreg.engine.rpc.durable.KeptCalls;
 import io.mpreg.engine.rpc.durable.ResultPublication;
 import io.mpreg.engine.rpc.provider.FunctionOffer;
 import io.mpreg.engine.rpc.run.OpenRequests;
@@ -53,11 +53,11 @@ public final class TopicTriggers {
     private static final Logger LOG = System.getLogger(TopicTriggers.class.getName());
     private static final int MAX_NAME_LENGTH = 200;
 
-    private final RpcHost host;
-    private final OpenRequests requests;
-    private final Supplier<DurableCalls> durable;
+    final RpcHost host;
+    final OpenRequests requests;
+    private final Supplier<KeptCalls> durable;
     private final ClientContext own;
-    private final RetryMemory retries;
+    final RetryMemory retries;
     private final TriggerTopics topics;
     private final LongAdder lost = new LongAdder();
     private final LongAdder circles = new LongAdder();
@@ -88,7 +88,7 @@ public final class TopicTriggers {
     public TopicTriggers(
             RpcHost host,
             OpenRequests requests,
-            Supplier<DurableCalls> durable,
+            Supplier<KeptCalls> durable,
             TriggerTopics topics,
             ClientContext own) {
         this.topics = topics;
@@ -133,19 +133,7 @@ public final class TopicTriggers {
         }
     }
 
-    RetryMemory retries() {
-        return retries;
-    }
-
-    RpcHost host() {
-        return host;
-    }
-
-    OpenRequests requests() {
-        return requests;
-    }
-
-    DurableCalls durable() {
+    KeptCalls durable() {
         return durable.get();
     }
 
@@ -283,7 +271,7 @@ public final class TopicTriggers {
      * Creates a context for a caller that passes payloads unchanged and uses the node's threads.
      */
     ClientContext context(Caller caller) {
-        return new ClientContext(caller, own.codec(), own.gate(), own.callbacks());
+        return own.forCaller(caller);
     }
 
     /** Closes all triggers. */

@@ -10,6 +10,7 @@ import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -74,17 +75,12 @@ final class SessionReservations implements AutoCloseable {
     }
 
     /** Removes and returns a reservation, or null if it has ended or belongs to another key. */
-    @Nullable CacheReservation take(String id, String region, String key) {
-        Held held;
-        synchronized (this) {
-            held = open.get(id);
-            if (held == null || !held.key().equals(key) || !held.region().equals(region)) {
-                return null;
-            }
-            open.remove(id);
-            characters -= held.characters();
+    synchronized @Nullable CacheReservation take(String id, String region, String key) {
+        CacheReservation found = find(id, region, key);
+        if (found != null) {
+            characters -= Objects.requireNonNull(open.remove(id)).characters();
         }
-        return held.reservation();
+        return found;
     }
 
     /** Like {@link #take}, but the reservation stays. */

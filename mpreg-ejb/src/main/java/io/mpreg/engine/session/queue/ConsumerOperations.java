@@ -7,6 +7,7 @@ import static io.mpreg.engine.session.core.Threading.WORKER;
 
 import io.mpreg.api.MpregRequestException;
 import io.mpreg.api.queue.ConsumerSpec;
+import io.mpreg.concurrent.Futures;
 import io.mpreg.engine.queue.spi.client.NodeConsumer;
 import io.mpreg.engine.queue.spi.client.NodeDelivery;
 import io.mpreg.engine.session.core.OperationRows;
@@ -126,10 +127,9 @@ public final class ConsumerOperations {
                 acks.add(delivery.ack().toCompletableFuture());
             }
         }
-        CompletableFuture<Void> all =
-                CompletableFuture.allOf(acks.toArray(CompletableFuture<?>[]::new));
+
         answer.okWhenDone(
-                all,
+                Futures.allOf(acks),
                 done -> {
                     long count = acks.stream().filter(CompletableFuture::join).count();
                     return new Object[] {"acknowledged", count};

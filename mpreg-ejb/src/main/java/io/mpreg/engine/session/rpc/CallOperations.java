@@ -40,13 +40,12 @@ public final class CallOperations {
 
     private CallOperations() {}
 
-    public static void operations(OperationRows<RpcClient> rows) {
+    public static void operations(OperationRows<SessionRpc> rows) {
         rows.addByHand("rpc.call", CALL, READER, CallOperations::call);
         rows.addByHand("rpc.submit", CALL, READER, CallOperations::submit);
         rows.addByHand("rpc.result", CALL, WORKER, CallOperations::result);
         rows.addByHand("rpc.explain", CALL, WORKER, CallOperations::explain);
         rows.breaker(UNLESS_FORCED)
-                .on(SessionRpc::of)
                 .addAsync(RpcForms.CANCEL, CANCEL, READER, SessionRpc::cancelAsync);
         rows.add(RpcForms.PROGRESS, CALL, WORKER, RpcClient::progress);
         rows.addByHand(RpcForms.LIST, MONITOR, WORKER, CallOperations::list);

@@ -59,7 +59,7 @@ public final class ProviderOperations {
         FunctionSpec spec = RpcForms.REGISTER.request().read(fields);
         session.admission().checkRegistrationLimit("functions", providers.size(), false);
         RemoteFunction function = new RemoteFunction(this);
-        SessionRpc rpc = SessionRpc.of(session.client().rpc());
+        SessionRpc rpc = session.client().rpc();
         Registration registration = rpc.registerHere(spec, function::invoke);
         function.registered(registration);
         providers.put(registration.id(), function);
@@ -88,14 +88,10 @@ public final class ProviderOperations {
         if (fields.has("error")) {
             Fields error = fields.optionalObject("error").orElseThrow();
             String message = error.text("message", "the function gives no reason");
-            ended(invocation, Outcome.FAILED);
-            invocation.fail(
-                    MpregException.of(
-                            ErrorCode.EXECUTION_FAILED,
-                            message,
-                            error.optionalText("type")
-                                    .map(type -> Map.of("type", type))
-                                    .orElse(Map.of())));
+            failed(
+                    invocation,
+                    message,
+                    error.optionalText("type").map(type -> Map.of("type", type)).orElse(Map.of()));
         } else {
             Payload value = fields.payload("value");
             succeeded(invocation, value);
@@ -125,14 +121,10 @@ public final class ProviderOperations {
         try {
             Payload value = returned.value();
             if (value == null) {
-                ended(invocation, Outcome.FAILED);
-                invocation.fail(
-                        MpregException.of(
-                                ErrorCode.EXECUTION_FAILED,
-                                returned.message(),
-                                returned.type().isEmpty()
-                                        ? Map.of()
-                                        : Map.of("type", returned.type())));
+                failed(
+                        invocation,
+                        returned.message(),
+                        returned.type().isEmpty() ? Map.of() : Map.of("type", returned.type()));
             } else {
                 if (value.isJson()) {
                     Json.check(value.bytes());
@@ -140,9 +132,8 @@ public final class ProviderOperations {
                 succeeded(invocation, value);
             }
         } catch (JsonException e) {
-            ended(invocation, Outcome.FAILED);
             String reason = "the value is " + e.getMessage();
-            invocation.fail(MpregException.of(ErrorCode.EXECUTION_FAILED, reason));
+            failed(invocation, reason, Map.of());
             session.sendError(MpregRequestException.field("value", reason), "rpc.return");
         } catch (MpregException e) {
             session.sendError(e, "rpc.return");
@@ -153,6 +144,11 @@ public final class ProviderOperations {
         invocation.succeed(value);
         ended(invocation, Outcome.ANSWERED);
         checkSize(value);
+    }
+
+    private void failed(RemoteInvocation invocation, String message, Map<String, String> details) {
+        ended(invocation, Outcome.FAILED);
+        invocation.fail(MpregException.of(ErrorCode.EXECUTION_FAILED, message, details));
     }
 
     /*

@@ -11,6 +11,7 @@ import io.mpreg.engine.pubsub.Burst;
 import io.mpreg.engine.queue.spi.client.NodeQueueClient;
 import io.mpreg.engine.route.MessageKind;
 import io.mpreg.engine.route.Router;
+import io.mpreg.engine.rpc.spi.SessionRpc;
 import java.util.Optional;
 import java.util.Set;
 
@@ -27,6 +28,9 @@ public interface SessionClient extends MpregClient {
 
     @Override
     NodeQueueClient queues();
+
+    @Override
+    SessionRpc rpc();
 
     /** Returns the cluster; empty for a node that is configured to be alone. */
     default Optional<Cluster> cluster() {
