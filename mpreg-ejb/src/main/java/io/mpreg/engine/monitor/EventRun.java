@@ -1,8 +1,10 @@
 package io.mpreg.engine.monitor;
 
+import static java.lang.invoke.MethodHandles.lookup;
+
 import io.mpreg.api.MpregSystem;
+import io.mpreg.engine.memory.FieldHandles;
 import io.mpreg.engine.topic.TopicName;
-import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -18,15 +20,7 @@ public final class EventRun implements RingEntry {
 
     private static final int REFERENCES = 2;
     private static final int NUMBERS = 2;
-    private static final VarHandle SIZE;
-
-    static {
-        try {
-            SIZE = MethodHandles.lookup().findVarHandle(EventRun.class, "size", int.class);
-        } catch (ReflectiveOperationException e) {
-            throw new ExceptionInInitializerError(e);
-        }
-    }
+    private static final VarHandle SIZE = FieldHandles.of(lookup(), "size", int.class);
 
     private final String type;
     private final MpregSystem system;

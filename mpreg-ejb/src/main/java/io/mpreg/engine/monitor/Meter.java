@@ -1,6 +1,7 @@
 package io.mpreg.engine.monitor;
 
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.LongAdder;
@@ -36,9 +37,7 @@ final class Meter {
     private double rate;
 
     Meter() {
-        for (int i = 0; i < WINDOW; i++) {
-            histograms[i] = histogram();
-        }
+        Arrays.setAll(histograms, interval -> histogram());
     }
 
     void count(boolean success, long nanos) {

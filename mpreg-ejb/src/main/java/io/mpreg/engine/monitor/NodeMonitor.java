@@ -10,6 +10,7 @@ import io.mpreg.engine.time.HybridClock;
 import io.mpreg.engine.time.Platform;
 import io.mpreg.engine.time.Timers;
 import io.mpreg.engine.time.UlidSource;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -65,9 +66,7 @@ public final class NodeMonitor implements Monitor, AutoCloseable {
         this.timers = platform.timers();
         this.ring = new EventRing(settings.capacity(), settings.maxBytes(), platform.clock());
         this.sampling = new Sampling(settings);
-        for (int i = 0; i < meters.length; i++) {
-            meters[i] = new Meter();
-        }
+        Arrays.setAll(meters, system -> new Meter());
         this.wall = platform.clock();
         this.startedAt = wall.nanos();
         this.pairs = new PairFinder(ring, interactions, settings, node.node());
@@ -93,7 +92,7 @@ public final class NodeMonitor implements Monitor, AutoCloseable {
             interactions.count(event.system(), target, event.success(), event.latencyNanos());
         }
         if (isOperation(event.type())) {
-            meters[owner(event).ordinal()].count(event.success(), event.latencyNanos());
+            meterOf(event.type(), event.system()).count(event.success(), event.latencyNanos());
         }
         if (level == MonitorLevel.ALL ? sampling.takes(event) : !event.success()) {
             ring.add(event);
@@ -135,7 +134,7 @@ public final class NodeMonitor implements Monitor, AutoCloseable {
     @Override
     public void countAll(EventRun run) {
         if (run.size() > 0 && isOperation(run.type())) {
-            meters[owner(run.type(), run.system()).ordinal()].countAll(run);
+            meterOf(run.type(), run.system()).countAll(run);
         }
     }
 
@@ -147,7 +146,7 @@ public final class NodeMonitor implements Monitor, AutoCloseable {
     @Override
     public void countAll(Event[] events, int count) {
         if (count > 0 && isOperation(events[0].type())) {
-            meters[owner(events[0]).ordinal()].countAll(events, count);
+            meterOf(events[0].type(), events[0].system()).countAll(events, count);
         }
     }
 
@@ -311,12 +310,8 @@ public final class NodeMonitor implements Monitor, AutoCloseable {
         }
     }
 
-    private static MpregSystem owner(Event event) {
-        return owner(event.type(), event.system());
-    }
-
-    private static MpregSystem owner(String type, MpregSystem system) {
-        return type.startsWith("message.") ? MpregSystem.PUBSUB : system;
+    private Meter meterOf(String type, MpregSystem system) {
+        return meter(type.startsWith("message.") ? MpregSystem.PUBSUB : system);
     }
 
     private static boolean isOperation(String type) {

@@ -3,14 +3,11 @@ package io.mpreg.engine.pubsub;
 import io.mpreg.api.Guarantee;
 import io.mpreg.api.queue.QueueMessage;
 import io.mpreg.api.topic.Publication;
-import io.mpreg.api.topic.PublishReceipt;
-import io.mpreg.concurrent.Futures;
 import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.pubsub.publish.GuaranteedPublisher;
 import io.mpreg.engine.pubsub.publish.Publisher;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 
 /**
  * Publications as transactions use them. A transaction stores the copies for the bound queues
@@ -46,9 +43,7 @@ public final class DeferredPublications {
             publisher.publish(context, publication);
             return;
         }
-        CompletableFuture<PublishReceipt> outcome =
-                guaranteed.publish(context, Optional.empty(), publication, guaranteed.order());
-        publisher.awaitOthers(outcome);
-        Futures.join(outcome);
+        publisher.result(
+                guaranteed.publish(context, Optional.empty(), publication, guaranteed.order()));
     }
 }

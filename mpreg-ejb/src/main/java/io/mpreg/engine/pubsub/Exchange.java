@@ -306,17 +306,16 @@ public final class Exchange implements AutoCloseable {
             subscriptions.closeAll();
             shared.checkOpen();
         }
-        if (announce != null) {
+        if (joined != null && announce != null) {
             announce.accept(handle);
-            if (joined != null
-                    && (moves || joined.names().isElsewhere(name, adapter.isInProcess()))) {
+            if (moves || joined.names().isElsewhere(name, adapter.isInProcess())) {
                 handle.readyAfter(
                         CompletableFuture.allOf(
                                 handle.pending().orElseThrow(),
                                 joined.names().gather(name).thenAccept(handle::replays)));
             }
-            Optional.ofNullable(joined)
-                    .flatMap(cluster -> cluster.names().define(name))
+            joined.names()
+                    .define(name)
                     .ifPresent(
                             defined ->
                                     handle.readyAfter(

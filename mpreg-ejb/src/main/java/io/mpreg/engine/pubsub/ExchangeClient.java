@@ -68,15 +68,10 @@ final class ExchangeClient implements TopicClient, OrderedPublisher {
     @Override
     public PublishReceipt publish(Publication publication) {
         if (publication.guarantee() != Guarantee.FIRE_AND_FORGET) {
-            CompletableFuture<PublishReceipt> outcome =
-                    guaranteed.publish(context, queues(), publication, order);
-            publisher.awaitOthers(outcome);
-            return Futures.join(outcome);
+            return publisher.result(guaranteed.publish(context, queues(), publication, order));
         }
         if (order.delays()) {
-            CompletableFuture<PublishReceipt> outcome = order.follow(context, publication);
-            publisher.awaitOthers(outcome);
-            return Futures.join(outcome);
+            return publisher.result(order.follow(context, publication));
         }
         return publisher.publish(context, publication);
     }
@@ -155,9 +150,9 @@ final class ExchangeClient implements TopicClient, OrderedPublisher {
         SubscriptionHandle before = subscriptions.get(id);
         SubscriptionHandle handle = withinShare(spec, terms, type, any, before);
         SubscriptionHandle replaced = subscriptions.put(handle);
-        if (replaced != before) {
+        if (replaced != null && replaced != before) {
             // Another thread subscribed under this id meanwhile.
-            end(replaced);
+            replaced.unsubscribe();
         }
         if (subscriptions.size() >= purgeAt) {
             subscriptions.removeIf(SubscriptionHandle::isOver);
@@ -184,12 +179,6 @@ final class ExchangeClient implements TopicClient, OrderedPublisher {
                                         Instant.ofEpochMilli(message.timestamp()),
                                         true))
                 .toList();
-    }
-
-    private static void end(@Nullable SubscriptionHandle handle) {
-        if (handle != null) {
-            handle.unsubscribe();
-        }
     }
 
     /* Counts the subscription for its user until it ends. A replacement always fits. */

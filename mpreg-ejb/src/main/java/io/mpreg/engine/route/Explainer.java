@@ -9,7 +9,6 @@ import io.mpreg.engine.topic.TopicName;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
 
@@ -38,8 +37,7 @@ final class Explainer {
      * @param kind the message kind; a publication if empty
      * @param guarantee any guarantee but FIRE_AND_FORGET takes a publication to queues as well
      */
-    Explanation explain(TopicName topic, Optional<MessageKind> kind, Guarantee guarantee) {
-        MessageKind asked = kind.orElse(MessageKind.PUBSUB);
+    Explanation explain(TopicName topic, MessageKind asked, Guarantee guarantee) {
         boolean guaranteed =
                 asked == MessageKind.PUBSUB
                         && guarantee != Guarantee.FIRE_AND_FORGET

@@ -15,7 +15,7 @@ import java.util.List;
 final class PolicyTable {
 
     /** A policy with its rank. */
-    record Ranked(int rank, RoutingPolicy policy) {}
+    private record Ranked(int rank, RoutingPolicy policy) {}
 
     private final List<RoutingPolicy> list;
     private final TopicTable<Ranked> table = new TrieTable<>();
@@ -41,9 +41,9 @@ final class PolicyTable {
     }
 
     /** Returns the first matching policy. */
-    Ranked first(TopicName topic, MessageKind kind, Priority priority) {
+    RoutingPolicy first(TopicName topic, MessageKind kind, Priority priority) {
         if (list.isEmpty()) {
-            return fallback;
+            return fallback.policy;
         }
         Ranked[] first = {fallback};
         table.values(
@@ -53,7 +53,7 @@ final class PolicyTable {
                         first[0] = ranked;
                     }
                 });
-        return first[0];
+        return first[0].policy;
     }
 
     /** Returns all policy ids, including that of the fallback. */

@@ -40,18 +40,15 @@ public interface Router {
     RouteResult route(UnifiedMessage message);
 
     /** Returns the route of a message of this kind on this topic. */
-    RouteResult route(TopicName topic, MessageKind kind);
+    default RouteResult route(TopicName topic, MessageKind kind) {
+        return route(topic, kind, Priority.NORMAL);
+    }
 
     /** Returns the route of such a message with a priority, which may select another policy. */
-    default RouteResult route(TopicName topic, MessageKind kind, Priority priority) {
-        return route(topic, kind);
-    }
+    RouteResult route(TopicName topic, MessageKind kind, Priority priority);
 
     /** Returns the interests that a policy keeps such a message from, each with the reason. */
-    default Map<Interest, String> excludedByPolicy(
-            TopicName topic, MessageKind kind, Priority priority) {
-        return Map.of();
-    }
+    Map<Interest, String> excludedByPolicy(TopicName topic, MessageKind kind, Priority priority);
 
     /**
      * Routes a message and hands it to every {@link RouteReceiver} that it reaches, on the calling
@@ -69,9 +66,7 @@ public interface Router {
      * Returns a {@link #reachesAnyone} check for repeated use, which may cache the absence of
      * receivers until a pattern changes.
      */
-    default BooleanSupplier audience(TopicName topic, MessageKind kind) {
-        return () -> reachesAnyone(topic, kind);
-    }
+    BooleanSupplier audience(TopicName topic, MessageKind kind);
 
     /**
      * Returns the guarantee to explain if a request names none. Without a kind, that is the one
@@ -90,33 +85,25 @@ public interface Router {
     Explanation explain(TopicName topic, Optional<MessageKind> kind, Guarantee guarantee);
 
     /** Reports a measured latency in milliseconds, which updates the estimates of routes. */
-    default void measured(TrafficClass trafficClass, double millis) {}
+    void measured(TrafficClass trafficClass, double millis);
 
     /** Returns the counts since the start. */
-    default RouterStatistics statistics() {
-        return RouterStatistics.NONE;
-    }
+    RouterStatistics statistics();
 
     /**
      * Returns a future that completes when the other nodes know the interests registered so far, or
      * have had their time to. It never fails.
      */
-    default CompletableFuture<Void> announced() {
-        return CompletableFuture.completedFuture(null);
-    }
+    CompletableFuture<Void> announced();
 
     /** Returns whether a command on another node waits for the end of a command. */
-    default boolean commandsAwaitedElsewhere() {
-        return false;
-    }
+    boolean commandsAwaitedElsewhere();
 
     /** Waits for {@link #announced}. */
-    default void awaitAnnounced() {}
+    void awaitAnnounced();
 
     /** Returns the clusters that send to this one; empty without federation. */
-    default Optional<OtherClusters> otherClusters() {
-        return Optional.empty();
-    }
+    Optional<OtherClusters> otherClusters();
 
     /** The federated clusters, which send only to receivers that they know. */
     interface OtherClusters {

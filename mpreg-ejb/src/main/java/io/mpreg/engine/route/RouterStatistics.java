@@ -33,10 +33,6 @@ public record RouterStatistics(
         double p99Micros,
         Map<String, Long> policyApplications) {
 
-    /** The statistics of an unused router. */
-    public static final RouterStatistics NONE =
-            new RouterStatistics(Map.of(), Map.of(), 0, 0, 0, 0, 0, 0, 0, 0, 0, Map.of());
-
     public RouterStatistics {
         byKind = Map.copyOf(byKind);
         bySystem = Map.copyOf(bySystem);

@@ -132,7 +132,7 @@ public final class UnifiedRouter implements Router {
     @Override
     public CompletableFuture<Void> announced() {
         ClusterRouting others = cluster;
-        return others == null ? Router.super.announced() : others.announced();
+        return others == null ? CompletableFuture.completedFuture(null) : others.announced();
     }
 
     @Override
@@ -225,11 +225,6 @@ public final class UnifiedRouter implements Router {
     }
 
     @Override
-    public RouteResult route(TopicName topic, MessageKind kind) {
-        return route(Query.of(topic, kind), null);
-    }
-
-    @Override
     public RouteResult route(TopicName topic, MessageKind kind, Priority priority) {
         return route(Query.of(topic, kind, priority), null);
     }
@@ -271,9 +266,7 @@ public final class UnifiedRouter implements Router {
 
     private Computed compute(Query query, PolicyTable by) {
         long begun = clock.nanos();
-        PolicyTable.Ranked policy =
-                by.first(query.topic(), query.kind(), query.effectivePriority());
-        RouteSelection selection = select(query, policy.policy());
+        RouteSelection selection = select(query, by);
         RouteResult result = selection.result(routes.incrementAndGet());
         RouteMeters.Counters counters = meters.counters(query.kind(), result);
         meters.miss(counters);
@@ -281,11 +274,16 @@ public final class UnifiedRouter implements Router {
         return new Computed(result, List.copyOf(selection.disabled()), counters);
     }
 
-    private RouteSelection select(Query query, RoutingPolicy policy) {
-        RouteSelection selection = new RouteSelection(node, settings, estimates, query, policy);
+    private RouteSelection select(Query query, PolicyTable by) {
+        RouteSelection selection = selection(query, by);
         table.values(query.topic(), selection);
         selection.decide();
         return selection;
+    }
+
+    private RouteSelection selection(Query query, PolicyTable by) {
+        RoutingPolicy policy = by.first(query.topic(), query.kind(), query.effectivePriority());
+        return new RouteSelection(node, settings, estimates, query, policy);
     }
 
     @Override
@@ -331,43 +329,34 @@ public final class UnifiedRouter implements Router {
         ClusterRouting others = cluster;
         MessageKind asked = kind.orElse(MessageKind.PUBSUB);
         return others == null || asked == MessageKind.RPC
-                ? explainer.explain(topic, kind, guarantee)
+                ? explainLocally(topic, asked, guarantee)
                 : others.explain(topic, asked, guarantee);
     }
 
     /** Explains a route from this node's own table, without asking other nodes. */
     public Explanation explainLocally(TopicName topic, MessageKind kind, Guarantee guarantee) {
-        return explainer.explain(topic, Optional.of(kind), guarantee);
+        return explainer.explain(topic, kind, guarantee);
     }
 
     @Override
     public Map<Interest, String> excludedByPolicy(
             TopicName topic, MessageKind kind, Priority priority) {
-        Query query = Query.of(topic, kind, priority);
-        return select(query, policies.first(topic, kind, query.effectivePriority()).policy())
-                .excludedByPolicy();
+        return select(Query.of(topic, kind, priority), policies).excludedByPolicy();
     }
 
     /** Returns the limit of a policy that keeps a message from an interest; empty if none does. */
     public String limit(TopicName topic, MessageKind kind, Interest interest) {
-        Query query = Query.of(topic, kind);
-        return new RouteSelection(
-                        node,
-                        settings,
-                        estimates,
-                        query,
-                        policies.first(topic, kind, query.effectivePriority()).policy())
+        return selection(Query.of(topic, kind), policies)
                 .limit(new Entry(DEFAULT.pattern(), interest), interest.reach());
     }
 
     /** Returns whether the policy for a message prefers local receivers. */
     public boolean prefersLocal(TopicName topic, MessageKind kind, Priority priority) {
         PolicyTable now = policies;
-        return !now.list().isEmpty() && now.first(topic, kind, priority).policy().preferLocal();
+        return !now.list().isEmpty() && now.first(topic, kind, priority).preferLocal();
     }
 
     private RouteSelection decision(TopicName topic, MessageKind kind) {
-        Query query = Query.of(topic, kind);
-        return select(query, policies.first(topic, kind, query.effectivePriority()).policy());
+        return select(Query.of(topic, kind), policies);
     }
 }

@@ -1,18 +1,24 @@
 package io.mpreg.engine.rpc;
 
 import io.mpreg.api.Guarantee;
+import io.mpreg.api.Priority;
 import io.mpreg.api.route.Explanation;
 import io.mpreg.engine.route.Interest;
 import io.mpreg.engine.route.MessageKind;
 import io.mpreg.engine.route.RouteResult;
 import io.mpreg.engine.route.Router;
+import io.mpreg.engine.route.RouterStatistics;
+import io.mpreg.engine.route.TrafficClass;
 import io.mpreg.engine.route.UnifiedMessage;
 import io.mpreg.engine.topic.TopicName;
 import io.mpreg.engine.topic.TopicPattern;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
 
 /** A router that counts registered interests and records dispatched messages. */
 final class CountingRouter implements Router {
@@ -49,8 +55,8 @@ final class CountingRouter implements Router {
     }
 
     @Override
-    public RouteResult route(TopicName topic, MessageKind kind) {
-        return router.route(topic, kind);
+    public RouteResult route(TopicName topic, MessageKind kind, Priority priority) {
+        return router.route(topic, kind, priority);
     }
 
     @Override
@@ -67,5 +73,46 @@ final class CountingRouter implements Router {
     @Override
     public Explanation explain(TopicName topic, Optional<MessageKind> kind, Guarantee guarantee) {
         return router.explain(topic, kind, guarantee);
+    }
+
+    @Override
+    public Map<Interest, String> excludedByPolicy(
+            TopicName topic, MessageKind kind, Priority priority) {
+        return router.excludedByPolicy(topic, kind, priority);
+    }
+
+    @Override
+    public BooleanSupplier audience(TopicName topic, MessageKind kind) {
+        return router.audience(topic, kind);
+    }
+
+    @Override
+    public void measured(TrafficClass trafficClass, double millis) {
+        router.measured(trafficClass, millis);
+    }
+
+    @Override
+    public RouterStatistics statistics() {
+        return router.statistics();
+    }
+
+    @Override
+    public CompletableFuture<Void> announced() {
+        return router.announced();
+    }
+
+    @Override
+    public boolean commandsAwaitedElsewhere() {
+        return router.commandsAwaitedElsewhere();
+    }
+
+    @Override
+    public void awaitAnnounced() {
+        router.awaitAnnounced();
+    }
+
+    @Override
+    public Optional<OtherClusters> otherClusters() {
+        return router.otherClusters();
     }
 }

@@ -1,6 +1,7 @@
 package io.mpreg.engine.cache.cluster;
 
 import io.mpreg.engine.cache.cluster.protocol.RegionFingerprints;
+import java.util.Arrays;
 import java.util.concurrent.atomic.AtomicLongArray;
 
 /**
@@ -22,9 +23,7 @@ final class FingerprintSums {
     /** Returns the current sums. */
     RegionFingerprints now() {
         long[] now = new long[RegionFingerprints.PARTS];
-        for (int part = 0; part < now.length; part++) {
-            now[part] = sums.get(part);
-        }
+        Arrays.setAll(now, sums::get);
         return RegionFingerprints.of(now);
     }
 }

@@ -135,7 +135,7 @@ final class Replica {
         if (held == null || held.visible() != entry) {
             return false;
         }
-        WriteStamp stamp = held.siblings().winner(records.resolver()).stamp();
+        WriteStamp stamp = records.winningStamp(held);
         return known.of(stamp.owner()) >= stamp.sequence();
     }
 

@@ -124,11 +124,7 @@ final class ReplicationCoordinator implements RegionCoordinator {
         } else if (message instanceof PeerMessage.Missed missed) {
             answer(from, missed);
         } else if (message instanceof PeerMessage.Ask ask) {
-            VectorClock held;
-            synchronized (progress) {
-                held = progress.held();
-            }
-            transfer.answer(from, ask, held);
+            transfer.answer(from, ask, held());
         } else if (message instanceof PeerMessage.State state) {
             received(from, state);
         }

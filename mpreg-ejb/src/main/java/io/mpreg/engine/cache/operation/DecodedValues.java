@@ -3,7 +3,6 @@ package io.mpreg.engine.cache.operation;
 import io.mpreg.api.codec.ValueCodec;
 import io.mpreg.engine.cache.store.RegionEntry;
 import java.lang.ref.SoftReference;
-import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
 import java.math.BigDecimal;
 import java.math.BigInteger;
@@ -11,6 +10,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
+import java.util.Arrays;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -101,14 +101,9 @@ final class DecodedValues {
         if (plain.isPrimitive() || plain.isEnum() || VALUES.contains(plain)) {
             return true;
         }
-        if (!plain.isRecord() || depth == 0) {
-            return false;
-        }
-        for (RecordComponent component : plain.getRecordComponents()) {
-            if (!isDeeplyImmutable(component.getGenericType(), depth - 1)) {
-                return false;
-            }
-        }
-        return true;
+        return plain.isRecord()
+                && depth > 0
+                && Arrays.stream(plain.getRecordComponents())
+                        .allMatch(part -> isDeeplyImmutable(part.getGenericType(), depth - 1));
     }
 }

@@ -226,9 +226,9 @@ public final class EntryLoader {
         public @Nullable RegionEntry keep(Payload value, PutOptions how) {
 
             long took = shared.clock().nanos() - start;
-            PutOptions costed = how.cost().isZero() ? how.cost(Duration.ofNanos(took)) : how;
+
             // Before completing the load, because invalid options must leave it open.
-            EntryAttributes attributes = region.writer().attributes(costed);
+            EntryAttributes attributes = attributes(region, how, took);
             if (!load.result().complete(value)) {
                 return null;
             }
@@ -266,7 +266,12 @@ public final class EntryLoader {
             long took = shared.clock().nanos() - start;
             Payload value = request.context().encode(loaded);
             RegionEntry kept =
-                    request.region().writer().keep(load, value, attributes(request, took));
+                    request.region()
+                            .writer()
+                            .keep(
+                                    load,
+                                    value,
+                                    attributes(request.region(), request.options(), took));
             stored = true;
             load.result().complete(value);
             request.region().counters().countLoad(took);
@@ -287,12 +292,10 @@ public final class EntryLoader {
         }
     }
 
-    private static EntryAttributes attributes(Request<?> request, long took) {
-        PutOptions options = request.options();
-        return request.region()
-                .writer()
-                .attributes(
-                        options.cost().isZero() ? options.cost(Duration.ofNanos(took)) : options);
+    private static EntryAttributes attributes(Region region, PutOptions options, long took) {
+        PutOptions costed =
+                options.cost().isZero() ? options.cost(Duration.ofNanos(took)) : options;
+        return region.writer().attributes(costed);
     }
 
     private static <T> @Nullable T run(KeyRef id, CacheLoader<T> loader) {

@@ -144,47 +144,34 @@ public final class InvalidationCascade {
 
     /** Drops the dependents of a key that a peer removed, except those the peer drops itself. */
     public void dropDependentsOfPeerKey(KeyRef id, Predicate<RegionEntry> sent, ChangeCause cause) {
-        Map<KeyRef, RegionEntry> dropped = new LinkedHashMap<>();
-        Lock lock = shared.cascadeLock();
-        lock.lock();
-        try {
-            dropDependents(
-                    List.of(id),
-                    Set.of(),
-                    (entry, fits) ->
-                            Region.of(entry)
-                                    .invalidator()
-                                    .dropIf(
-                                            entry.id(),
-                                            present -> fits.test(present) && !sent.test(present)),
-                    dropped);
-        } finally {
-            lock.unlock();
-        }
-
-        announce(dropped, cause.selecting(Invalidation.dependency(id.toString())));
-        processEvictions();
+        cascadeFrom(
+                List.of(id),
+                (entry, fits) ->
+                        Region.of(entry).invalidator().dropIf(entry.id(), fits.and(sent.negate())),
+                cause.selecting(Invalidation.dependency(id.toString())));
     }
 
     /** Drops the dependents of keys that may be stale, on this node only. */
     public void dropDependentsLocally(List<KeyRef> keys) {
-        if (keys.isEmpty()) {
-            return;
+        if (!keys.isEmpty()) {
+            cascadeFrom(
+                    keys,
+                    (entry, fits) -> Region.of(entry).invalidator().dropLocally(entry.id(), fits),
+                    ChangeCause.ofPeer("").selecting(LOST_INPUT));
         }
+    }
+
+    /** Drops the dependents of some keys under the lock, and announces them after it. */
+    private void cascadeFrom(List<KeyRef> keys, Dropper taking, ChangeCause cause) {
         Map<KeyRef, RegionEntry> dropped = new LinkedHashMap<>();
         Lock lock = shared.cascadeLock();
         lock.lock();
         try {
-            dropDependents(
-                    keys,
-                    Set.of(),
-                    (entry, fits) -> Region.of(entry).invalidator().dropLocally(entry.id(), fits),
-                    dropped);
+            dropDependents(keys, Set.of(), taking, dropped);
         } finally {
             lock.unlock();
         }
-
-        announce(dropped, ChangeCause.ofPeer("").selecting(LOST_INPUT));
+        announce(dropped, cause);
         processEvictions();
     }
 

@@ -140,11 +140,7 @@ public final class InFlightLoads {
     }
 
     boolean anyWithInputs() {
-        return anyInFlight()
-                && Stream.concat(
-                                loads.values().stream(),
-                                detached.values().stream().flatMap(List::stream))
-                        .anyMatch(load -> !load.inputs().isEmpty());
+        return anyInFlight() && all().anyMatch(load -> !load.inputs().isEmpty());
     }
 
     public boolean anyInFlight() {
@@ -153,8 +149,11 @@ public final class InFlightLoads {
 
     /** Reports the loads that are not stale. */
     public void activities(Consumer<Activity> sink) {
-        Stream.concat(loads.values().stream(), detached.values().stream().flatMap(List::stream))
-                .map(InFlightLoad::activity)
-                .forEach(sink);
+        all().map(InFlightLoad::activity).forEach(sink);
+    }
+
+    private Stream<InFlightLoad> all() {
+        return Stream.concat(
+                loads.values().stream(), detached.values().stream().flatMap(List::stream));
     }
 }

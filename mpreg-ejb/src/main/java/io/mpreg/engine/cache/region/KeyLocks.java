@@ -1,6 +1,7 @@
 package io.mpreg.engine.cache.region;
 
 import io.mpreg.engine.cache.spi.KeyRef;
+import java.util.Arrays;
 import java.util.concurrent.locks.ReentrantLock;
 
 /*
@@ -14,9 +15,7 @@ final class KeyLocks {
     private final ReentrantLock[] locks = new ReentrantLock[COUNT];
 
     KeyLocks() {
-        for (int i = 0; i < COUNT; i++) {
-            locks[i] = new ReentrantLock();
-        }
+        Arrays.setAll(locks, stripe -> new ReentrantLock());
     }
 
     ReentrantLock of(KeyRef id) {

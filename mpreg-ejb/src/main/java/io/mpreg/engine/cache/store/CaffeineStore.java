@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -115,7 +116,7 @@ final class CaffeineStore implements EntryStore {
 
     private @Nullable RegionEntry unlessExpired(@Nullable RegionEntry entry) {
         if (entry != null && entry.expires() && isExpired(entry, clock.nanos())) {
-            expire(entry);
+            evict(entry, RemovalReason.EXPIRED);
             return null;
         }
         return entry;
@@ -140,12 +141,6 @@ final class CaffeineStore implements EntryStore {
         }
     }
 
-    private void expire(RegionEntry entry) {
-        if (vacate(entry)) {
-            notifyRemoved(entry, RemovalReason.EXPIRED);
-        }
-    }
-
     private boolean vacate(RegionEntry entry) {
         EntrySlot slot = slot(entry.key());
         if (slot == null || !slot.vacate(entry)) {
@@ -165,7 +160,7 @@ final class CaffeineStore implements EntryStore {
         while (first != null && isExpired(first, now)) {
             // A concurrent write may have replaced the entry already.
             deadlines.remove(first);
-            expire(first);
+            evict(first, RemovalReason.EXPIRED);
             first = deadlines.first();
         }
     }
@@ -254,9 +249,7 @@ final class CaffeineStore implements EntryStore {
                                 expiration
                                         .ageOf(entry.key())
                                         .map(age -> expiration.getExpiresAfter().minus(age)));
-        return own.isPresent() && unused.isPresent()
-                ? Optional.of(own.get().compareTo(unused.get()) < 0 ? own.get() : unused.get())
-                : own.or(() -> unused);
+        return Stream.concat(own.stream(), unused.stream()).min(Duration::compareTo);
     }
 
     @Override

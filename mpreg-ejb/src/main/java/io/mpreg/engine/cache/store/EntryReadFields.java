@@ -1,7 +1,9 @@
 package io.mpreg.engine.cache.store;
 
+import static java.lang.invoke.MethodHandles.lookup;
+
 import io.mpreg.api.Payload;
-import java.lang.invoke.MethodHandles;
+import io.mpreg.engine.memory.FieldHandles;
 import java.lang.invoke.VarHandle;
 import org.jspecify.annotations.Nullable;
 
@@ -15,15 +17,7 @@ import org.jspecify.annotations.Nullable;
  */
 public abstract class EntryReadFields {
 
-    private static final VarHandle HITS;
-
-    static {
-        try {
-            HITS = MethodHandles.lookup().findVarHandle(EntryReadFields.class, "hits", long.class);
-        } catch (ReflectiveOperationException e) {
-            throw new ExceptionInInitializerError(e);
-        }
-    }
+    private static final VarHandle HITS = FieldHandles.of(lookup(), "hits", long.class);
 
     private final @Nullable Payload value;
     private final boolean expires;

@@ -1,7 +1,9 @@
 package io.mpreg.engine.cache.store;
 
+import static java.lang.invoke.MethodHandles.lookup;
+
 import io.mpreg.api.Payload;
-import java.lang.invoke.MethodHandles;
+import io.mpreg.engine.memory.FieldHandles;
 import java.lang.invoke.VarHandle;
 import org.jspecify.annotations.Nullable;
 
@@ -18,22 +20,11 @@ import org.jspecify.annotations.Nullable;
  */
 final class EntrySlot {
 
-    private static final VarHandle ENTRY;
-    private static final VarHandle VALUE_OWNER;
-    private static final VarHandle VALUE;
-    private static final VarHandle USES;
-
-    static {
-        try {
-            MethodHandles.Lookup lookup = MethodHandles.lookup();
-            ENTRY = lookup.findVarHandle(EntrySlot.class, "entry", RegionEntry.class);
-            VALUE_OWNER = lookup.findVarHandle(EntrySlot.class, "valueOwner", RegionEntry.class);
-            VALUE = lookup.findVarHandle(EntrySlot.class, "value", Payload.class);
-            USES = lookup.findVarHandle(EntrySlot.class, "uses", long.class);
-        } catch (ReflectiveOperationException e) {
-            throw new ExceptionInInitializerError(e);
-        }
-    }
+    private static final VarHandle ENTRY = FieldHandles.of(lookup(), "entry", RegionEntry.class);
+    private static final VarHandle VALUE_OWNER =
+            FieldHandles.of(lookup(), "valueOwner", RegionEntry.class);
+    private static final VarHandle VALUE = FieldHandles.of(lookup(), "value", Payload.class);
+    private static final VarHandle USES = FieldHandles.of(lookup(), "uses", long.class);
 
     /** The eviction policy sees this many first accesses, then every sixteenth. */
     private static final int INITIAL_REPORTS = 16;

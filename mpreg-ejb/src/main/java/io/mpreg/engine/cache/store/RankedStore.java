@@ -2,7 +2,6 @@ package io.mpreg.engine.cache.store;
 
 import io.mpreg.engine.time.Clock;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -104,9 +103,7 @@ final class RankedStore implements EntryStore {
     @Override
     public synchronized Iterable<RegionEntry> entries() {
         expire();
-        List<RegionEntry> snapshot = new ArrayList<>(entries.size());
-        entries.values().forEach(ranked -> snapshot.add(ranked.entry()));
-        return snapshot;
+        return entries.values().stream().map(RankedEntry::entry).toList();
     }
 
     @Override

@@ -47,7 +47,7 @@ final class MapStructure implements Structure {
             case "clear" -> {
                 long count = fields.size();
                 fields.clear();
-                yield new StructureOutcome(count, 0, count > 0, fields, Integer.MIN_VALUE / 2);
+                yield StructureOutcome.cleared(count, fields);
             }
             default ->
                     throw Structure.unknown(

@@ -36,12 +36,9 @@ final class SetStructure implements Structure {
             case "add" -> add(members, arguments.value("value"));
             case "remove" -> {
                 Member gone = members.remove(arguments.value("value"));
-                yield new StructureOutcome(
-                        gone != null,
-                        members.size(),
-                        gone != null,
-                        members,
-                        gone == null ? 0 : -JsonTrees.sizeOf(gone.value()));
+                yield gone == null
+                        ? read(false, members)
+                        : wrote(members, -JsonTrees.sizeOf(gone.value()));
             }
             case "contains" -> read(members.get(arguments.value("value")) != null, members);
             case "members" -> read(values(members), members);
@@ -49,7 +46,7 @@ final class SetStructure implements Structure {
             case "clear" -> {
                 long count = members.size();
                 members.clear();
-                yield new StructureOutcome(count, 0, count > 0, members, Integer.MIN_VALUE / 2);
+                yield StructureOutcome.cleared(count, members);
             }
             default ->
                     throw Structure.unknown(
@@ -60,12 +57,15 @@ final class SetStructure implements Structure {
     }
 
     private static StructureOutcome add(JsonKeyedMap<Member> members, @Nullable Object value) {
-        boolean fresh = members.get(value) == null;
-        if (fresh) {
-            members.put(value, new Member(value));
+        if (members.get(value) != null) {
+            return read(false, members);
         }
-        return new StructureOutcome(
-                fresh, members.size(), fresh, members, fresh ? JsonTrees.sizeOf(value) : 0);
+        members.put(value, new Member(value));
+        return wrote(members, JsonTrees.sizeOf(value));
+    }
+
+    private static StructureOutcome wrote(JsonKeyedMap<Member> members, int grown) {
+        return new StructureOutcome(true, members.size(), true, members, grown);
     }
 
     private static StructureOutcome read(@Nullable Object result, JsonKeyedMap<Member> members) {

@@ -130,7 +130,7 @@ final class SortedSetStructure implements Structure {
                 long count = ranks.order().size();
                 ranks.order().clear();
                 ranks.members().clear();
-                yield new StructureOutcome(count, 0, count > 0, ranks, Integer.MIN_VALUE / 2);
+                yield StructureOutcome.cleared(count, ranks);
             }
             default ->
                     throw Structure.unknown(

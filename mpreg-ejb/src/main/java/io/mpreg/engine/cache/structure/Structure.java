@@ -92,7 +92,7 @@ interface Structure {
     static StructureOutcome clear(List<?> items) {
         int count = items.size();
         items.clear();
-        return new StructureOutcome((long) count, 0, count > 0, items, Integer.MIN_VALUE / 2);
+        return StructureOutcome.cleared(count, items);
     }
 
     /** Returns the elements between two positions. Negative positions count from the end. */

@@ -12,4 +12,10 @@ import org.jspecify.annotations.Nullable;
  * @param grown the approximate growth of the JSON in bytes
  */
 public record StructureOutcome(
-        @Nullable Object result, long size, boolean changed, Object state, int grown) {}
+        @Nullable Object result, long size, boolean changed, Object state, int grown) {
+
+    /** The outcome of removing all elements, whose number is the result. */
+    static StructureOutcome cleared(long count, Object state) {
+        return new StructureOutcome(count, 0, count > 0, state, Integer.MIN_VALUE / 2);
+    }
+}

@@ -9,7 +9,6 @@ import io.mpreg.engine.time.Clock;
 import io.mpreg.engine.time.Deadlines;
 import io.mpreg.engine.topic.TopicName;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.PriorityQueue;
 import java.util.concurrent.ConcurrentHashMap;
@@ -157,7 +156,7 @@ public final class Backlog {
                     });
         }
         found.removeIf(entry -> entry.order >= end);
-        found.sort(Comparator.comparingLong(entry -> entry.order));
+        found.sort(BacklogEntry.BY_ORDER);
         return found;
     }
 
@@ -193,8 +192,7 @@ public final class Backlog {
             BacklogEntry entry = log == null ? null : log.newest();
             return entry == null ? new ArrayList<>() : new ArrayList<>(List.of(entry.message));
         }
-        var newest =
-                new PriorityQueue<BacklogEntry>(Comparator.comparingLong(entry -> entry.order));
+        var newest = new PriorityQueue<BacklogEntry>(BacklogEntry.BY_ORDER);
         logs.forEach(
                 (topic, log) -> {
                     BacklogEntry entry = patterns.matches(topic) ? log.newest() : null;
@@ -207,7 +205,7 @@ public final class Backlog {
                 });
         List<UnifiedMessage> result = new ArrayList<>(newest.size());
         newest.stream()
-                .sorted(Comparator.comparingLong((BacklogEntry entry) -> entry.order).reversed())
+                .sorted(BacklogEntry.BY_ORDER.reversed())
                 .forEach(entry -> result.add(entry.message));
         return result;
     }
@@ -251,7 +249,7 @@ public final class Backlog {
     private void evict(long target) {
         List<BacklogEntry> all = new ArrayList<>();
         logs.values().forEach(log -> log.copyTo(all));
-        all.sort(Comparator.comparingLong(entry -> entry.order));
+        all.sort(BacklogEntry.BY_ORDER);
         for (int i = 0; i < all.size() && bytes.get() > target; i++) {
             TopicName topic = all.get(i).message.topic();
             TopicLog log = logs.get(topic);

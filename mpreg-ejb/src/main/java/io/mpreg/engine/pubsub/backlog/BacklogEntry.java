@@ -2,6 +2,7 @@ package io.mpreg.engine.pubsub.backlog;
 
 import io.mpreg.engine.pubsub.spi.MessageWeight;
 import io.mpreg.engine.route.UnifiedMessage;
+import java.util.Comparator;
 
 /**
  * A message in the backlog.
@@ -9,6 +10,11 @@ import io.mpreg.engine.route.UnifiedMessage;
  * <p><b>Threads.</b> Immutable.
  */
 public sealed class BacklogEntry {
+
+    /** The order in which the backlog got the messages. */
+    public static final Comparator<BacklogEntry> BY_ORDER =
+            Comparator.comparingLong(entry -> entry.order);
+
     public final UnifiedMessage message;
 
     /** The message's sequence number on this node. */

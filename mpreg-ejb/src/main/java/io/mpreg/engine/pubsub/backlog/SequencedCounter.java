@@ -1,6 +1,8 @@
 package io.mpreg.engine.pubsub.backlog;
 
-import java.lang.invoke.MethodHandles;
+import static java.lang.invoke.MethodHandles.lookup;
+
+import io.mpreg.engine.memory.FieldHandles;
 import java.lang.invoke.VarHandle;
 
 /**
@@ -10,17 +12,7 @@ import java.lang.invoke.VarHandle;
  */
 public final class SequencedCounter {
 
-    private static final VarHandle VALUE;
-
-    static {
-        try {
-            VALUE =
-                    MethodHandles.lookup()
-                            .findVarHandle(SequencedCounter.class, "value", long.class);
-        } catch (ReflectiveOperationException e) {
-            throw new ExceptionInInitializerError(e);
-        }
-    }
+    private static final VarHandle VALUE = FieldHandles.of(lookup(), "value", long.class);
 
     private long value;
 

@@ -1,6 +1,8 @@
 package io.mpreg.engine.pubsub.backlog;
 
-import java.lang.invoke.MethodHandles;
+import static java.lang.invoke.MethodHandles.lookup;
+
+import io.mpreg.engine.memory.FieldHandles;
 import java.lang.invoke.VarHandle;
 import java.util.Collections;
 import java.util.List;
@@ -19,18 +21,8 @@ final class TopicLog {
     /** Rings up to this length are copied once in each lap. */
     private static final int MAX_RENEWED = 4096;
 
-    private static final VarHandle FIRST;
-    private static final VarHandle NEXT;
-
-    static {
-        try {
-            MethodHandles.Lookup lookup = MethodHandles.lookup();
-            FIRST = lookup.findVarHandle(TopicLog.class, "first", long.class);
-            NEXT = lookup.findVarHandle(TopicLog.class, "next", long.class);
-        } catch (ReflectiveOperationException e) {
-            throw new ExceptionInInitializerError(e);
-        }
-    }
+    private static final VarHandle FIRST = FieldHandles.of(lookup(), "first", long.class);
+    private static final VarHandle NEXT = FieldHandles.of(lookup(), "next", long.class);
 
     /*
      * Messages are numbered consecutively, and the ring holds those from "first" up to "next".

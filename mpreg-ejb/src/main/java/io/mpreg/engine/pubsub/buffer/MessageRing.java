@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p><b>Threads.</b> Guarded by the subscriber's lock.
  */
-final class MessageRing {
+final class MessageRing extends SubscriberBuffer {
 
     private static final @Nullable UnifiedMessage[] EMPTY = new UnifiedMessage[0];
     private static final int INITIAL_CAPACITY = 8;
@@ -60,6 +60,23 @@ final class MessageRing {
         }
     }
 
+    @Override
+    @Nullable UnifiedMessage add(UnifiedMessage message) {
+        addLast(message);
+        return null;
+    }
+
+    @Override
+    boolean putBack(UnifiedMessage message) {
+        addFirst(message);
+        return true;
+    }
+
+    @Override
+    boolean replaces(UnifiedMessage message) {
+        return false;
+    }
+
     private int added(UnifiedMessage message) {
         int weight = MessageWeight.of(message);
         size++;
@@ -71,7 +88,7 @@ final class MessageRing {
         return size > UNCOUNTED_MESSAGES || bytes > UNCOUNTED_BYTES;
     }
 
-    /** Removes and returns the oldest message; null if there is none. */
+    @Override
     @Nullable UnifiedMessage poll() {
         if (size == 0) {
             return null;
@@ -83,7 +100,7 @@ final class MessageRing {
         return message;
     }
 
-    /** Removes and returns the newest message; null if there is none. */
+    @Override
     @Nullable UnifiedMessage pollLast() {
         if (size == 0) {
             return null;
@@ -95,7 +112,7 @@ final class MessageRing {
         return message;
     }
 
-    /** Removes and returns the oldest message that passes a test; null if there is none. */
+    @Override
     @Nullable UnifiedMessage removeFirst(Predicate<UnifiedMessage> test) {
         int mask = ring.length - 1;
         for (int i = 0; i < size; i++) {
@@ -125,21 +142,22 @@ final class MessageRing {
         }
     }
 
-    /** Returns the oldest message; null if there is none. */
+    @Override
     @Nullable UnifiedMessage peek() {
         return size == 0 ? null : ring[head];
     }
 
+    @Override
     int size() {
         return size;
     }
 
-    /** Returns the approximate heap size of the messages. */
+    @Override
     long bytes() {
         return bytes;
     }
 
-    /** Returns a copy of the contents, in order. */
+    @Override
     List<UnifiedMessage> messages() {
         List<UnifiedMessage> all = new ArrayList<>(size);
         for (int i = 0; i < size; i++) {
@@ -151,16 +169,7 @@ final class MessageRing {
         return all;
     }
 
-    /** Removes and returns all messages, in order. */
-    List<UnifiedMessage> drain() {
-        List<UnifiedMessage> all = new ArrayList<>(size);
-        UnifiedMessage message;
-        while ((message = poll()) != null) {
-            all.add(message);
-        }
-        return all;
-    }
-
+    @Override
     void replaceAll(UnaryOperator<UnifiedMessage> by) {
         for (int left = size; left > 0; left--) {
             UnifiedMessage message = poll();

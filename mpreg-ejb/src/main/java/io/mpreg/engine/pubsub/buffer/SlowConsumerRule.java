@@ -4,8 +4,8 @@ import io.mpreg.api.topic.SlowConsumerPolicy;
 import io.mpreg.engine.pubsub.event.PendingDrops;
 import io.mpreg.engine.pubsub.spi.DropReason;
 import io.mpreg.engine.route.UnifiedMessage;
+import java.util.List;
 import java.util.Objects;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Decides which message is dropped when a subscriber is slower than its publishers.
@@ -100,7 +100,7 @@ public final class SlowConsumerRule {
             UnifiedMessage dropped =
                     newest && pending.live() > 0
                             ? pending.buffer().pollLast()
-                            : pollOldest(pending, pending.replayed() > 0);
+                            : oldestPart(pending).poll();
             report |= drops.add(Objects.requireNonNull(dropped), DropReason.MEMORY);
         }
         return report;
@@ -122,38 +122,33 @@ public final class SlowConsumerRule {
             PendingMessages pending, UnifiedMessage arriving, boolean away, PendingDrops drops) {
         boolean report = false;
         while (!pending.hasRoom(arriving, away)) {
-            boolean replayed = away && pending.replayed() > 0;
-            UnifiedMessage oldest = replayed ? pending.replay().peek() : pending.buffer().peek();
+            SubscriberBuffer part = away ? oldestPart(pending) : pending.buffer();
+            UnifiedMessage oldest = part.peek();
             if (oldest == null || pending.isGuaranteed(oldest)) {
                 break;
             }
-            pollOldest(pending, replayed);
+            part.poll();
             pending.release(oldest);
             report |= drops.add(oldest, DropReason.OLDEST);
         }
         return report;
     }
 
-    private static @Nullable UnifiedMessage pollOldest(PendingMessages pending, boolean replayed) {
-        return replayed ? pending.replay().poll() : pending.buffer().poll();
+    private static SubscriberBuffer oldestPart(PendingMessages pending) {
+        return pending.replayed() > 0 ? pending.replay() : pending.buffer();
     }
 
     /* Messages that the store refused exist only in memory, so they cannot be spilled. */
     private static boolean dropUnsaved(
             PendingMessages pending, PersistentMessages persistence, PendingDrops drops) {
         boolean report = false;
-        for (UnifiedMessage message : pending.replay().drain()) {
-            if (persistence.has(message)) {
-                pending.replay().addLast(message);
-            } else {
-                report |= drops.add(message, DropReason.MEMORY);
-            }
-        }
-        for (UnifiedMessage message : pending.buffer().drain()) {
-            if (persistence.has(message)) {
-                pending.buffer().add(message);
-            } else {
-                report |= drops.add(message, DropReason.MEMORY);
+        for (SubscriberBuffer part : List.of(pending.replay(), pending.buffer())) {
+            for (UnifiedMessage message : part.drain()) {
+                if (persistence.has(message)) {
+                    part.add(message);
+                } else {
+                    report |= drops.add(message, DropReason.MEMORY);
+                }
             }
         }
         return report;

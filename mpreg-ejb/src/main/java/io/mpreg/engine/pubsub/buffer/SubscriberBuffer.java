@@ -16,12 +16,12 @@ import org.jspecify.annotations.Nullable;
  *
  * <p><b>Threads.</b> Guarded by the subscriber's lock.
  */
-abstract sealed class SubscriberBuffer {
+abstract sealed class SubscriberBuffer permits MessageRing, SubscriberBuffer.Coalescing {
 
     /** Creates a buffer that keeps every message, or one for each value of a header. */
     static SubscriberBuffer of(@Nullable String coalesceBy, BufferMemory bufferMemory) {
         return coalesceBy == null
-                ? new Plain(bufferMemory)
+                ? new MessageRing(bufferMemory)
                 : new Coalescing(coalesceBy, bufferMemory);
     }
 
@@ -70,73 +70,8 @@ abstract sealed class SubscriberBuffer {
         return all;
     }
 
-    private static final class Plain extends SubscriberBuffer {
-
-        private final MessageRing ring;
-
-        Plain(BufferMemory bufferMemory) {
-            ring = new MessageRing(bufferMemory);
-        }
-
-        @Override
-        @Nullable UnifiedMessage add(UnifiedMessage message) {
-            ring.addLast(message);
-            return null;
-        }
-
-        @Override
-        boolean putBack(UnifiedMessage message) {
-            ring.addFirst(message);
-            return true;
-        }
-
-        @Override
-        @Nullable UnifiedMessage poll() {
-            return ring.poll();
-        }
-
-        @Override
-        @Nullable UnifiedMessage pollLast() {
-            return ring.pollLast();
-        }
-
-        @Override
-        @Nullable UnifiedMessage removeFirst(Predicate<UnifiedMessage> test) {
-            return ring.removeFirst(test);
-        }
-
-        @Override
-        @Nullable UnifiedMessage peek() {
-            return ring.peek();
-        }
-
-        @Override
-        void replaceAll(UnaryOperator<UnifiedMessage> by) {
-            ring.replaceAll(by);
-        }
-
-        @Override
-        boolean replaces(UnifiedMessage message) {
-            return false;
-        }
-
-        @Override
-        int size() {
-            return ring.size();
-        }
-
-        @Override
-        long bytes() {
-            return ring.bytes();
-        }
-
-        @Override
-        List<UnifiedMessage> messages() {
-            return ring.messages();
-        }
-    }
-
-    private static final class Coalescing extends SubscriberBuffer {
+    /** The buffer that keeps one message for each value of a header. */
+    static final class Coalescing extends SubscriberBuffer {
 
         private final String header;
         private final BufferMemory bufferMemory;

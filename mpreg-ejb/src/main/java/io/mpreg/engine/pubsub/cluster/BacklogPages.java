@@ -1,5 +1,6 @@
 package io.mpreg.engine.pubsub.cluster;
 
+import io.mpreg.concurrent.Futures;
 import io.mpreg.engine.cluster.spi.Member;
 import io.mpreg.engine.cluster.spi.MemberQuestion;
 import io.mpreg.engine.pubsub.backlog.Backlog;
@@ -12,7 +13,6 @@ import io.mpreg.engine.pubsub.cluster.protocol.TopicQuestions;
 import io.mpreg.engine.pubsub.spi.MessageWeight;
 import io.mpreg.engine.route.UnifiedMessage;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -78,7 +78,7 @@ final class BacklogPages {
         return backlog.latest(query.patterns(), (int) query.extent()).stream()
                 .flatMap(message -> backlog.newest(message.topic(), end).stream())
                 .filter(entry -> entry.order < query.below())
-                .sorted(Comparator.comparingLong(entry -> entry.order))
+                .sorted(BacklogEntry.BY_ORDER)
                 .toList();
     }
 
@@ -117,17 +117,15 @@ final class BacklogPages {
                 members.stream()
                         .map(member -> new Fetch(peers.of(member), question, bytes))
                         .toList();
-        return CompletableFuture.allOf(
-                        all.stream()
-                                .map(
-                                        one ->
-                                                one.from(query)
-                                                        .exceptionally(
-                                                                failure -> {
-                                                                    silent.accept(one.peer);
-                                                                    return null;
-                                                                }))
-                                .toArray(CompletableFuture[]::new))
+        return Futures.forAll(
+                        all,
+                        one ->
+                                one.from(query)
+                                        .exceptionally(
+                                                failure -> {
+                                                    silent.accept(one.peer);
+                                                    return null;
+                                                }))
                 .thenApply(
                         done -> {
                             peers.account.release(bytes.get());

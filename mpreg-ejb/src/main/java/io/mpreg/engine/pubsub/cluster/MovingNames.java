@@ -108,14 +108,18 @@ public final class MovingNames implements NameWatcher {
 
     /** Returns whether an application listens under a name in the JVM of another node. */
     public boolean isInProcessElsewhere(String name) {
-        return rivals.getOrDefault(name, Map.of()).values().stream().anyMatch(NameClaim::inProcess);
+        return rivalsOf(name).values().stream().anyMatch(NameClaim::inProcess);
     }
 
     /** Returns the other copies of a name that are to become one with this node's. */
     private Map<Member, NameClaim> movable(String name, NameClaim own) {
-        Map<Member, NameClaim> others = new HashMap<>(rivals.getOrDefault(name, Map.of()));
+        Map<Member, NameClaim> others = new HashMap<>(rivalsOf(name));
         others.values().removeIf(other -> other.staysBeside(own));
         return others;
+    }
+
+    private Map<Member, NameClaim> rivalsOf(String name) {
+        return rivals.getOrDefault(name, Map.of());
     }
 
     private boolean isPerNode(String name) {
@@ -155,8 +159,7 @@ public final class MovingNames implements NameWatcher {
                                     peers.self.node(),
                                     listener != null && listener.isInProcess(),
                                     isPerNode(name));
-                    if (rivals.getOrDefault(name, Map.of()).values().stream()
-                            .anyMatch(claim::staysBeside)) {
+                    if (rivalsOf(name).values().stream().anyMatch(claim::staysBeside)) {
                         claim = claim.asPerNode();
                     }
                     // First, or a review would take this copy for one that is not persistent.
@@ -178,7 +181,7 @@ public final class MovingNames implements NameWatcher {
     }
 
     private void claimed(Member member, String name, byte @Nullable [] value) {
-        Map<Member, NameClaim> all = new HashMap<>(rivals.getOrDefault(name, Map.of()));
+        Map<Member, NameClaim> all = new HashMap<>(rivalsOf(name));
         if (value == null) {
             all.remove(member);
         } else {
@@ -277,7 +280,7 @@ public final class MovingNames implements NameWatcher {
             }
             // A rival collects already, and may be taking this copy.
             Member heir =
-                    rivals.getOrDefault(name, Map.of()).keySet().stream()
+                    rivalsOf(name).keySet().stream()
                             .findFirst()
                             .orElse(others.get(Math.floorMod(name.hashCode(), others.size())));
             names.with(name, subscriber -> describe(name, subscriber))
@@ -321,7 +324,7 @@ public final class MovingNames implements NameWatcher {
         @Override
         public Set<Member> holders(String name) {
             return Stream.concat(
-                            rivals.getOrDefault(name, Map.of()).keySet().stream(),
+                            rivalsOf(name).keySet().stream(),
                             Stream.of(peers.self).filter(self -> claims.containsKey(name)))
                     .filter(peers.cluster.members()::contains)
                     .collect(Collectors.toSet());

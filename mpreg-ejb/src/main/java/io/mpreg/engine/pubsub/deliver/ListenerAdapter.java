@@ -86,7 +86,7 @@ public final class ListenerAdapter {
             return false;
         }
         CompletableFuture<StorageReport> report = new CompletableFuture<>();
-        StorageOutcomes outcomes = shared.sequencer.isHeld() ? shared.outcomes() : null;
+        StorageOutcomes outcomes = shared.outcomes();
         if (outcomes != null) {
             outcomes.storing(this, report);
         }

@@ -6,6 +6,7 @@ import io.mpreg.api.MpregLimitException;
 import io.mpreg.api.Ulid;
 import io.mpreg.api.topic.Publication;
 import io.mpreg.api.topic.PublishReceipt;
+import io.mpreg.concurrent.Futures;
 import io.mpreg.engine.pubsub.buffer.PersistentMessages;
 import io.mpreg.engine.pubsub.deliver.StorageReport.Place;
 import io.mpreg.engine.route.UnifiedMessage;
@@ -241,10 +242,9 @@ public final class StorageOutcomes {
 
     /** Returns a future that completes when every destination has stored or refused the message. */
     public CompletableFuture<Void> settled() {
-        CompletableFuture<?>[] all =
-                destinations.stream().map(Destination::outcome).toArray(CompletableFuture[]::new);
+
         CompletableFuture<Void> settled =
-                CompletableFuture.allOf(all).exceptionally(failure -> null);
+                Futures.forAll(destinations, Destination::outcome).exceptionally(failure -> null);
         for (CompletableFuture<StorageReport> report : reports) {
             settled = settled.thenAcceptBoth(report, (before, next) -> include(next));
         }

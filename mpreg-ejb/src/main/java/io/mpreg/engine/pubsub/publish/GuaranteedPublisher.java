@@ -9,7 +9,6 @@ import io.mpreg.api.queue.QueueMessage;
 import io.mpreg.api.queue.SendReceipt;
 import io.mpreg.api.topic.Publication;
 import io.mpreg.api.topic.PublishReceipt;
-import io.mpreg.concurrent.Futures;
 import io.mpreg.engine.cluster.spi.DefinitionGate;
 import io.mpreg.engine.gate.Action;
 import io.mpreg.engine.gate.ClientContext;
@@ -119,16 +118,11 @@ public final class GuaranteedPublisher {
     private void awaitReceivers(UnifiedMessage message, HeldPublications order) {
         ClusterGate gate = cluster;
         if (gate != null && (order.delays() || !gate.isOpen(message.topic()))) {
-            awaitTurn(
+            publisher.result(
                     order.hold(
                             (gone, turn) -> gate.pass(message, gone, turn),
                             () -> CompletableFuture.completedFuture(true)));
         }
-    }
-
-    private void awaitTurn(CompletableFuture<?> turn) {
-        publisher.awaitOthers(turn);
-        Futures.join(turn);
     }
 
     private CompletableFuture<PublishReceipt> route(

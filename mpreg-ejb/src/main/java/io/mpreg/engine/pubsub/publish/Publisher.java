@@ -9,6 +9,7 @@ import io.mpreg.api.Payload;
 import io.mpreg.api.Ulid;
 import io.mpreg.api.topic.Publication;
 import io.mpreg.api.topic.PublishReceipt;
+import io.mpreg.concurrent.Futures;
 import io.mpreg.engine.gate.Action;
 import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.gate.ClientContext;
@@ -117,6 +118,12 @@ public final class Publisher {
         if (forwarder != null) {
             forwarder.await(future);
         }
+    }
+
+    /** Waits like {@link #awaitOthers}, and returns the result or throws the failure. */
+    public <T> T result(CompletableFuture<T> future) {
+        awaitOthers(future);
+        return Futures.join(future);
     }
 
     /** Releases the expired ids of EXACTLY_ONCE publications. */

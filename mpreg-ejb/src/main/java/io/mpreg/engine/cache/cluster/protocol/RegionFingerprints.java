@@ -1,7 +1,6 @@
 package io.mpreg.engine.cache.cluster.protocol;
 
 import io.mpreg.api.Payload;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
@@ -36,9 +35,7 @@ public record RegionFingerprints(List<Long> sums) {
     }
 
     public static RegionFingerprints of(long[] sums) {
-        List<Long> all = new ArrayList<>(sums.length);
-        Arrays.stream(sums).forEach(all::add);
-        return new RegionFingerprints(all);
+        return new RegionFingerprints(Arrays.stream(sums).boxed().toList());
     }
 
     /** Returns the part of a key. */
