@@ -34,15 +34,14 @@ final class Explainer {
     /**
      * Explains the route of a message.
      *
-     * @param kind the message kind; a publication if empty
      * @param guarantee any guarantee but FIRE_AND_FORGET takes a publication to queues as well
      */
-    Explanation explain(TopicName topic, MessageKind asked, Guarantee guarantee) {
+    Explanation explain(TopicName topic, MessageKind kind, Guarantee guarantee) {
         boolean guaranteed =
-                asked == MessageKind.PUBSUB
+                kind == MessageKind.PUBSUB
                         && guarantee != Guarantee.FIRE_AND_FORGET
                         && !topic.isControl();
-        RouteSelection first = decision.apply(topic, asked);
+        RouteSelection first = decision.apply(topic, kind);
         List<RouteSelection> all = new ArrayList<>(List.of(first));
         if (guaranteed) {
             all.add(decision.apply(topic, MessageKind.QUEUE));

@@ -8,7 +8,6 @@ import java.util.List;
  * @param targets the receivers, each once
  * @param path the nodes on the route
  * @param federationPath the clusters on the route; empty if it stays in this cluster
- * @param cost the cost of the route, without unit
  * @param estimatedLatencyMs the estimated latency in milliseconds
  * @param routeId the route's id in logs and monitoring
  * @param policy the id of the applied policy
@@ -19,7 +18,6 @@ public record RouteResult(
         List<Target> targets,
         List<String> path,
         List<String> federationPath,
-        double cost,
         double estimatedLatencyMs,
         long routeId,
         String policy,
@@ -45,14 +43,6 @@ public record RouteResult(
     /** Returns a copy that is marked as cached. */
     RouteResult fromCache() {
         return new RouteResult(
-                targets,
-                path,
-                federationPath,
-                cost,
-                estimatedLatencyMs,
-                routeId,
-                policy,
-                true,
-                fallback);
+                targets, path, federationPath, estimatedLatencyMs, routeId, policy, true, fallback);
     }
 }

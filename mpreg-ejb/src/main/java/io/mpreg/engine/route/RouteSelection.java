@@ -42,7 +42,6 @@ final class RouteSelection implements Consumer<RouteSelection.Entry> {
     private Map<Interest, Integer> positions = Map.of();
     private boolean anyRemote;
     private double latencyMs;
-    private double cost;
     private Reach farthest = Reach.LOCAL;
     private List<String> federationPath = List.of();
     private String fallback = "";
@@ -168,7 +167,6 @@ final class RouteSelection implements Consumer<RouteSelection.Entry> {
                 farthest = reach.path().isEmpty() ? farthest : reach;
             }
             latencyMs = Math.max(latencyMs, way);
-            cost += reach.cost();
         }
     }
 
@@ -324,15 +322,7 @@ final class RouteSelection implements Consumer<RouteSelection.Entry> {
         path.add(node.node());
         path.addAll(farthest.path());
         return new RouteResult(
-                targets,
-                path,
-                federationPath,
-                cost,
-                latencyMs,
-                routeId,
-                policy.id(),
-                false,
-                fallback);
+                targets, path, federationPath, latencyMs, routeId, policy.id(), false, fallback);
     }
 
     private Target target(Entry entry) {

@@ -6,6 +6,7 @@ import io.mpreg.engine.cache.region.Region;
 import io.mpreg.engine.cache.store.RegionEntry;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** Builds a node's reply to a consistency check. */
 final class CheckReplies {
@@ -15,8 +16,16 @@ final class CheckReplies {
 
     private CheckReplies() {}
 
-    /** Lists the entries of the parts whose fingerprints differ from the requester's. */
-    static PeerMessage.Checked answer(Region region, PeerMessage.Check check) {
+    /**
+     * Lists the entries of the parts whose fingerprints differ from the requester's.
+     *
+     * @param region the region, if this node has it
+     */
+    static PeerMessage.Checked answer(@Nullable Region region, PeerMessage.Check check) {
+        if (region == null) {
+            return new PeerMessage.Checked(
+                    check.region(), check.round(), 0, RegionFingerprints.NOTHING, List.of(), false);
+        }
         RegionCoordinator coordinator = RegionCoordinator.of(region);
         RegionFingerprints fingerprints = coordinator.fingerprints();
         long mask = fingerprints.differing(check.fingerprints());
@@ -39,12 +48,6 @@ final class CheckReplies {
             }
         }
         return new PeerMessage.Checked(
-                region.name(),
-                check.round(),
-                region.size(),
-                fingerprints,
-                coordinator.held(),
-                lines,
-                cut);
+                region.name(), check.round(), region.size(), fingerprints, lines, cut);
     }
 }

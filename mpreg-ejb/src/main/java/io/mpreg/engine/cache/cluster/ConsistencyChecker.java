@@ -52,12 +52,7 @@ final class ConsistencyChecker {
                         : RegionCoordinator.of(region).fingerprints();
         PeerMessage.Check question = new PeerMessage.Check(name, round, fingerprints, repair);
         Open check = new Open(new RegionComparison(region, others), new CompletableFuture<>());
-        check.comparison()
-                .state(
-                        outbox.self(),
-                        region == null
-                                ? PeerMessage.Checked.nothing(name, round)
-                                : CheckReplies.answer(region, question));
+        check.comparison().state(outbox.self(), CheckReplies.answer(region, question));
         open.put(round, check);
         if (others.isEmpty()) {
             end(round);

@@ -7,7 +7,6 @@ import io.mpreg.engine.cache.operation.InvalidationCascade;
 import io.mpreg.engine.cache.region.Region;
 import io.mpreg.engine.cache.spi.Invalidation;
 import io.mpreg.engine.cache.store.RegionEntry;
-import io.mpreg.engine.time.VectorClock;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -241,16 +240,5 @@ final class InvalidationCoordinator implements RegionCoordinator {
     public long fingerprint(String key) {
         RegionEntry entry = region.contents().stored(key);
         return entry == null ? 0 : RegionFingerprints.of(key, entry.value());
-    }
-
-    @Override
-    public VectorClock held() {
-        Map<String, Long> known = new HashMap<>();
-        synchronized (order) {
-            known.putAll(lastReceived);
-            countUnsent();
-            known.put(outbox.self(), sent);
-        }
-        return new VectorClock(known);
     }
 }

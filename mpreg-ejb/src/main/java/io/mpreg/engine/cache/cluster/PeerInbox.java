@@ -90,11 +90,7 @@ final class PeerInbox {
 
     private void answer(String from, PeerMessage.Check check) {
         Region region = regions.find(check.region());
-        outbox.send(
-                from,
-                region == null
-                        ? PeerMessage.Checked.nothing(check.region(), check.round())
-                        : CheckReplies.answer(region, check));
+        outbox.send(from, CheckReplies.answer(region, check));
         if (region != null
                 && check.repair()
                 && RegionCoordinator.of(region).fingerprints().differing(check.fingerprints())

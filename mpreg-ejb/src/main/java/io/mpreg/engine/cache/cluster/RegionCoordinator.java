@@ -5,7 +5,6 @@ import io.mpreg.engine.cache.cluster.protocol.RegionFingerprints;
 import io.mpreg.engine.cache.region.CacheCluster;
 import io.mpreg.engine.cache.region.Region;
 import io.mpreg.engine.cache.spi.Invalidation;
-import io.mpreg.engine.time.VectorClock;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -59,11 +58,6 @@ interface RegionCoordinator extends CacheCluster.RegionListener {
     /** Returns the fingerprint of a key's entry, or 0 if it has none. */
     default long fingerprint(String key) {
         return 0;
-    }
-
-    /** Returns the sequence number reached for each sender. */
-    default VectorClock held() {
-        return VectorClock.ZERO;
     }
 
     /** Starts to repair this region from a peer in the background. */

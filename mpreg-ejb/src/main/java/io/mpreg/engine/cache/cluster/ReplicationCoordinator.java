@@ -275,7 +275,7 @@ final class ReplicationCoordinator implements RegionCoordinator {
         } else if (incomplete && !transfer.isUnderWay()) {
             ask(from);
         } else if (comparisonDue) {
-            compare(from);
+            repair(from);
         }
     }
 
@@ -291,7 +291,8 @@ final class ReplicationCoordinator implements RegionCoordinator {
     }
 
     /** Asks a peer for the parts whose fingerprints differ. */
-    private void compare(String peer) {
+    @Override
+    public void repair(String peer) {
         PeerMessage.Ask question;
         synchronized (progress) {
             long round = progress.ask();
@@ -397,15 +398,9 @@ final class ReplicationCoordinator implements RegionCoordinator {
         return keys.fingerprint(key);
     }
 
-    @Override
-    public VectorClock held() {
+    private VectorClock held() {
         synchronized (progress) {
             return progress.held();
         }
-    }
-
-    @Override
-    public void repair(String peer) {
-        compare(peer);
     }
 }

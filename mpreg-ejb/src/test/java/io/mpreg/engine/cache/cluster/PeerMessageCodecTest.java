@@ -92,7 +92,7 @@ class PeerMessageCodecTest {
                 new PeerMessage.Ask("r", 4, CLOCK, RegionFingerprints.UNKNOWN),
                 new PeerMessage.Check("r", 4, SUMS, true),
                 new PeerMessage.Checked(
-                        "r", 4, 10, SUMS, CLOCK, List.of(new PeerMessage.Line(KEY, -3)), true),
+                        "r", 4, 10, SUMS, List.of(new PeerMessage.Line(KEY, -3)), true),
                 new PeerMessage.Definitions(List.of(definition), List.of(), true));
     }
 

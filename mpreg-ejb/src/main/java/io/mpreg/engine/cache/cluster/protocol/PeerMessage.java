@@ -149,24 +149,11 @@ public sealed interface PeerMessage {
             long round,
             long entries,
             RegionFingerprints fingerprints,
-            VectorClock held,
             List<Line> lines,
             boolean cut)
             implements PeerMessage {
         public Checked {
             lines = List.copyOf(lines);
-        }
-
-        /** Returns the reply of a node that does not have the region. */
-        public static Checked nothing(String region, long round) {
-            return new Checked(
-                    region,
-                    round,
-                    0,
-                    RegionFingerprints.NOTHING,
-                    VectorClock.ZERO,
-                    List.of(),
-                    false);
         }
     }
 
