@@ -2,6 +2,7 @@ package io.mpreg.engine.consensus;
 
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
+import io.mpreg.concurrent.Futures;
 import io.mpreg.engine.cluster.Cluster;
 import io.mpreg.engine.cluster.Questions;
 import io.mpreg.engine.cluster.spi.BodyCodec;
@@ -176,11 +177,9 @@ public final class ConsensusGroups implements AutoCloseable {
         CompletableFuture<Nothing> founding =
                 begin.thenCompose(
                                 any ->
-                                        CompletableFuture.allOf(
-                                                founders.stream()
-                                                        .skip(1)
-                                                        .map(one -> invite(id, one, founders))
-                                                        .toArray(CompletableFuture<?>[]::new)))
+                                        Futures.forAll(
+                                                founders.subList(1, size),
+                                                one -> invite(id, one, founders)))
                         .handle((any, failure) -> true)
                         .thenCompose(any -> invite(id, founders.get(0), founders));
         CompletableFuture<Nothing> earlier = foundings.putIfAbsent(slot, founding);

@@ -135,7 +135,8 @@ final class DeadLetterAdmin {
     }
 
     private List<DeadLetters.Dead> select(Set<Ulid> ids) {
-        return queue.call(
-                state -> state.deadLetters().select(dead -> isOne(dead, ids), Integer.MAX_VALUE));
+        return queue.call(state -> state.deadLetters().all()).stream()
+                .filter(dead -> isOne(dead, ids))
+                .toList();
     }
 }

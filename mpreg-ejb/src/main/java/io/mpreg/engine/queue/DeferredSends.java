@@ -78,11 +78,7 @@ public final class DeferredSends {
             this.restored = restored;
             this.name = name;
             this.message = message;
-            this.content =
-                    new MessageContent(
-                            message.topic(),
-                            message.headers(),
-                            (Payload) Objects.requireNonNull(message.payload()));
+            this.content = content(message);
         }
 
         /** Returns the name of the queue. */
@@ -124,16 +120,7 @@ public final class DeferredSends {
             String queue, String target, Optional<SendStrategy> strategy, QueueMessage message) {
         return !queue.startsWith(QueueExport.LINK_QUEUES)
                 ? message
-                : exported.port()
-                        .entry(
-                                queue,
-                                target,
-                                strategy,
-                                message,
-                                new MessageContent(
-                                        message.topic(),
-                                        message.headers(),
-                                        (Payload) Objects.requireNonNull(message.payload())));
+                : exported.port().entry(queue, target, strategy, message, content(message));
     }
 
     /**
@@ -153,6 +140,11 @@ public final class DeferredSends {
 
     private ClientSends sends(ClientContext context) {
         return new ClientSends(placement, topics, exported, context, true);
+    }
+
+    private static MessageContent content(QueueMessage encoded) {
+        Payload payload = (Payload) Objects.requireNonNull(encoded.payload());
+        return new MessageContent(encoded.topic(), encoded.headers(), payload);
     }
 
     /** Reserves room for a message that has been checked. */

@@ -13,6 +13,7 @@ import io.mpreg.engine.gate.Permissions;
 import io.mpreg.engine.queue.host.ServedQueues;
 import io.mpreg.engine.queue.live.LiveQueue;
 import io.mpreg.engine.queue.live.LocalConsumer;
+import io.mpreg.engine.queue.live.QueueArguments;
 import io.mpreg.engine.queue.spi.BrowsePosition;
 import io.mpreg.engine.queue.spi.ConsumerGauges;
 import io.mpreg.engine.queue.spi.DeadLetterCause;
@@ -100,11 +101,7 @@ public final class QueueAdministration {
     }
 
     private static int limit(QueuePage page) {
-        if (page.limit() < 1) {
-            throw MpregRequestException.field(
-                    "limit", "it must be at least 1, was " + page.limit());
-        }
-        return page.limit();
+        return QueueArguments.atLeastOne("limit", page.limit());
     }
 
     public QueueGauges gauges(String queue) {
@@ -177,9 +174,7 @@ public final class QueueAdministration {
 
     /** Lists all dead letters without reading from the store. */
     public List<Letter> deadLetters(String queue) {
-        return readable(queue)
-                .call(state -> state.deadLetters().select(any -> true, Integer.MAX_VALUE))
-                .stream()
+        return readable(queue).call(state -> state.deadLetters().all()).stream()
                 .map(dead -> new Letter(dead.copy().id(), dead.cause()))
                 .toList();
     }

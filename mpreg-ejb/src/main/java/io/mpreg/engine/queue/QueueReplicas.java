@@ -61,12 +61,12 @@ public final class QueueReplicas implements AutoCloseable {
 
     /** Returns the groups that hold queues and have no majority among the members. It blocks. */
     public List<LostGroup> lost() {
-        return queues.map(all -> new LostGroups(all, all.definitions()).find()).orElse(List.of());
+        return queues.map(all -> new LostGroups(all).find()).orElse(List.of());
     }
 
     /** Continues a group from its best replica; without one, its queues start empty. It blocks. */
     public void recover(LostGroup group) {
-        queues.ifPresent(all -> new LostGroups(all, all.definitions()).recover(group));
+        queues.ifPresent(all -> new LostGroups(all).recover(group));
     }
 
     /** Returns the groups that have, or are to have, a replica on a node. */

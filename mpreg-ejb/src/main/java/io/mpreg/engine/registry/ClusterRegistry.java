@@ -1,6 +1,5 @@
 package io.mpreg.engine.registry;
 
-import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.NodeInfo;
 import io.mpreg.concurrent.Futures;
@@ -14,6 +13,7 @@ import io.mpreg.engine.memory.MemoryAccount;
 import io.mpreg.engine.memory.MemoryBudget;
 import io.mpreg.engine.registry.copy.RegistryCopy;
 import io.mpreg.engine.registry.copy.RegistryDisk;
+import io.mpreg.engine.registry.member.Currency;
 import io.mpreg.engine.registry.member.RegistryContext;
 import io.mpreg.engine.registry.member.RegistryMember;
 import io.mpreg.engine.registry.member.RegistryRepair;
@@ -59,6 +59,7 @@ public final class ClusterRegistry implements SharedRegistry, AutoCloseable {
     private final RegistryCopy copy;
     private final RegistryContext context;
     private final RegistryMember member;
+    private final Currency currency;
     private final Retirement retirement;
     private final RegistryRepair repair;
     private final AtomicReference<@Nullable RegistryLeader> leading = new AtomicReference<>();
@@ -105,9 +106,10 @@ public final class ClusterRegistry implements SharedRegistry, AutoCloseable {
                                 new RegistryContext(
                                         cluster, platform, ulids, settings, copy, groups, step));
         context = member.context();
+        currency = member.currency();
         retirement = new Retirement(member);
         repair = new RegistryRepair(member);
-        cluster.standing(member.standing());
+        cluster.standing(currency);
         answerAsLeader();
     }
 
@@ -182,19 +184,19 @@ public final class ClusterRegistry implements SharedRegistry, AutoCloseable {
     public <T> T await(CompletableFuture<T> change) {
         cluster.await(change.handle((value, failure) -> true));
         if (!change.isDone()) {
-            throw MpregException.of(ErrorCode.UNAVAILABLE, "the node is stopping");
+            throw RegistryContext.stopping();
         }
         return Futures.join(change);
     }
 
     @Override
     public boolean isStarting() {
-        return member.isStarting();
+        return currency.isStarting();
     }
 
     @Override
     public boolean isWritable() {
-        return member.leader().isPresent() && member.missesNothing();
+        return member.leader().isPresent() && currency.missesNothing();
     }
 
     @Override
@@ -204,7 +206,7 @@ public final class ClusterRegistry implements SharedRegistry, AutoCloseable {
 
     /** Returns the number of requests that were refused because this node was not current. */
     public long refused() {
-        return member.refused();
+        return currency.refused();
     }
 
     @Override
@@ -214,12 +216,12 @@ public final class ClusterRegistry implements SharedRegistry, AutoCloseable {
 
     @Override
     public boolean actsAlone() {
-        return member.actsAlone();
+        return currency.actsAlone();
     }
 
     @Override
     public String obstacle() {
-        return member.obstacle();
+        return currency.obstacle();
     }
 
     @Override
@@ -230,7 +232,7 @@ public final class ClusterRegistry implements SharedRegistry, AutoCloseable {
 
     @Override
     public void keepLapseWhile(BooleanSupplier needed) {
-        member.keepLapseWhile(needed);
+        currency.keepLapseWhile(needed);
     }
 
     @Override
@@ -240,7 +242,7 @@ public final class ClusterRegistry implements SharedRegistry, AutoCloseable {
 
     @Override
     public void onCurrent(Runnable listener) {
-        member.onCurrent(listener);
+        currency.onCurrent(listener);
     }
 
     /**
@@ -248,7 +250,7 @@ public final class ClusterRegistry implements SharedRegistry, AutoCloseable {
      * policy.
      */
     public boolean isReady() {
-        return member.hasBeenCurrent() || member.actsAlone();
+        return currency.hasBeenCurrent() || currency.actsAlone();
     }
 
     /** Returns the registry as this node knows it by itself. */
@@ -269,10 +271,10 @@ public final class ClusterRegistry implements SharedRegistry, AutoCloseable {
 
     private RegistryStatus status(Optional<Map<String, Long>> leased) {
         Definitions agreed = copy.agreed();
-        boolean current = member.missesNothing();
+        boolean current = currency.missesNothing();
         List<RegistryStatus.Node> nodes = new ArrayList<>();
-        for (String node : member.standing().nodes()) {
-            NodeRecord record = agreed.nodes().getOrDefault(node, NodeRecord.NONE);
+        for (String node : currency.nodes()) {
+            NodeRecord record = agreed.node(node);
             Optional<Member> present = cluster.member(node);
             boolean self = node.equals(cluster.self().node());
             boolean holds = self ? current : leased.map(all -> all.containsKey(node)).orElse(false);
@@ -302,7 +304,7 @@ public final class ClusterRegistry implements SharedRegistry, AutoCloseable {
                 agreed.index(),
                 current,
                 copy.provisional(),
-                member.obstacle(),
+                currency.obstacle(),
                 nodes);
     }
 

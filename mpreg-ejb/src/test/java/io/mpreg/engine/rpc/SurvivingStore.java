@@ -1,8 +1,6 @@
 package io.mpreg.engine.rpc;
 
 import io.mpreg.api.queue.Durability;
-import io.mpreg.engine.queue.spi.DeadLetterCause;
-import io.mpreg.engine.queue.spi.Failures;
 import io.mpreg.engine.queue.spi.MessageContent;
 import io.mpreg.engine.queue.spi.QueueStore;
 import io.mpreg.engine.queue.spi.StoredCopies;
@@ -12,6 +10,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 
 /** A queue store whose content survives a restart of its engine. */
 public final class SurvivingStore implements QueueStore {
@@ -92,18 +91,13 @@ public final class SurvivingStore implements QueueStore {
     }
 
     @Override
-    public void failed(
-            long ref, int group, Failures failures, Durability level, Progress progress) {
+    public void change(
+            long ref, UnaryOperator<StoredCopies> change, Durability level, Progress progress) {
         if (!dead) {
-            failed.put(ref, StoredCopies.FRESH.failed(group, failures));
-            progress.reached(ref, Durability.DISK);
-        }
-    }
-
-    @Override
-    public void deadLetter(
-            long ref, int group, DeadLetterCause burial, Durability level, Progress progress) {
-        if (!dead) {
+            StoredCopies added = change.apply(StoredCopies.FRESH);
+            if (!added.failed().isEmpty()) {
+                failed.put(ref, added);
+            }
             progress.reached(ref, Durability.DISK);
         }
     }

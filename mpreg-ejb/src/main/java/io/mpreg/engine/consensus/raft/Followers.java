@@ -235,7 +235,7 @@ final class Followers {
         fullNode =
                 node.state().remoteMembers().stream()
                         .filter(member -> of(member).full && answers(member))
-                        .map(member -> RaftMember.of(member).node())
+                        .map(RaftMember::nodeOf)
                         .findFirst();
     }
 
@@ -305,7 +305,7 @@ final class Followers {
     }
 
     private Optional<Member> process(RaftEndpoint member) {
-        return cluster.member(RaftMember.of(member).node());
+        return cluster.member(RaftMember.nodeOf(member));
     }
 
     private long now() {

@@ -169,7 +169,7 @@ final class LeaderTerm implements Leadership {
     }
 
     private Stream<RaftEndpoint> successors(Predicate<String> eligible) {
-        return followers.successors().filter(voter -> eligible.test(RaftMember.of(voter).node()));
+        return followers.successors().filter(voter -> eligible.test(RaftMember.nodeOf(voter)));
     }
 
     private void stepDown() {
@@ -238,7 +238,7 @@ final class LeaderTerm implements Leadership {
         return Stream.concat(
                         Stream.of(node.getLocalEndpoint()),
                         node.getCommittedMembers().getVotingMembers().stream())
-                .map(voter -> RaftMember.of(voter).node())
+                .map(RaftMember::nodeOf)
                 .distinct()
                 .toList();
     }

@@ -1,5 +1,7 @@
 package io.mpreg.engine.consensus.raft;
 
+import static io.mpreg.engine.consensus.raft.RaftMember.nodeOf;
+
 import io.microraft.MembershipChangeMode;
 import io.microraft.Ordered;
 import io.microraft.RaftEndpoint;
@@ -73,9 +75,5 @@ record MemberChanges(
                 nodeOf(member),
                 event);
         return node.changeMembership(member, mode, node.getCommittedMembers().getLogIndex());
-    }
-
-    static String nodeOf(RaftEndpoint member) {
-        return RaftMember.of(member).node();
     }
 }

@@ -1,12 +1,11 @@
 package io.mpreg.engine.consensus.raft;
 
+import static io.mpreg.engine.consensus.raft.RaftMember.nodeOf;
+
 import io.microraft.RaftEndpoint;
 import io.microraft.impl.RaftNodeImpl;
-import io.mpreg.engine.consensus.log.EntryHandle;
-import io.mpreg.engine.consensus.spi.EntryContent;
 import io.mpreg.engine.consensus.spi.Placement;
 import io.mpreg.engine.consensus.spi.ReplicaIdentity;
-import io.mpreg.wire.bin.BinaryWriter;
 import java.lang.System.Logger;
 import java.util.Collection;
 import java.util.Comparator;
@@ -125,7 +124,7 @@ final class MembershipRules {
 
     /* A member that is gone stays wanted while no other node could take its place. */
     private List<String> wanted(Collection<RaftEndpoint> members, Collection<RaftEndpoint> voters) {
-        List<String> present = members.stream().map(MembershipRules::nodeOf).toList();
+        List<String> present = members.stream().map(RaftMember::nodeOf).toList();
         Set<String> wanted = new LinkedHashSet<>();
         members.stream()
                 .filter(member -> !isGone(member))
@@ -151,13 +150,7 @@ final class MembershipRules {
 
     /** Replicates a placement. */
     CompletableFuture<?> place(Placement placement) {
-        placing =
-                node.replicate(
-                        new EntryHandle(
-                                new EntryContent(
-                                        EntryContent.Kind.PLACEMENT,
-                                        BinaryWriter.record(placement::write),
-                                        List.of())));
+        placing = node.replicate(RaftCodec.handle(placement));
         return placing;
     }
 
@@ -167,9 +160,5 @@ final class MembershipRules {
 
     private void remove(RaftEndpoint member, String reason) {
         changes.remove(member, 2, reason);
-    }
-
-    private static String nodeOf(RaftEndpoint member) {
-        return RaftMember.of(member).node();
     }
 }

@@ -22,6 +22,7 @@ import io.microraft.model.message.VoteResponse;
 import io.mpreg.engine.consensus.log.EntryHandle;
 import io.mpreg.engine.consensus.log.ReplicaLog;
 import io.mpreg.engine.consensus.spi.EntryContent;
+import io.mpreg.engine.consensus.spi.Placement;
 import io.mpreg.engine.consensus.spi.ReplicaId;
 import io.mpreg.engine.consensus.spi.UnknownFormat;
 import io.mpreg.wire.bin.BinaryReader;
@@ -239,15 +240,32 @@ final class RaftCodec {
         if (!(entry.getOperation() instanceof UpdateRaftGroupMembersOp change)) {
             return (EntryHandle) entry.getOperation();
         }
+        return handle(
+                change.getMembers(),
+                change.getVotingMembers(),
+                change.getMode(),
+                change.getEndpoint());
+    }
+
+    /** Returns the entry of a change of members. */
+    static EntryHandle handle(
+            Collection<RaftEndpoint> members,
+            Collection<RaftEndpoint> voters,
+            MembershipChangeMode mode,
+            RaftEndpoint changed) {
         byte[] body =
                 BinaryWriter.record(
                         out -> {
-                            putEndpoints(out, change.getMembers());
-                            putEndpoints(out, change.getVotingMembers());
-                            RaftMember.of(change.getEndpoint())
-                                    .write(out.text(change.getMode().name()));
+                            putEndpoints(out, members);
+                            putEndpoints(out, voters);
+                            RaftMember.of(changed).write(out.text(mode.name()));
                         });
         return new EntryHandle(new EntryContent(EntryContent.Kind.MEMBERS, body, List.of()));
+    }
+
+    static EntryHandle handle(Placement placement) {
+        byte[] body = BinaryWriter.record(placement::write);
+        return new EntryHandle(new EntryContent(EntryContent.Kind.PLACEMENT, body, List.of()));
     }
 
     /** Encodes the term and the members of a snapshot. */

@@ -173,6 +173,6 @@ final class RaftLinks implements Transport {
 
     @Override
     public boolean isReachable(RaftEndpoint endpoint) {
-        return host.cluster().member(RaftMember.of(endpoint).node()).isPresent();
+        return host.cluster().member(RaftMember.nodeOf(endpoint)).isPresent();
     }
 }

@@ -16,6 +16,10 @@ record RaftMember(ReplicaId id) implements RaftEndpoint {
         return ((RaftMember) endpoint).id;
     }
 
+    static String nodeOf(RaftEndpoint endpoint) {
+        return of(endpoint).node();
+    }
+
     static List<ReplicaId> ids(Collection<RaftEndpoint> endpoints) {
         return endpoints.stream().map(RaftMember::of).toList();
     }

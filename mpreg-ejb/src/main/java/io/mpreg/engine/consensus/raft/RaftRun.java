@@ -287,7 +287,7 @@ final class RaftRun implements StateMachine, RaftNodeExecutor {
                                                 !term.followers.isCurrent(member)
                                                         || !members.getVotingMembers()
                                                                 .contains(member))
-                                .map(member -> RaftMember.of(member).node())
+                                .map(RaftMember::nodeOf)
                                 .toList();
         GroupStatus status =
                 new GroupStatus(

@@ -2,9 +2,7 @@ package io.mpreg.engine.consensus.raft;
 
 import io.microraft.MembershipChangeMode;
 import io.microraft.RaftEndpoint;
-import io.mpreg.engine.consensus.log.EntryHandle;
 import io.mpreg.engine.consensus.log.ReplicaLog;
-import io.mpreg.engine.consensus.spi.EntryContent;
 import io.mpreg.engine.consensus.spi.MachineImage;
 import io.mpreg.engine.consensus.spi.Placement;
 import io.mpreg.engine.consensus.spi.ReplicaDisk;
@@ -49,29 +47,11 @@ public final class SoleVoter {
                 index,
                 term,
                 RaftCodec.handle(
-                        RaftCodec.MODELS
-                                .createLogEntryBuilder()
-                                .setIndex(index)
-                                .setTerm(term)
-                                .setOperation(
-                                        RaftCodec.MODELS
-                                                .createUpdateRaftGroupMembersOpBuilder()
-                                                .setMembers(List.of(self))
-                                                .setVotingMembers(List.of(self))
-                                                .setMode(
-                                                        MembershipChangeMode
-                                                                .ADD_OR_PROMOTE_TO_FOLLOWER)
-                                                .setEndpoint(self)
-                                                .build())
-                                .build()));
-        log.append(
-                index + 1,
-                term,
-                new EntryHandle(
-                        new EntryContent(
-                                EntryContent.Kind.PLACEMENT,
-                                BinaryWriter.record(Placement.NONE::write),
-                                List.of())));
+                        List.of(self),
+                        List.of(self),
+                        MembershipChangeMode.ADD_OR_PROMOTE_TO_FOLLOWER,
+                        self));
+        log.append(index + 1, term, RaftCodec.handle(Placement.NONE));
         log.flush();
     }
 }

@@ -47,13 +47,13 @@ final class VoterRules {
         Collection<RaftEndpoint> members = changes.node().getCommittedMembers().getMembers();
         Collection<RaftEndpoint> voters = changes.node().getCommittedMembers().getVotingMembers();
         ElasticMachine.VoterPlan plan =
-                machine.plan(voters.stream().map(MemberChanges::nodeOf).toList()).orElse(null);
+                machine.plan(voters.stream().map(RaftMember::nodeOf).toList()).orElse(null);
         settled = false;
         if (plan == null) {
             return List.of();
         }
         Predicate<RaftEndpoint> wanted =
-                member -> plan.voters().contains(MemberChanges.nodeOf(member));
+                member -> plan.voters().contains(RaftMember.nodeOf(member));
         Optional<RaftEndpoint> lost = members.stream().filter(followers::isLost).findFirst();
         Optional<RaftEndpoint> learner =
                 members.stream().filter(member -> !voters.contains(member)).findFirst();
@@ -62,7 +62,7 @@ final class VoterRules {
                         .filter(
                                 name ->
                                         members.stream()
-                                                .map(MemberChanges::nodeOf)
+                                                .map(RaftMember::nodeOf)
                                                 .noneMatch(name::equals))
                         .filter(name -> changes.host().cluster().member(name).isPresent())
                         .findFirst();

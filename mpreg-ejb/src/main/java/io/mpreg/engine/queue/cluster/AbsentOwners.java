@@ -1,5 +1,6 @@
 package io.mpreg.engine.queue.cluster;
 
+import io.mpreg.concurrent.Futures;
 import io.mpreg.engine.queue.cluster.directory.OwnerContext;
 import io.mpreg.engine.queue.cluster.directory.QueueHosts;
 import io.mpreg.engine.queue.definition.KnownQueue;
@@ -12,7 +13,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.stream.Stream;
 
 /**
  * Gives new homes to the queues of nodes that stay away. They start empty, and their messages
@@ -59,36 +59,32 @@ public final class AbsentOwners {
                 || !context.registry().isWritable()) {
             return;
         }
-        moving =
-                CompletableFuture.allOf(
-                        absent.stream()
-                                .filter(
-                                        home ->
-                                                context.now()
-                                                                - since.getOrDefault(
-                                                                        home, context.now())
-                                                        >= Deadlines.millis(patience))
-                                .flatMap(this::queuesAt)
-                                .filter(queue -> context.isSelf(hosts.homeFor(queue.name())))
-                                .limit(MOVES_PER_ROUND)
-                                .map(
-                                        queue ->
-                                                context.definitions()
-                                                        .move(queue, context.here())
-                                                        .thenAccept(
-                                                                moved -> {
-                                                                    if (moved) {
-                                                                        LOG.log(
-                                                                                Logger.Level
-                                                                                        .WARNING,
-                                                                                "queue ''{0}'' starts empty on this node, because node ''{1}'' is still away (mpreg.queue.replace-after); the two are merged if it returns",
-                                                                                queue.name(),
-                                                                                LogText.of(
-                                                                                        queue.home()
-                                                                                                .id()));
-                                                                    }
-                                                                }))
-                                .toArray(CompletableFuture<?>[]::new));
+        List<KnownQueue> overdue =
+                absent.stream()
+                        .filter(
+                                home ->
+                                        context.now() - since.getOrDefault(home, context.now())
+                                                >= Deadlines.millis(patience))
+                        .flatMap(context.definitions()::queuesAt)
+                        .filter(queue -> context.isSelf(hosts.homeFor(queue.name())))
+                        .limit(MOVES_PER_ROUND)
+                        .toList();
+        moving = Futures.forAll(overdue, this::takeOver);
+    }
+
+    private CompletableFuture<Void> takeOver(KnownQueue queue) {
+        return context.definitions()
+                .move(queue, context.here())
+                .thenAccept(
+                        moved -> {
+                            if (moved) {
+                                LOG.log(
+                                        Logger.Level.WARNING,
+                                        "queue ''{0}'' starts empty on this node, because node ''{1}'' is still away (mpreg.queue.replace-after); the two are merged if it returns",
+                                        queue.name(),
+                                        LogText.of(queue.home().id()));
+                            }
+                        });
     }
 
     /**
@@ -98,13 +94,7 @@ public final class AbsentOwners {
     public List<String> replace(String node) {
         return context.definitions()
                 .moveAll(
-                        queuesAt(QueueHome.node(node)).toList(),
+                        context.definitions().queuesAt(QueueHome.node(node)).toList(),
                         queue -> QueueHome.node(hosts.homeFor(queue.name()).node()));
-    }
-
-    private Stream<KnownQueue> queuesAt(QueueHome home) {
-        return context.definitions().at(home).stream()
-                .flatMap(name -> Stream.ofNullable(context.definitions().find(name)))
-                .filter(queue -> queue.home().equals(home));
     }
 }

@@ -22,6 +22,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -116,6 +117,13 @@ public final class QueueDefinitions {
         return List.copyOf(byHome.getOrDefault(home, Set.of()));
     }
 
+    /** Returns the queues at a home, in the order of their names. */
+    public Stream<KnownQueue> queuesAt(QueueHome home) {
+        return at(home).stream()
+                .flatMap(name -> Stream.ofNullable(find(name)))
+                .filter(queue -> queue.home().equals(home));
+    }
+
     /** Defines a queue; the result is false if its name is taken. */
     public CompletableFuture<Boolean> create(QueueDefinition queue) {
         return registry.update(
@@ -133,27 +141,14 @@ public final class QueueDefinitions {
      */
     public CompletableFuture<QueueDefinition> update(
             KnownQueue queue, UnaryOperator<QueueDefinition> change) {
-        return registry.update(
-                        kind,
-                        queue.name(),
-                        present ->
-                                Optional.of(
-                                        change.apply(
-                                                        QueueDefinition.of(
-                                                                present.filter(
-                                                                                one ->
-                                                                                        isSame(
-                                                                                                one,
-                                                                                                queue))
-                                                                        .orElseThrow(
-                                                                                () ->
-                                                                                        MpregRequestException
-                                                                                                .notFound(
-                                                                                                        "queue",
-                                                                                                        queue
-                                                                                                                .name()))
-                                                                        .value()))
-                                                .toBytes()))
+        Registry.Edit edit =
+                present -> {
+                    if (present.isEmpty() || !isSame(present.get(), queue)) {
+                        throw MpregRequestException.notFound("queue", queue.name());
+                    }
+                    return Optional.of(changed(present.get(), change));
+                };
+        return registry.update(kind, queue.name(), edit)
                 .thenApply(update -> QueueDefinition.of(update.before().orElseThrow().value()));
     }
 
@@ -163,19 +158,14 @@ public final class QueueDefinitions {
      */
     public CompletableFuture<Boolean> maintain(
             KnownQueue queue, UnaryOperator<QueueDefinition> change) {
-        return registry.maintain(
-                        kind,
-                        queue.name(),
-                        present ->
-                                present.map(
-                                        one ->
-                                                isSame(one, queue)
-                                                        ? change.apply(
-                                                                        QueueDefinition.of(
-                                                                                one.value()))
-                                                                .toBytes()
-                                                        : one.value()))
-                .thenApply(Registry.Update::changed);
+        Registry.Edit edit =
+                present ->
+                        present.map(one -> isSame(one, queue) ? changed(one, change) : one.value());
+        return registry.maintain(kind, queue.name(), edit).thenApply(Registry.Update::changed);
+    }
+
+    private static byte[] changed(Definition present, UnaryOperator<QueueDefinition> change) {
+        return change.apply(QueueDefinition.of(present.value())).toBytes();
     }
 
     /**
@@ -239,15 +229,10 @@ public final class QueueDefinitions {
 
     private void offer(QueueHome home, Collection<StoredQueue> found, boolean tentative) {
         Map<String, Definition> all = new LinkedHashMap<>();
-        found.forEach(
-                queue ->
-                        all.put(
-                                queue.name(),
-                                Definition.provisional(
-                                        home.idOf(queue),
-                                        QueueDefinition.of(home, queue)
-                                                .asTentative(tentative)
-                                                .toBytes())));
+        for (StoredQueue queue : found) {
+            byte[] value = QueueDefinition.of(home, queue).asTentative(tentative).toBytes();
+            all.put(queue.name(), Definition.provisional(home.idOf(queue), value));
+        }
         registry.offer(kind, all);
     }
 }

@@ -3,7 +3,6 @@ package io.mpreg.engine.queue.live;
 import io.mpreg.api.Correlation;
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
-import io.mpreg.api.MpregRequestException;
 import io.mpreg.api.Payload;
 import io.mpreg.api.queue.ConsumerSpec;
 import io.mpreg.api.queue.Refusal;
@@ -140,9 +139,7 @@ public final class LocalConsumer extends ConsumerState implements NodeConsumer, 
 
     @Override
     public void request(int deliveries) {
-        if (deliveries < 1) {
-            throw MpregRequestException.field("n", "it must be at least 1, was " + deliveries);
-        }
+        QueueArguments.atLeastOne("n", deliveries);
         live.run(s -> s.groups().addCredit(this, deliveries));
     }
 
@@ -335,11 +332,7 @@ public final class LocalConsumer extends ConsumerState implements NodeConsumer, 
         try {
             delivery.body(body(content.payload()));
         } catch (RuntimeException e) {
-            String code = e instanceof MpregException known ? known.code().id() : "";
-            live.settlements()
-                    .unreadable(
-                            delivery,
-                            (code.isEmpty() ? ErrorCode.CONVERSION.id() : code) + ": " + reason(e));
+            live.settlements().unreadable(delivery, undecodable(e));
             return;
         }
         Object before =
@@ -378,6 +371,12 @@ public final class LocalConsumer extends ConsumerState implements NodeConsumer, 
     public static String reason(Throwable e) {
         String message = e.getMessage();
         return message == null || message.isEmpty() ? e.getClass().getName() : message;
+    }
+
+    /** Returns the error of a delivery whose payload cannot be decoded. */
+    public static String undecodable(RuntimeException e) {
+        ErrorCode code = e instanceof MpregException known ? known.code() : ErrorCode.CONVERSION;
+        return code.id() + ": " + reason(e);
     }
 
     private void awaitListener() {

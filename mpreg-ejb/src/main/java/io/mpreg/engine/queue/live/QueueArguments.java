@@ -24,6 +24,14 @@ public final class QueueArguments {
         NameGrammar.checkQueue(name);
     }
 
+    /** Returns a count of a request, or refuses one below 1. */
+    public static int atLeastOne(String field, int value) {
+        if (value < 1) {
+            throw MpregRequestException.field(field, "it must be at least 1, was " + value);
+        }
+        return value;
+    }
+
     /** Validates a specification and fills its gaps with the defaults. */
     public static QueueSettings settings(QueueSpec spec, QueueSettings defaults) {
         return settings(spec, defaults, spec.type(), spec.singleActive());
@@ -76,11 +84,8 @@ public final class QueueArguments {
 
     private static QueueSettings settings(
             QueueSpec spec, QueueSettings defaults, QueueType type, boolean singleActive) {
-        int maxDepth = spec.maxDepth().orElse(defaults.maxDepth());
+        int maxDepth = atLeastOne("maxDepth", spec.maxDepth().orElse(defaults.maxDepth()));
         int maxRetries = spec.maxRetries().orElse(defaults.maxRetries());
-        if (maxDepth < 1) {
-            throw MpregRequestException.field("maxDepth", "it must be at least 1, was " + maxDepth);
-        }
         if (maxRetries < 0 || maxRetries >= Short.MAX_VALUE) {
             throw MpregRequestException.field(
                     "maxRetries", "it must be 0 to 32766, was " + maxRetries);

@@ -44,10 +44,7 @@ public final class QueueBindings {
         if (binding.patterns().isEmpty()) {
             throw MpregRequestException.field("patterns", "there must be at least one");
         }
-        if (binding.weight() < 1) {
-            throw MpregRequestException.field(
-                    "weight", "it must be at least 1, was " + binding.weight());
-        }
+        QueueArguments.atLeastOne("weight", binding.weight());
         List<TopicPattern> patterns = binding.patterns().stream().map(TopicPattern::of).toList();
         long more = patterns.stream().distinct().filter(p -> !byPattern.containsKey(p)).count();
         if (byPattern.size() + more > MAX_PATTERNS) {

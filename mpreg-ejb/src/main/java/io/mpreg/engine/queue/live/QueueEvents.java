@@ -195,7 +195,14 @@ public final class QueueEvents {
                     message.content());
             return;
         }
-        record(ENQUEUED, id, message.content(), 0, true, topics.details(isForwarded(message)));
+        record(
+                ENQUEUED,
+                id,
+                message.content(),
+                0,
+                true,
+                topics.details(isForwarded(message)),
+                NO_SEQUENCE);
         publishEnqueued(topics, message);
     }
 
@@ -218,7 +225,14 @@ public final class QueueEvents {
             QueueTopics topics, LocalDelivery delivery, MessageContent content, long waited) {
         long latency = waited < 0 ? 0 : Math.max(1, waited * QueueContext.NANOS_PER_MILLI);
         Map<String, String> details = delivery.consumer().details;
-        record("queue.delivered", delivery.messageId(), content, latency, true, details);
+        record(
+                "queue.delivered",
+                delivery.messageId(),
+                content,
+                latency,
+                true,
+                details,
+                NO_SEQUENCE);
         publish(topics, topics.processing, delivery, content, details);
     }
 
@@ -291,16 +305,6 @@ public final class QueueEvents {
                 Map.of("queue", topics.queue, "reason", cause.reason(), "error", cause.lastError());
         record("queue.dead_lettered", id, content, 0, false, details, sequence);
         publish(topics, topics.dlq, id, content, cause.attempts(), details);
-    }
-
-    private void record(
-            String type,
-            Ulid id,
-            MessageContent content,
-            long latency,
-            boolean success,
-            Map<String, String> details) {
-        record(type, id, content, latency, success, details, NO_SEQUENCE);
     }
 
     private void record(

@@ -103,11 +103,7 @@ public final class QueueRecovery implements QueueStore.Recovery {
             case ID ->
                     head.terms().guarantee() == Guarantee.EXACTLY_ONCE
                             ? List.of()
-                            : List.of(
-                                    new DedupeKey.Given(
-                                            head.terms()
-                                                    .dedupeId()
-                                                    .orElseGet(head.id()::toString)));
+                            : List.of(head.terms().givenKey(head.id()));
         };
     }
 

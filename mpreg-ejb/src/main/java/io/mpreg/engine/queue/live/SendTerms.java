@@ -13,10 +13,7 @@ public final class SendTerms {
     private SendTerms() {}
 
     public static DeliveryTerms of(QueueMessage message, QueueContext shared) {
-        if (message.requiredAcks() < 1) {
-            throw MpregRequestException.field(
-                    "requiredAcks", "it must be at least 1, was " + message.requiredAcks());
-        }
+        QueueArguments.atLeastOne("requiredAcks", message.requiredAcks());
         if (message.requiredAcks() > 1 && message.guarantee() != Guarantee.QUORUM) {
             throw MpregRequestException.field(
                     "requiredAcks", "it needs the guarantee QUORUM, was " + message.guarantee());

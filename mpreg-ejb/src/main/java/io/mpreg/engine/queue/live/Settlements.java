@@ -39,10 +39,7 @@ public final class Settlements {
         if (!done) {
             return CompletableFuture.completedFuture(false);
         }
-        queue.rate().count();
-        if (delivery.isLoaded()) {
-            shared.events.acknowledged(queue.topics(), delivery, delivery.head(), now, millis);
-        }
+        acknowledged(delivery, now, millis);
         return settling.outcome;
     }
 
@@ -52,6 +49,13 @@ public final class Settlements {
     private void prepare(LocalDelivery delivery) {
         if (delivery.isBare() && queue.topics().completed.reachesAnyone()) {
             delivery.reload();
+        }
+    }
+
+    private void acknowledged(LocalDelivery delivery, long now, long millis) {
+        queue.rate().count();
+        if (delivery.isLoaded()) {
+            shared.events.acknowledged(queue.topics(), delivery, delivery.head(), now, millis);
         }
     }
 
@@ -86,11 +90,7 @@ public final class Settlements {
         for (int i = 0; i < deliveries.size(); i++) {
             LocalDelivery delivery = deliveries.get(i);
             if (done.get(first + i)) {
-                queue.rate().count();
-                if (delivery.isLoaded()) {
-                    shared.events.acknowledged(
-                            queue.topics(), delivery, delivery.head(), now, millis);
-                }
+                acknowledged(delivery, now, millis);
             }
         }
         return settling.outcome;

@@ -4,26 +4,22 @@ import io.mpreg.engine.consensus.ConsensusGroups;
 import io.mpreg.engine.consensus.GroupDirectory;
 import io.mpreg.engine.consensus.spi.LostGroup;
 import io.mpreg.engine.queue.definition.KnownQueue;
-import io.mpreg.engine.queue.definition.QueueDefinitions;
 import io.mpreg.engine.queue.definition.QueueHome;
 import java.lang.System.Logger;
 import java.util.List;
-import java.util.stream.Stream;
 
 /**
  * The groups that hold queues and have no majority among the members, and their recovery.
  *
  * <p><b>Threads.</b> Thread-safe. Every method blocks.
  */
-public record LostGroups(ReplicatedQueues replicas, QueueDefinitions definitions) {
+public record LostGroups(ReplicatedQueues replicas) {
     private static final Logger LOG = System.getLogger(LostGroups.class.getName());
 
     /** Returns the groups that need a recovery. */
     public List<LostGroup> find() {
         ConsensusGroups groups = replicas.groups();
-        return definitions.homes().stream()
-                .filter(QueueHome::replicated)
-                .map(QueueHome::id)
+        return replicas.groupsInUse().stream()
                 .sorted()
                 .filter(this::lacksMajority)
                 .map(
@@ -31,7 +27,7 @@ public record LostGroups(ReplicatedQueues replicas, QueueDefinitions definitions
                                 new LostGroup(
                                         group,
                                         groups.recovery().best(group),
-                                        definitions.at(QueueHome.group(group))))
+                                        replicas.queuesOf(group)))
                 .toList();
     }
 
@@ -46,21 +42,8 @@ public record LostGroups(ReplicatedQueues replicas, QueueDefinitions definitions
                                                 && known.leader().isPresent())
                         .mapToInt(known -> known.status().members().size())
                         .findFirst()
-                        .orElseGet(() -> size(group));
+                        .orElseGet(() -> replicas.sizeOf(group));
         return directory.holders(group).size() <= members / 2;
-    }
-
-    private int size(String group) {
-        return queues(group)
-                .mapToInt(queue -> queue.definition().settings().replicas())
-                .findFirst()
-                .orElse(0);
-    }
-
-    private Stream<KnownQueue> queues(String group) {
-        return definitions.at(QueueHome.group(group)).stream()
-                .flatMap(name -> Stream.ofNullable(definitions.find(name)))
-                .filter(queue -> queue.home().equals(QueueHome.group(group)));
     }
 
     /**
@@ -68,7 +51,8 @@ public record LostGroups(ReplicatedQueues replicas, QueueDefinitions definitions
      * group.
      */
     public void recover(LostGroup group) {
-        List<KnownQueue> queues = queues(group.id()).toList();
+        List<KnownQueue> queues =
+                replicas.definitions().queuesAt(QueueHome.group(group.id())).toList();
         if (queues.isEmpty()) {
             return;
         }
@@ -80,8 +64,10 @@ public record LostGroups(ReplicatedQueues replicas, QueueDefinitions definitions
                                                 .recovery()
                                                 .continueAt(survivor, group.id()))
                         .orElseGet(
-                                () -> replicas.chooseGroup(queues.get(0).name(), size(group.id())));
-        definitions.moveAll(queues, queue -> QueueHome.group(successor));
+                                () ->
+                                        replicas.chooseGroup(
+                                                queues.get(0).name(), replicas.sizeOf(group.id())));
+        replicas.definitions().moveAll(queues, queue -> QueueHome.group(successor));
         LOG.log(
                 Logger.Level.WARNING,
                 "replica group {0} has lost its majority; its {1} queues continue in group {2}, {3}",

@@ -25,7 +25,6 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -137,9 +136,8 @@ public final class ReplicatedQueues implements QueueReplication {
 
     /** Returns the number of replicas that the queues of a group are defined with. */
     int sizeOf(String group) {
-        return queuesOf(group).stream()
-                .map(definitions::find)
-                .filter(Objects::nonNull)
+        return definitions
+                .queuesAt(QueueHome.group(group))
                 .mapToInt(queue -> queue.definition().settings().replicas())
                 .findFirst()
                 .orElse(0);

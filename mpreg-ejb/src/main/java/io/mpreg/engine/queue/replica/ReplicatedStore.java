@@ -11,9 +11,8 @@ import io.mpreg.engine.consensus.spi.Leadership;
 import io.mpreg.engine.consensus.spi.ReplicaIdentity;
 import io.mpreg.engine.journal.recovery.Recovery;
 import io.mpreg.engine.queue.live.QueueContext;
-import io.mpreg.engine.queue.spi.ConsumerName;
+import io.mpreg.engine.queue.live.WriteResult;
 import io.mpreg.engine.queue.spi.DeadLetterCause;
-import io.mpreg.engine.queue.spi.Failures;
 import io.mpreg.engine.queue.spi.MessageContent;
 import io.mpreg.engine.queue.spi.QueueStore;
 import io.mpreg.engine.queue.spi.QueueStore.Progress;
@@ -34,6 +33,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -132,17 +132,17 @@ final class ReplicatedStore implements QueueStore {
     }
 
     /** Stores a definition without waiting. */
-    CompletableFuture<Boolean> define(StoredQueue queue) {
+    CompletableFuture<?> define(StoredQueue queue) {
         byte[] bytes = RecordForms.bytes(queue);
         checkSize("the definition of the queue", bytes.length, commandBytes);
-        Outcome outcome = new Outcome();
+        WriteResult outcome = new WriteResult();
         write(true, outcome, batch -> batch.define(bytes));
         return outcome;
     }
 
     @Override
     public void drop(int queue, long[] refs) {
-        Outcome outcome = new Outcome();
+        WriteResult outcome = new WriteResult();
         write(false, outcome, batch -> batch.drop(queue));
         groups.await(outcome);
     }
@@ -307,44 +307,22 @@ final class ReplicatedStore implements QueueStore {
     }
 
     @Override
-    public void acknowledged(long ref, ConsumerName receiver, Durability level, Progress progress) {
-        change(ref, StoredCopies.FRESH.acknowledged(receiver), progress);
-    }
-
-    @Override
-    public void left(long ref, ConsumerName receiver, Durability level, Progress progress) {
-        change(ref, StoredCopies.FRESH.left(receiver), progress);
-    }
-
-    @Override
-    public void failed(
-            long ref, int group, Failures failures, Durability level, Progress progress) {
-        change(ref, StoredCopies.FRESH.failed(group, failures), progress);
-    }
-
-    @Override
-    public void failed(
-            long ref,
-            ConsumerName receiver,
-            Failures failures,
-            Durability level,
-            Progress progress) {
-        change(ref, StoredCopies.FRESH.failed(receiver, failures), progress);
-    }
-
-    @Override
-    public void deadLetter(
-            long ref, int group, DeadLetterCause cause, Durability level, Progress progress) {
-        change(
-                ref,
-                StoredCopies.FRESH.dead(
-                        group,
-                        new DeadLetterCause(
-                                shortened(cause.reason()),
-                                cause.attempts(),
-                                shortened(cause.lastError()),
-                                cause.diedAt())),
-                progress);
+    public void change(
+            long ref, UnaryOperator<StoredCopies> change, Durability level, Progress progress) {
+        StoredCopies added = change.apply(StoredCopies.FRESH);
+        for (Map.Entry<Integer, DeadLetterCause> dead : added.dead().entrySet()) {
+            DeadLetterCause cause = dead.getValue();
+            added =
+                    added.dead(
+                            dead.getKey(),
+                            new DeadLetterCause(
+                                    shortened(cause.reason()),
+                                    cause.attempts(),
+                                    shortened(cause.lastError()),
+                                    cause.diedAt()));
+        }
+        byte[] bytes = RecordForms.bytes(added);
+        write(false, progress, batch -> batch.progress(ref, bytes));
     }
 
     /* Two texts of three bytes a character must fit into an entry. */
@@ -352,14 +330,9 @@ final class ReplicatedStore implements QueueStore {
         return text.substring(0, Math.min(text.length(), commandBytes / 8));
     }
 
-    private void change(long ref, StoredCopies change, Progress progress) {
-        byte[] bytes = RecordForms.bytes(change);
-        write(false, progress, batch -> batch.progress(ref, bytes));
-    }
-
     @Override
     public void awaitReplicas() {
-        Outcome outcome = new Outcome();
+        WriteResult outcome = new WriteResult();
         write(false, outcome, batch -> {});
         groups.await(outcome);
     }
@@ -399,17 +372,5 @@ final class ReplicatedStore implements QueueStore {
             pendingBytes = 0;
         }
         open.forEach(batch -> batch.failed(deposed));
-    }
-
-    private static final class Outcome extends CompletableFuture<Boolean> implements Progress {
-        @Override
-        public void reached(long ref, Durability level) {
-            complete(true);
-        }
-
-        @Override
-        public void failed(MpregException reason) {
-            completeExceptionally(reason);
-        }
     }
 }

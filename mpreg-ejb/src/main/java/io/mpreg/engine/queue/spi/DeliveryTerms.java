@@ -1,6 +1,7 @@
 package io.mpreg.engine.queue.spi;
 
 import io.mpreg.api.Guarantee;
+import io.mpreg.api.Ulid;
 import io.mpreg.api.queue.QueueSettings;
 import io.mpreg.engine.time.Deadlines;
 import java.util.Objects;
@@ -42,6 +43,11 @@ public record DeliveryTerms(
     /** Returns the shared {@link #PLAIN} instance if it equals these terms, otherwise this. */
     public DeliveryTerms canonical() {
         return equals(PLAIN) ? PLAIN : this;
+    }
+
+    /** Returns the deduplication key that the sender has given; by default, the message's id. */
+    public DedupeKey givenKey(Ulid id) {
+        return new DedupeKey.Given(dedupeId.orElseGet(id::toString));
     }
 
     /**

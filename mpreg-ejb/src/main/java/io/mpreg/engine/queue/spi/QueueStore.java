@@ -6,6 +6,7 @@ import io.mpreg.concurrent.Futures;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -89,38 +90,19 @@ public interface QueueStore extends AutoCloseable {
         finish(ref, ALL, level, progress);
     }
 
-    /** Records a consumer's acknowledgement of an unfinished BROADCAST or QUORUM. */
-    default void acknowledged(
-            long ref, ConsumerName receiver, Durability level, Progress progress) {
-        progress.reached(ref, level);
-    }
-
     /**
      * Stores the deduplication keys of a queue that has come from another node, without waiting.
      */
     default void putMarks(List<StoredMark> marks) {}
 
-    /** Records that a message no longer waits for an addressee. */
-    default void left(long ref, ConsumerName receiver, Durability level, Progress progress) {
-        progress.reached(ref, level);
-    }
-
-    /** Records the failed deliveries of a group's copy. */
-    void failed(long ref, int group, Failures failures, Durability level, Progress progress);
-
-    /** Records the failed deliveries of a BROADCAST or QUORUM to one consumer. */
-    default void failed(
-            long ref,
-            ConsumerName receiver,
-            Failures failures,
-            Durability level,
-            Progress progress) {
-        progress.reached(ref, level);
-    }
-
-    /** Records that a copy is a dead letter. */
-    void deadLetter(
-            long ref, int group, DeadLetterCause cause, Durability level, Progress progress);
+    /**
+     * Records the progress of an unfinished message: a failed delivery, a dead letter, or a
+     * consumer's acknowledgement of or departure from a BROADCAST or QUORUM.
+     *
+     * @param change adds the progress; a store may apply it to {@link StoredCopies#FRESH} and keep
+     *     only the difference
+     */
+    void change(long ref, UnaryOperator<StoredCopies> change, Durability level, Progress progress);
 
     /**
      * Stores messages and notes so that a restart finds all of them or none, and returns when they

@@ -71,11 +71,7 @@ final class CopySchedule {
 
     /** Visits the delayed copies, unsorted. */
     void forEachDelayed(Consumer<Copy> sink) {
-        for (Due due : dues) {
-            if (!due.end && due.matters()) {
-                sink.accept(due.copy);
-            }
-        }
+        forEachDelay(due -> sink.accept(due.copy));
     }
 
     /** Visits the delayed copies with their due times, unsorted. */

@@ -1,7 +1,6 @@
 package io.mpreg.engine.queue.state;
 
 import io.mpreg.engine.queue.spi.DeadLetterCause;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -55,17 +54,9 @@ public final class DeadLetters {
         return letters.size();
     }
 
-    public List<Dead> select(Predicate<Dead> wanted, int limit) {
-        List<Dead> chosen = new ArrayList<>();
-        for (Dead dead : letters.values()) {
-            if (chosen.size() >= limit) {
-                break;
-            }
-            if (wanted.test(dead)) {
-                chosen.add(dead);
-            }
-        }
-        return chosen;
+    /** Returns all dead letters, in the order in which they were added or restored. */
+    public List<Dead> all() {
+        return List.copyOf(letters.values());
     }
 
     /**

@@ -71,7 +71,7 @@ public final class Deduplication {
             keys.add(new DedupeKey.MessageId(id));
         }
         if (dedupe == Dedupe.ID || (exact && terms.dedupeId().isPresent())) {
-            keys.add(new DedupeKey.Given(terms.dedupeId().orElseGet(id::toString)));
+            keys.add(terms.givenKey(id));
         }
         return keys;
     }
@@ -150,7 +150,7 @@ public final class Deduplication {
 
     /** Returns the keys that any mode gives a message for the window. */
     List<DedupeKey> windowed(DeliveryTerms terms, Ulid id) {
-        DedupeKey given = new DedupeKey.Given(terms.dedupeId().orElseGet(id::toString));
+        DedupeKey given = terms.givenKey(id);
         DedupeKey print = prints.get(id);
         return print == null ? List.of(given) : List.of(given, print);
     }
@@ -166,9 +166,7 @@ public final class Deduplication {
     /* Returns the keys that any mode pins, because the mode may have changed since the send. */
     private static List<DedupeKey> pinnable(DeliveryTerms terms, Ulid id) {
         return terms.guarantee() == Guarantee.EXACTLY_ONCE
-                ? List.of(
-                        new DedupeKey.MessageId(id),
-                        new DedupeKey.Given(terms.dedupeId().orElseGet(id::toString)))
+                ? List.of(new DedupeKey.MessageId(id), terms.givenKey(id))
                 : List.of();
     }
 
@@ -201,8 +199,7 @@ public final class Deduplication {
         for (DedupeKey key : keys(copy.terms, id, prints.get(id))) {
             Mark mark = recent.get(key);
             if (mark != null && mark.first.id().equals(id) && mark.until > now) {
-                long until = Deadlines.after(millis, Deadlines.after(mark.until, -now));
-                marks.add(new StoredMark(queue, key, id, until));
+                marks.add(mark.stored(queue, key, now, millis));
             }
         }
         return marks;
@@ -212,15 +209,7 @@ public final class Deduplication {
     List<StoredMark> openMarks(int queue, long now, long millis) {
         forget(now);
         List<StoredMark> marks = new ArrayList<>(recent.size());
-        recent.forEach(
-                (key, mark) ->
-                        marks.add(
-                                new StoredMark(
-                                        queue,
-                                        key,
-                                        mark.first.id(),
-                                        Deadlines.after(
-                                                millis, Deadlines.after(mark.until, -now)))));
+        recent.forEach((key, mark) -> marks.add(mark.stored(queue, key, now, millis)));
         return marks;
     }
 
@@ -236,7 +225,12 @@ public final class Deduplication {
         }
     }
 
-    private record Mark(FirstSend first, long until) {}
+    private record Mark(FirstSend first, long until) {
+        StoredMark stored(int queue, DedupeKey key, long now, long millis) {
+            long left = Deadlines.after(until, -now);
+            return new StoredMark(queue, key, first.id(), Deadlines.after(millis, left));
+        }
+    }
 
     /** The send that first used a key. Its duplicates wait for its outcome. */
     public record FirstSend(Ulid id, CompletableFuture<SendReceipt> outcome) {

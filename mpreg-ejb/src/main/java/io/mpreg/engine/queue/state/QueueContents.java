@@ -37,7 +37,7 @@ public record QueueContents(List<Held> messages, List<StoredMark> marks) {
     public static QueueContents of(QueueState state, int queue, long millis) {
         state.deliveries().inFlight.select(any -> true).forEach(state.deliveries()::giveBack);
         Map<Copy, DeadLetterCause> causes = new HashMap<>();
-        dead(state).forEach(dead -> causes.put(dead.copy(), dead.cause()));
+        state.deadLetters().all().forEach(dead -> causes.put(dead.copy(), dead.cause()));
         Map<Copy, Long> retryAges = retryAges(state);
         Map<Long, List<Copy>> byMessage =
                 all(state)
@@ -115,17 +115,15 @@ public record QueueContents(List<Held> messages, List<StoredMark> marks) {
                 progress);
     }
 
-    private static List<DeadLetters.Dead> dead(QueueState state) {
-        return state.deadLetters().select(any -> true, Integer.MAX_VALUE);
+    private static Stream<Copy> all(QueueState state) {
+        return Stream.concat(
+                active(state), state.deadLetters().all().stream().map(DeadLetters.Dead::copy));
     }
 
-    private static Stream<Copy> all(QueueState state) {
-        return Stream.of(
-                        state.copies.waiting().stream(),
-                        state.deliveries().inFlight.select(any -> true).stream()
-                                .map(DeliveryState::copy),
-                        dead(state).stream().map(DeadLetters.Dead::copy))
-                .flatMap(copies -> copies);
+    private static Stream<Copy> active(QueueState state) {
+        return Stream.concat(
+                state.copies.waiting().stream(),
+                state.deliveries().inFlight.select(any -> true).stream().map(DeliveryState::copy));
     }
 
     /** Returns the given ids that are in the queue, each with its reference. */
@@ -154,10 +152,7 @@ public record QueueContents(List<Held> messages, List<StoredMark> marks) {
                         .map(Copy::id)
                         .collect(Collectors.toSet());
         Set<Long> listed = new HashSet<>();
-        return Stream.concat(
-                        state.copies.waiting().stream(),
-                        state.deliveries().inFlight.select(any -> true).stream()
-                                .map(DeliveryState::copy))
+        return active(state)
                 .filter(
                         copy ->
                                 !copy.terms.isDirected()

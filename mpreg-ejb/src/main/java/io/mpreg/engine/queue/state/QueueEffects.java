@@ -5,11 +5,13 @@ import io.mpreg.engine.queue.spi.ConsumerName;
 import io.mpreg.engine.queue.spi.DeadLetterCause;
 import io.mpreg.engine.queue.spi.Failures;
 import io.mpreg.engine.queue.spi.QueueStore;
+import io.mpreg.engine.queue.spi.StoredCopies;
 import io.mpreg.engine.queue.spi.StoredMark;
 import io.mpreg.engine.time.Deadlines;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -94,26 +96,29 @@ public final class QueueEffects {
     }
 
     void acknowledged(long ref, ConsumerName receiver) {
-        add((store, level, progress) -> store.acknowledged(ref, receiver, level, progress));
+        change(ref, copies -> copies.acknowledged(receiver));
     }
 
     /** Records that a consumer is no longer an addressee of a message. */
     void left(long ref, ConsumerName receiver) {
-        add((store, level, progress) -> store.left(ref, receiver, level, progress));
+        change(ref, copies -> copies.left(receiver));
     }
 
     void failed(long ref, int group, Failures failures) {
-        add((store, level, progress) -> store.failed(ref, group, failures, level, progress));
+        change(ref, copies -> copies.failed(group, failures));
     }
 
     void failed(long ref, ConsumerName receiver, Failures failures) {
-        add((store, level, progress) -> store.failed(ref, receiver, failures, level, progress));
+        change(ref, copies -> copies.failed(receiver, failures));
     }
 
     void deadLetter(Copy copy, DeadLetterCause cause) {
-        long ref = copy.ref;
         int group = copy.group;
-        add((store, level, progress) -> store.deadLetter(ref, group, cause, level, progress));
+        change(copy.ref, copies -> copies.dead(group, cause));
+    }
+
+    private void change(long ref, UnaryOperator<StoredCopies> step) {
+        add((store, level, progress) -> store.change(ref, step, level, progress));
     }
 
     /**

@@ -253,7 +253,7 @@ public final class QueueState {
 
     /** Discards all dead letters and returns their number. */
     public long purgeDead() {
-        List<DeadLetters.Dead> all = copies.dead.select(any -> true, Integer.MAX_VALUE);
+        List<DeadLetters.Dead> all = copies.dead.all();
         for (DeadLetters.Dead dead : all) {
             copies.dead.remove(dead);
             discardDead(dead.copy());
@@ -270,7 +270,7 @@ public final class QueueState {
     public long[] delete() {
         intake.close();
         List<Copy> all = copies.waiting();
-        copies.dead.select(any -> true, Integer.MAX_VALUE).forEach(dead -> all.add(dead.copy()));
+        copies.dead.all().forEach(dead -> all.add(dead.copy()));
         return all.stream().mapToLong(Copy::ref).distinct().toArray();
     }
 

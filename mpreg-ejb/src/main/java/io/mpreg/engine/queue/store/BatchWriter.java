@@ -72,9 +72,9 @@ final class BatchWriter {
         } catch (MpregException e) {
             // The notes claim that the messages exist, so they go first, and the intent goes last.
             while (count > 0) {
-                work.release(refs[--count], 0, Durability.OS, QueueStore.Progress.IGNORED);
+                work.discard(refs[--count]);
             }
-            work.release(intent, 0, Durability.OS, QueueStore.Progress.IGNORED);
+            work.discard(intent);
             throw e;
         }
         moves.forget(intent);

@@ -14,16 +14,15 @@ import io.mpreg.engine.journal.spi.MovedRecords;
 import io.mpreg.engine.journal.spi.Relocation;
 import io.mpreg.engine.journal.spi.ReplayListener;
 import io.mpreg.engine.journal.spi.SyncLevel;
-import io.mpreg.engine.queue.spi.ConsumerName;
-import io.mpreg.engine.queue.spi.DeadLetterCause;
-import io.mpreg.engine.queue.spi.Failures;
 import io.mpreg.engine.queue.spi.MessageContent;
 import io.mpreg.engine.queue.spi.QueueStore;
 import io.mpreg.engine.queue.spi.QueueStore.Progress;
+import io.mpreg.engine.queue.spi.StoredCopies;
 import io.mpreg.engine.queue.spi.StoredMark;
 import io.mpreg.engine.queue.spi.StoredMessage;
 import io.mpreg.engine.queue.spi.StoredQueue;
 import io.mpreg.engine.time.Platform;
+import io.mpreg.engine.time.Scheduler;
 import io.mpreg.engine.time.UlidSource;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -33,6 +32,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -133,7 +133,7 @@ public final class JournalStore implements QueueStore {
             before = definitions.put(queue.number(), position);
         }
         if (before != null) {
-            work().release(before, 0, Durability.OS, Progress.IGNORED);
+            work().discard(before);
         }
     }
 
@@ -262,40 +262,14 @@ public final class JournalStore implements QueueStore {
     }
 
     @Override
-    public void acknowledged(long ref, ConsumerName receiver, Durability level, Progress progress) {
-        work().states.change(ref, states -> states.acknowledged(receiver), level, progress);
-    }
-
-    @Override
     public void putMarks(List<StoredMark> marks) {
         work().marks.write(marks, SyncLevel.DISK);
     }
 
     @Override
-    public void left(long ref, ConsumerName receiver, Durability level, Progress progress) {
-        work().states.change(ref, states -> states.left(receiver), level, progress);
-    }
-
-    @Override
-    public void failed(
-            long ref, int group, Failures failures, Durability level, Progress progress) {
-        work().states.change(ref, states -> states.failed(group, failures), level, progress);
-    }
-
-    @Override
-    public void failed(
-            long ref,
-            ConsumerName receiver,
-            Failures failures,
-            Durability level,
-            Progress progress) {
-        work().states.change(ref, states -> states.failed(receiver, failures), level, progress);
-    }
-
-    @Override
-    public void deadLetter(
-            long ref, int group, DeadLetterCause cause, Durability level, Progress progress) {
-        work().states.change(ref, states -> states.dead(group, cause), level, progress);
+    public void change(
+            long ref, UnaryOperator<StoredCopies> change, Durability level, Progress progress) {
+        work().states.change(ref, change, level, progress);
     }
 
     @Override
@@ -333,16 +307,23 @@ public final class JournalStore implements QueueStore {
         OpenJournal(Journal journal, MovedRecords moves, Platform platform) {
             this.journal = journal;
             this.moves = moves;
-            this.states = new StateWriter(this, moves, platform);
+            // A write that the workers refuse is repeated on the timer's thread.
+            Scheduler retries = new Scheduler(platform.workers(), platform, () -> true);
+            this.states = new StateWriter(this, moves, retries);
             this.marks = new MarkWriter(this, journal, platform);
             this.batches = new BatchWriter(this, moves);
-            this.onDisk = new ReleaseWriter(journal, marks, SyncLevel.DISK, platform);
-            this.written = new ReleaseWriter(journal, marks, SyncLevel.OS, platform);
+            this.onDisk = new ReleaseWriter(journal, marks, SyncLevel.DISK, retries);
+            this.written = new ReleaseWriter(journal, marks, SyncLevel.OS, retries);
         }
 
         /** Releases a record, and {@code another} unless that is 0. */
         void release(long position, long another, Durability level, Progress progress) {
             release(position, another, List.of(), level, progress);
+        }
+
+        /** Releases a record that is no longer needed, without waiting. */
+        void discard(long position) {
+            release(position, 0, Durability.OS, Progress.IGNORED);
         }
 
         /** Releases the records and stores deduplication marks in their place. */

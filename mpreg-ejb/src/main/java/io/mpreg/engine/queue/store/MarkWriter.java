@@ -1,10 +1,8 @@
 package io.mpreg.engine.queue.store;
 
-import io.mpreg.api.queue.Durability;
 import io.mpreg.engine.journal.Journal;
 import io.mpreg.engine.journal.spi.AppendListener;
 import io.mpreg.engine.journal.spi.SyncLevel;
-import io.mpreg.engine.queue.spi.QueueStore.Progress;
 import io.mpreg.engine.queue.spi.StoredMark;
 import io.mpreg.engine.time.Platform;
 import java.time.Duration;
@@ -92,7 +90,7 @@ final class MarkWriter {
             }
         }
         for (Kept kept : over) {
-            work.release(kept.position, 0, Durability.OS, Progress.IGNORED);
+            work.discard(kept.position);
         }
         if (!next.isZero()) {
             Duration wait = next.compareTo(MIN_WAIT) < 0 ? MIN_WAIT : next;

@@ -24,8 +24,8 @@ import java.util.Map;
 /** Collects the journal's records and passes them to recovery in order. Used by one thread. */
 final class QueueReplay implements ReplayListener {
 
-    private final Map<Integer, Definition> queues = new HashMap<>();
-    private final Map<Long, Known> states = new HashMap<>();
+    private final Map<Integer, Latest<StoredQueue>> queues = new HashMap<>();
+    private final Map<Long, Latest<StoredCopies>> states = new HashMap<>();
     private final RecoveredMessages messages = new RecoveredMessages();
     private final Map<Long, List<Integer>> replaced = new HashMap<>();
     private final List<Marked> marks = new ArrayList<>();
@@ -42,14 +42,7 @@ final class QueueReplay implements ReplayListener {
         switch (entry.type()) {
             case JournalStore.QUEUE -> {
                 StoredQueue queue = QueueRecord.read(entry.header());
-                Definition found = new Definition(entry.sequence(), entry.position(), queue);
-                Definition other = queues.get(queue.number());
-                if (other == null || other.sequence < found.sequence) {
-                    queues.put(queue.number(), found);
-                    supersede(other == null ? 0 : other.position);
-                } else {
-                    supersede(found.position);
-                }
+                keepLatest(queues, queue.number(), entry, queue);
             }
             case JournalStore.MESSAGE -> {
                 MessageRecord.ParsedHead found = MessageRecord.head(entry.header());
@@ -62,14 +55,7 @@ final class QueueReplay implements ReplayListener {
             }
             case JournalStore.STATE -> {
                 StateRecord.Parsed stated = StateRecord.read(entry.header());
-                Known found = new Known(entry.sequence(), entry.position(), stated.states());
-                Known other = states.get(stated.sequence());
-                if (other == null || other.sequence < found.sequence) {
-                    states.put(stated.sequence(), found);
-                    supersede(other == null ? 0 : other.position);
-                } else {
-                    supersede(found.position);
-                }
+                keepLatest(states, stated.sequence(), entry, stated.states());
             }
             case JournalStore.MARKS ->
                     marks.add(new Marked(entry.position(), MarkRecord.read(entry.header())));
@@ -91,6 +77,16 @@ final class QueueReplay implements ReplayListener {
         }
     }
 
+    private <K, T> void keepLatest(Map<K, Latest<T>> all, K key, JournalRecord entry, T value) {
+        Latest<T> other = all.get(key);
+        if (other == null || other.sequence < entry.sequence()) {
+            all.put(key, new Latest<>(entry.sequence(), entry.position(), value));
+            supersede(other == null ? 0 : other.position);
+        } else {
+            supersede(entry.position());
+        }
+    }
+
     /**
      * Returns the time of the last write in milliseconds since 1970.
      *
@@ -107,9 +103,9 @@ final class QueueReplay implements ReplayListener {
             JournalStore.OpenJournal work,
             Map<Integer, Long> definitions,
             ClockCorrection elapsed) {
-        for (Definition definition : queues.values()) {
-            definitions.put(definition.queue.number(), definition.position);
-            recovery.queue(definition.queue);
+        for (Latest<StoredQueue> definition : queues.values()) {
+            definitions.put(definition.value.number(), definition.position);
+            recovery.queue(definition.value);
         }
         marks.stream()
                 .flatMap(record -> record.marks.stream())
@@ -118,7 +114,7 @@ final class QueueReplay implements ReplayListener {
         marks.forEach(record -> work.marks.known(record.position, record.marks));
         messages.forEach(
                 (sequence, position, head, size, batch) -> {
-                    Known known = states.remove(sequence);
+                    Latest<StoredCopies> known = states.remove(sequence);
                     List<Integer> copies = replaced.getOrDefault(sequence, List.of());
                     if (!isKept(head)
                             || isUnfinished(batch, sequence)
@@ -129,7 +125,7 @@ final class QueueReplay implements ReplayListener {
                     }
                     StoredCopies of = StoredCopies.FRESH;
                     if (known != null) {
-                        of = known.states;
+                        of = known.value;
                         for (int group : copies) {
                             of = of.finished(group);
                         }
@@ -149,7 +145,7 @@ final class QueueReplay implements ReplayListener {
         // An intent must outlive the members of its batch.
         intents.values().forEach(intent -> supersede(intent.position));
         for (Long position : superseded) {
-            work.release(position, 0, Durability.OS, Progress.IGNORED);
+            work.discard(position);
         }
     }
 
@@ -164,8 +160,8 @@ final class QueueReplay implements ReplayListener {
     }
 
     private boolean isKept(StoredHead head) {
-        Definition definition = queues.get(head.queue());
-        return definition != null && definition.queue.settings().durability() != Durability.MEMORY;
+        Latest<StoredQueue> definition = queues.get(head.queue());
+        return definition != null && definition.value.settings().durability() != Durability.MEMORY;
     }
 
     private void supersede(long position) {
@@ -174,11 +170,9 @@ final class QueueReplay implements ReplayListener {
         }
     }
 
-    private record Definition(long sequence, long position, StoredQueue queue) {}
+    private record Latest<T>(long sequence, long position, T value) {}
 
     private record Marked(long position, List<StoredMark> marks) {}
-
-    private record Known(long sequence, long position, StoredCopies states) {}
 
     private record Intent(long sequence, long position) {}
 

@@ -9,13 +9,12 @@ import io.mpreg.engine.journal.spi.AppendListener;
 import io.mpreg.engine.journal.spi.SyncLevel;
 import io.mpreg.engine.queue.spi.QueueStore.Progress;
 import io.mpreg.engine.queue.spi.StoredMark;
-import io.mpreg.engine.time.Platform;
+import io.mpreg.engine.time.Scheduler;
 import java.lang.System.Logger;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.RejectedExecutionException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,7 +36,7 @@ final class ReleaseWriter implements AppendListener {
     private final Journal journal;
     private final MarkWriter marks;
     private final SyncLevel level;
-    private final Platform platform;
+    private final Scheduler retries;
     private final Durability durability;
     private final Object lock = new Object();
 
@@ -49,11 +48,11 @@ final class ReleaseWriter implements AppendListener {
     private Waiting[] batch = NONE;
     private boolean unmarked;
 
-    ReleaseWriter(Journal journal, MarkWriter marks, SyncLevel level, Platform platform) {
+    ReleaseWriter(Journal journal, MarkWriter marks, SyncLevel level, Scheduler retries) {
         this.journal = journal;
         this.marks = marks;
         this.level = level;
-        this.platform = platform;
+        this.retries = retries;
         this.durability = level == SyncLevel.DISK ? Durability.DISK : Durability.OS;
     }
 
@@ -124,7 +123,7 @@ final class ReleaseWriter implements AppendListener {
             journal.tryRelease(positions, level, this);
         } catch (MpregLimitException e) {
             // The journal is busy.
-            platform.timers().schedule(RETRY, this::again);
+            retries.after(RETRY, this::release);
         } catch (MpregException e) {
             failed(e);
         }
@@ -145,14 +144,6 @@ final class ReleaseWriter implements AppendListener {
             }
         }
         unmarked = false;
-    }
-
-    private void again() {
-        try {
-            platform.workers().execute(this::release);
-        } catch (RejectedExecutionException e) {
-            release();
-        }
     }
 
     @Override

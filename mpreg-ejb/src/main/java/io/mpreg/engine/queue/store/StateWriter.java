@@ -7,17 +7,15 @@ import io.mpreg.api.queue.Durability;
 import io.mpreg.engine.journal.spi.AppendListener;
 import io.mpreg.engine.journal.spi.JournalRecord;
 import io.mpreg.engine.journal.spi.MovedRecords;
-import io.mpreg.engine.journal.spi.SyncLevel;
 import io.mpreg.engine.queue.spi.QueueStore.Progress;
 import io.mpreg.engine.queue.spi.StoredCopies;
-import io.mpreg.engine.time.Platform;
+import io.mpreg.engine.time.Scheduler;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -33,15 +31,15 @@ final class StateWriter {
 
     private final JournalStore.OpenJournal work;
     private final MovedRecords moves;
-    private final Platform platform;
+    private final Scheduler retries;
 
     /** The states by message reference. The map's monitor also guards the order of appends. */
     private final Map<Long, State> byRef = new HashMap<>();
 
-    StateWriter(JournalStore.OpenJournal work, MovedRecords moves, Platform platform) {
+    StateWriter(JournalStore.OpenJournal work, MovedRecords moves, Scheduler retries) {
         this.work = work;
         this.moves = moves;
-        this.platform = platform;
+        this.retries = retries;
     }
 
     /** Registers a recovered record. */
@@ -84,7 +82,7 @@ final class StateWriter {
             }
         } catch (MpregLimitException e) {
             // The journal is busy.
-            platform.timers().schedule(RETRY, () -> again(ref, change, level, progress));
+            retries.after(RETRY, () -> change(ref, change, level, progress));
         } catch (MpregException e) {
             progress.failed(e);
         }
@@ -95,9 +93,9 @@ final class StateWriter {
      */
     private void write(State state, Durability level, List<Progress> callbacks) {
         byte[] record = StateRecord.write(state.sequence, state.states);
-        SyncLevel safe = level == Durability.DISK ? SyncLevel.DISK : SyncLevel.OS;
         Replacing done = new Replacing(state, level, callbacks);
-        state.position = work.journal.tryNote(JournalStore.STATE, record, safe, done);
+        state.position =
+                work.journal.tryNote(JournalStore.STATE, record, JournalStore.safe(level), done);
         state.next = new ArrayList<>(0);
     }
 
@@ -119,7 +117,7 @@ final class StateWriter {
                 failure = null;
             } catch (MpregLimitException e) {
                 state.next = callbacks;
-                platform.timers().schedule(RETRY, () -> writeLater(state, level));
+                retries.after(RETRY, () -> writeNext(state, level));
                 return;
             } catch (MpregException e) {
                 failure = e;
@@ -132,23 +130,6 @@ final class StateWriter {
             } else {
                 progress.failed(failure);
             }
-        }
-    }
-
-    private void writeLater(State state, Durability level) {
-        try {
-            platform.workers().execute(() -> writeNext(state, level));
-        } catch (RejectedExecutionException e) {
-            writeNext(state, level);
-        }
-    }
-
-    private void again(
-            long ref, UnaryOperator<StoredCopies> change, Durability level, Progress progress) {
-        try {
-            platform.workers().execute(() -> change(ref, change, level, progress));
-        } catch (RejectedExecutionException e) {
-            change(ref, change, level, progress);
         }
     }
 
@@ -205,7 +186,7 @@ final class StateWriter {
         @Override
         public void onDurable(long position) {
             if (before != 0) {
-                work.release(before, 0, Durability.OS, Progress.IGNORED);
+                work.discard(before);
             }
             callbacks.forEach(progress -> progress.reached(position, level));
             writeNext(state, level);

@@ -93,19 +93,11 @@ final class CopyContent {
                     present.deleted().stream().filter(id -> !next.isDeleted(id)).toList());
             present.entries()
                     .forEach(
-                            (key, one) ->
-                                    one.filter(any -> !key.kind().equals(NodeRecord.KIND))
-                                            .ifPresent(
-                                                    mine ->
-                                                            result.provisional.put(
-                                                                    key,
-                                                                    new Provisional(
-                                                                            0,
-                                                                            new Definition(
-                                                                                    mine.ids(),
-                                                                                    0,
-                                                                                    mine
-                                                                                            .value())))));
+                            (key, one) -> {
+                                if (one.isPresent() && !key.kind().equals(NodeRecord.KIND)) {
+                                    result.provisional.put(key, Provisional.of(0, one.get()));
+                                }
+                            });
         }
         result.deleted.addAll(deleted.all());
         provisional.forEach(

@@ -12,8 +12,13 @@ import io.mpreg.wire.bin.BinaryWriter;
  *     another registry's
  */
 public record Provisional(long base, Definition definition) {
+    /** Returns a provisional definition with the ids and the value of another one. */
+    static Provisional of(long base, Definition source) {
+        return new Provisional(base, new Definition(source.ids(), 0, source.value()));
+    }
+
     void write(BinaryWriter out) {
-        RegistryCodec.put(out.number(base), definition);
+        RegistryCodec.put(definition, out.number(base));
     }
 
     static Provisional read(BinaryReader in) {

@@ -273,29 +273,22 @@ public final class RegistryCopy {
         found.forEach(
                 (name, offered) -> {
                     DefinitionKey key = new DefinitionKey(kind.name(), name);
-                    Optional<Definition> present = find(key);
-                    content.living(offered)
-                            .map(
-                                    arriving ->
-                                            present.map(known -> merge(key, known, arriving))
-                                                    .orElse(arriving))
-                            .filter(next -> present.filter(next::saysTheSame).isEmpty())
-                            .ifPresent(
-                                    next ->
-                                            changes.put(
-                                                    key,
-                                                    Optional.of(
-                                                            new Provisional(
-                                                                    base(key),
-                                                                    new Definition(
-                                                                            next.ids(),
-                                                                            0,
-                                                                            next.value())))));
+                    merged(key, offered)
+                            .map(next -> Provisional.of(base(key), next))
+                            .ifPresent(next -> changes.put(key, Optional.of(next)));
                 });
         if (!changes.isEmpty()) {
             applyAndStore(
                     new CopyRecord(Optional.empty(), changes, List.of(), List.of(), lapsedAt));
         }
+    }
+
+    /* The result is empty if the arriving definition is deleted, or adds nothing. */
+    private Optional<Definition> merged(DefinitionKey key, Definition arriving) {
+        Optional<Definition> present = find(key);
+        return content.living(arriving)
+                .map(alive -> present.map(known -> merge(key, known, alive)).orElse(alive))
+                .filter(next -> present.filter(next::saysTheSame).isEmpty());
     }
 
     private Definition merge(DefinitionKey key, Definition present, Definition arriving) {

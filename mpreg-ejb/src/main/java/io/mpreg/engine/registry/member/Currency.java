@@ -34,7 +34,7 @@ import java.util.function.BooleanSupplier;
  *
  * <p><b>Threads.</b> Thread-safe. The loop reviews it.
  */
-final class Currency implements Standing {
+public final class Currency implements Standing {
     private static final Logger LOG = System.getLogger(Currency.class.getName());
     private static final long RETRY_AFTER_MS = 1_000;
     private static final String KEY = "mpreg.cluster.without-majority";
@@ -68,12 +68,12 @@ final class Currency implements Standing {
         this.held = new HeldRequests(context.workers);
         this.startedAt = context.now();
         this.currentAt = startedAt;
-        this.settledRun = context.lineage().map(Lineage::run).orElse(0L);
+        this.settledRun = context.run();
     }
 
     /** Returns whether the node is current in fact, whatever its policy lets it do. */
     @SuppressWarnings("ReferenceEquality") // Each view is a new list.
-    boolean missesNothing() {
+    public boolean missesNothing() {
         return cleared == context.cluster.members()
                 && (unlimited || context.now() < follower.leaseEnd());
     }
@@ -84,20 +84,20 @@ final class Currency implements Standing {
                 || (alone && context.settings.withoutMajority() == WithoutMajority.SERVE);
     }
 
-    boolean actsAlone() {
+    public boolean actsAlone() {
         return alone;
     }
 
-    boolean hasBeenCurrent() {
+    public boolean hasBeenCurrent() {
         return everCurrent;
     }
 
-    boolean isStarting() {
+    public boolean isStarting() {
         return !everCurrent
                 && context.now() - startedAt < context.settings.patience().toMillis() / 2;
     }
 
-    String obstacle() {
+    public String obstacle() {
         String known = obstacle;
         return missesNothing()
                 ? ""
@@ -153,11 +153,11 @@ final class Currency implements Standing {
         return nodes;
     }
 
-    void onCurrent(Runnable listener) {
+    public void onCurrent(Runnable listener) {
         listeners.add(listener);
     }
 
-    void keepLapseWhile(BooleanSupplier needed) {
+    public void keepLapseWhile(BooleanSupplier needed) {
         lapseUsers.add(needed);
     }
 
@@ -165,8 +165,7 @@ final class Currency implements Standing {
         long now = context.now();
         // A node with an old copy may think its lease unlimited, so it first looks for the others.
         unlimited =
-                context.copy.agreed().nodes().getOrDefault(context.self(), NodeRecord.NONE).lease()
-                                == NodeRecord.Lease.UNLIMITED
+                context.copy.agreed().node(context.self()).lease() == NodeRecord.Lease.UNLIMITED
                         && (everCurrent || (!isStarting() && follower.chosen().isEmpty()));
         String found = obstacle(neighbours, now);
         obstacle = found;
@@ -196,7 +195,7 @@ final class Currency implements Standing {
         }
     }
 
-    long refused() {
+    public long refused() {
         return held.refused();
     }
 

@@ -122,16 +122,7 @@ final class DefinitionChange {
                             if (failure != null) {
                                 failed(update, Futures.unwrap(failure));
                             } else if (answer.refused().isEmpty()) {
-                                context.workers
-                                        .untilAnswered(
-                                                () ->
-                                                        CompletableFuture.completedFuture(
-                                                                context.copy.agreed().index()
-                                                                                >= answer.index()
-                                                                        || !member.currency
-                                                                                .missesNothing()),
-                                                context.settings.patience())
-                                        .thenRun(() -> finish(update));
+                                awaitCopy(answer.index()).thenRun(() -> finish(update));
                             } else if (update.before().isEmpty() && context.copy.isDeleted(id)) {
                                 // An earlier attempt has created it, and it is deleted already.
                                 finish(update);
@@ -145,6 +136,12 @@ final class DefinitionChange {
                                 }
                             }
                         });
+    }
+
+    private CompletableFuture<Boolean> awaitCopy(long index) {
+        return context.workers.until(
+                () -> context.copy.agreed().index() >= index || !member.currency.missesNothing(),
+                context.settings.patience());
     }
 
     private void failed(Registry.Update update, Throwable failure) {

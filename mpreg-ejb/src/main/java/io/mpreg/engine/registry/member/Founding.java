@@ -147,8 +147,7 @@ final class Founding {
         List<String> hosted = context.groups.hosted();
         discarding.retainAll(hosted);
         for (String group : hosted) {
-            if (!context.lineage().map(Lineage::group).equals(Optional.of(group))
-                    && discarding.add(group)) {
+            if (!context.isOwnGroup(group) && discarding.add(group)) {
                 context.groups.discard(group);
             }
         }
@@ -200,22 +199,9 @@ final class Founding {
         Map<DefinitionKey, Optional<Definition>> entries = new LinkedHashMap<>(present.entries());
         // The former leases are not this registry's to keep, but the first changes wait until timed
         // ones have run out.
-        context.copy
-                .agreed()
-                .nodes()
-                .forEach(
-                        (node, record) ->
-                                entries.put(
-                                        NodeRecord.key(node),
-                                        node(
-                                                index,
-                                                new NodeRecord(
-                                                        record.incarnation(),
-                                                        record.stopping(),
-                                                        false,
-                                                        record.lease() == NodeRecord.Lease.NONE
-                                                                ? NodeRecord.Lease.NONE
-                                                                : NodeRecord.Lease.TIMED))));
+        for (Map.Entry<String, NodeRecord> one : context.copy.agreed().nodes().entrySet()) {
+            entries.put(NodeRecord.key(one.getKey()), node(index, one.getValue().inherited()));
+        }
         entries.put(
                 NodeRecord.key(context.self()),
                 node(

@@ -154,7 +154,7 @@ final class LeaderFollower {
         leaseEnd = Math.min(leaseEnd, now + stage.leaseMs);
         Renewal renewal =
                 new Renewal(
-                        context.lineage().map(Lineage::run).orElse(0L),
+                        context.run(),
                         context.copy.agreed().index(),
                         context.copy.storedIndex(),
                         stage.leaseMs,

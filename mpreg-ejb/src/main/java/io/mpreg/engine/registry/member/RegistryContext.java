@@ -80,6 +80,16 @@ public final class RegistryContext {
         return copy.agreed().lineage();
     }
 
+    /** Returns the number that tells the copy's lineage from all others, or 0 if it has none. */
+    long run() {
+        return lineage().map(Lineage::run).orElse(0L);
+    }
+
+    /** Returns whether a group holds the voters of the copy's lineage. */
+    boolean isOwnGroup(String group) {
+        return lineage().map(Lineage::group).equals(Optional.of(group));
+    }
+
     String self() {
         return cluster.self().node();
     }
@@ -113,7 +123,7 @@ public final class RegistryContext {
         closed = true;
     }
 
-    static MpregException stopping() {
+    public static MpregException stopping() {
         return MpregException.of(ErrorCode.UNAVAILABLE, "the node is stopping");
     }
 }

@@ -5,7 +5,6 @@ import io.mpreg.api.MpregException;
 import io.mpreg.concurrent.Futures;
 import io.mpreg.engine.cluster.spi.Discovery;
 import io.mpreg.engine.cluster.spi.Member;
-import io.mpreg.engine.cluster.spi.Standing;
 import io.mpreg.engine.registry.copy.RegistryCopy;
 import io.mpreg.engine.registry.spi.Registry;
 import io.mpreg.engine.registry.state.DefinitionKey;
@@ -23,7 +22,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -86,8 +84,7 @@ public final class RegistryMember {
         context.cluster.onJoined(member -> changed.run());
         context.cluster.onLost(member -> changed.run());
         context.groups.directory().onLeaderChange(group -> context.wake());
-        context.groups.start(
-                group -> context.lineage().map(Lineage::group).equals(Optional.of(group)));
+        context.groups.start(context::isOwnGroup);
         announce();
         started = true;
         context.wake();
@@ -156,24 +153,24 @@ public final class RegistryMember {
         propose(leader, part.proposal())
                 .whenComplete(
                         (answer, failure) ->
-                                context.inLoop(
-                                        () -> {
-                                            if (failure == null
-                                                    && into.equals(context.lineage())
-                                                    && context.copy.agreed().index()
-                                                            >= answer.index()
-                                                    && !context.isClosed()) {
-                                                context.copy.imported(part, answer.refused());
-                                                importing = false;
-                                            } else {
-                                                reportTooLarge(part, failure);
-                                                context.workers.after(
-                                                        TICK,
-                                                        () ->
-                                                                context.inLoop(
-                                                                        () -> importing = false));
-                                            }
-                                        }));
+                                context.inLoop(() -> imported(part, into, answer, failure)));
+    }
+
+    private void imported(
+            RegistryCopy.ImportStep part,
+            Optional<Lineage> into,
+            Proposal.Outcome answer,
+            @Nullable Throwable failure) {
+        if (failure == null
+                && into.equals(context.lineage())
+                && context.copy.agreed().index() >= answer.index()
+                && !context.isClosed()) {
+            context.copy.imported(part, answer.refused());
+            importing = false;
+        } else {
+            reportTooLarge(part, failure);
+            context.workers.after(TICK, () -> context.inLoop(() -> importing = false));
+        }
     }
 
     private void reportTooLarge(RegistryCopy.ImportStep part, @Nullable Throwable failure) {
@@ -196,9 +193,10 @@ public final class RegistryMember {
     }
 
     CompletableFuture<Proposal.Outcome> propose(Member leader, Proposal proposal) {
-        long run = context.lineage().map(Lineage::run).orElse(0L);
         return context.ask(
-                leader, RegistryQuestions.PROPOSE, new RegistryQuestions.Change(run, proposal));
+                leader,
+                RegistryQuestions.PROPOSE,
+                new RegistryQuestions.Change(context.run(), proposal));
     }
 
     /**
@@ -244,7 +242,7 @@ public final class RegistryMember {
         founding.expectAllNodes();
     }
 
-    public Standing standing() {
+    public Currency currency() {
         return currency;
     }
 
@@ -257,38 +255,6 @@ public final class RegistryMember {
         return context.lineage().stream()
                 .flatMap(mine -> Neighbours.of(context.cluster).importingInto(mine).stream())
                 .anyMatch(node -> !node.equals(context.self()));
-    }
-
-    public boolean missesNothing() {
-        return currency.missesNothing();
-    }
-
-    public long refused() {
-        return currency.refused();
-    }
-
-    public boolean hasBeenCurrent() {
-        return currency.hasBeenCurrent();
-    }
-
-    public boolean isStarting() {
-        return currency.isStarting();
-    }
-
-    public boolean actsAlone() {
-        return currency.actsAlone();
-    }
-
-    public String obstacle() {
-        return currency.obstacle();
-    }
-
-    public void onCurrent(Runnable listener) {
-        currency.onCurrent(listener);
-    }
-
-    public void keepLapseWhile(BooleanSupplier needed) {
-        currency.keepLapseWhile(needed);
     }
 
     /** Ends the loop, and fails the waiting requests. */

@@ -59,18 +59,18 @@ public final class RegistryRepair {
                 .orElseGet(() -> CompletableFuture.completedFuture(Nothing.VALUE))
                 .thenCompose(
                         begun ->
-                                context.workers.untilAnswered(
-                                        () ->
-                                                CompletableFuture.completedFuture(
-                                                        member.leader().isPresent()
-                                                                && member.missesNothing()),
-                                        RegistryQuestions.RECOVER.timeout()))
+                                context.workers.until(
+                                        this::isRecovered, RegistryQuestions.RECOVER.timeout()))
                 .thenAccept(
                         current -> {
                             if (!current) {
                                 throw member.currency.refusal();
                             }
                         });
+    }
+
+    private boolean isRecovered() {
+        return member.leader().isPresent() && member.currency.missesNothing();
     }
 
     /**

@@ -77,15 +77,12 @@ public final class Retirement {
     public void finish() {
         if (context.cluster.members().size() > 1 && member.follower.leader().isPresent()) {
             context.inLoop(() -> member.follower.stage(LeaderFollower.Stage.CLOSING));
-            context.cluster.await(
-                    context.workers.untilAnswered(
-                            () ->
-                                    CompletableFuture.completedFuture(
-                                            member.follower.stage() == LeaderFollower.Stage.CLOSING
-                                                    && member.follower
-                                                            .chosen()
-                                                            .equals(member.follower.leader())),
-                            ANSWER));
+            context.cluster.await(context.workers.until(this::hasClosed, ANSWER));
         }
+    }
+
+    private boolean hasClosed() {
+        return member.follower.stage() == LeaderFollower.Stage.CLOSING
+                && member.follower.chosen().equals(member.follower.leader());
     }
 }

@@ -75,11 +75,14 @@ public final class Definitions {
         return nodes;
     }
 
+    /** Returns a node's record, or {@link NodeRecord#NONE}. */
+    public NodeRecord node(String name) {
+        return nodes.getOrDefault(name, NodeRecord.NONE);
+    }
+
     /** Returns the nodes that vote, sorted. */
     public List<String> voters() {
-        return nodes.keySet().stream()
-                .filter(node -> nodes.getOrDefault(node, NodeRecord.NONE).voter())
-                .toList();
+        return nodes.keySet().stream().filter(node -> node(node).voter()).toList();
     }
 
     public long heapBytes() {

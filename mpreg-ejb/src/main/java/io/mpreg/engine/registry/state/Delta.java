@@ -52,9 +52,7 @@ public record Delta(
         RegistryCodec.putMap(
                 out.number(index),
                 entries,
-                (entry, to) ->
-                        RegistryCodec.putOptional(
-                                to, entry, (one, same) -> RegistryCodec.put(same, one)));
+                (entry, to) -> RegistryCodec.putOptional(to, entry, RegistryCodec::put));
         RegistryCodec.putIds(out, deleted);
     }
 

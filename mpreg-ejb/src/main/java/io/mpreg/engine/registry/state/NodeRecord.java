@@ -41,6 +41,14 @@ public record NodeRecord(long incarnation, boolean stopping, boolean voter, Leas
         return stopping && incarnation == member.incarnation();
     }
 
+    /**
+     * Returns the record in a registry that continues this one: no vote, and at most a timed lease.
+     */
+    public NodeRecord inherited() {
+        return new NodeRecord(
+                incarnation, stopping, false, lease == Lease.NONE ? Lease.NONE : Lease.TIMED);
+    }
+
     public byte[] toBytes() {
         return BinaryWriter.record(
                 out -> out.number(incarnation).flag(stopping).flag(voter).octet(lease.ordinal()));

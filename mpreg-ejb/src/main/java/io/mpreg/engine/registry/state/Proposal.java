@@ -28,7 +28,7 @@ public record Proposal(List<Long> deleted, Map<DefinitionKey, Definition> writes
 
     public void write(BinaryWriter out) {
         RegistryCodec.putIds(out, deleted);
-        RegistryCodec.putMap(out, writes, (one, to) -> RegistryCodec.put(to, one));
+        RegistryCodec.putMap(out, writes, RegistryCodec::put);
     }
 
     public static Proposal read(BinaryReader in) {

@@ -23,7 +23,7 @@ public final class RegistryCodec {
         return in.list(BinaryReader::number);
     }
 
-    public static void put(BinaryWriter out, Definition definition) {
+    public static void put(Definition definition, BinaryWriter out) {
         putIds(out, definition.ids());
         out.number(definition.version()).sized(definition.value());
     }

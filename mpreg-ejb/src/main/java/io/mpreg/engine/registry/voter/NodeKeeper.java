@@ -84,7 +84,7 @@ final class NodeKeeper {
 
     /** Returns whether the voters can do without a member that is stopping. */
     boolean canSpare(Member member, long now) {
-        return record(member.node()).stops(member)
+        return state.node(member.node()).stops(member)
                 && plan(now)
                         .filter(
                                 plan ->
@@ -100,7 +100,7 @@ final class NodeKeeper {
         Set<String> stopping = new HashSet<>();
         Set<String> expected = new HashSet<>();
         for (Member member : cluster.members()) {
-            if (record(member.node()).stops(member)) {
+            if (state.node(member.node()).stops(member)) {
                 stopping.add(member.node());
             } else if (voters.contains(member.node())
                     || (state.nodes().containsKey(member.node())
@@ -126,7 +126,7 @@ final class NodeKeeper {
                 && plan.voters().contains(node)
                 && voters.contains(node)
                 && (cluster.member(node).isPresent()
-                        || record(node).lease() == NodeRecord.Lease.UNLIMITED);
+                        || state.node(node).lease() == NodeRecord.Lease.UNLIMITED);
     }
 
     /** Returns the changes of the nodes' records that are due. */
@@ -153,7 +153,7 @@ final class NodeKeeper {
                         node -> {
                             NodeRecord wanted = wanted(node, plan, now);
                             Definition present = state.find(NodeRecord.key(node));
-                            if (present == null || !wanted.equals(record(node))) {
+                            if (present == null || !wanted.equals(state.node(node))) {
                                 writes.put(
                                         NodeRecord.key(node),
                                         present == null
@@ -169,7 +169,7 @@ final class NodeKeeper {
     }
 
     private NodeRecord wanted(String node, ElasticMachine.VoterPlan plan, long now) {
-        NodeRecord present = record(node);
+        NodeRecord present = state.node(node);
         Optional<Leases.Holder> holder = leases.of(node);
         NodeRecord.Lease lease;
         if (isUnlimited(node, plan)) {
@@ -196,7 +196,7 @@ final class NodeKeeper {
     private List<String> expired(long now) {
         List<String> absent =
                 absentSince.keySet().stream()
-                        .filter(node -> record(node).lease() == NodeRecord.Lease.NONE)
+                        .filter(node -> state.node(node).lease() == NodeRecord.Lease.NONE)
                         .sorted(
                                 Comparator.<String>comparingLong(node -> definition(node).version())
                                         .reversed()
@@ -207,16 +207,14 @@ final class NodeKeeper {
                         node ->
                                 absent.indexOf(node) >= MAX_ABSENT
                                         || absence(node, now)
-                                                >= (record(node).stopping() ? STOPPED_MS : AWAY_MS))
+                                                >= (state.node(node).stopping()
+                                                        ? STOPPED_MS
+                                                        : AWAY_MS))
                 .toList();
     }
 
     private long absence(String node, long now) {
         return now - absentSince.getOrDefault(node, now);
-    }
-
-    private NodeRecord record(String node) {
-        return state.nodes().getOrDefault(node, NodeRecord.NONE);
     }
 
     private Definition definition(String node) {

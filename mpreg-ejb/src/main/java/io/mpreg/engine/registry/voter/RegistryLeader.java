@@ -116,8 +116,7 @@ public final class RegistryLeader {
                                                 && one.follows() == follows
                                                 && one.renewal().stopping() == renewal.stopping())
                         .isEmpty()
-                || state.nodes().getOrDefault(from.node(), NodeRecord.NONE).lease()
-                        != NodeRecord.Lease.TIMED) {
+                || state.node(from.node()).lease() != NodeRecord.Lease.TIMED) {
             keepNodes();
             leadership.review();
         }
@@ -140,7 +139,7 @@ public final class RegistryLeader {
         Renewal renewal = request.renewal;
         Definition recording = upkeep.writes().get(NodeRecord.key(node));
         boolean recorded =
-                state.nodes().getOrDefault(node, NodeRecord.NONE).lease() != NodeRecord.Lease.NONE
+                state.node(node).lease() != NodeRecord.Lease.NONE
                         && recording == null
                         && upkeep.deleted().isEmpty();
         if (!leadership.hasLease()) {
@@ -178,26 +177,7 @@ public final class RegistryLeader {
             throw MpregException.of(
                     ErrorCode.UNAVAILABLE, MAX_OPEN + " changes wait for the registry; try again");
         }
-        state.nodes()
-                .forEach(
-                        (node, record) -> {
-                            if (record.lease().isBinding()
-                                    && cluster.member(node).isEmpty()
-                                    && !proposal.deleted()
-                                            .contains(
-                                                    Objects.requireNonNull(
-                                                                    state.find(
-                                                                            NodeRecord.key(node)))
-                                                            .id())) {
-                                throw MpregException.of(
-                                        ErrorCode.UNAVAILABLE,
-                                        "no definition can change without node '"
-                                                + node
-                                                + "'; start it, or run 'mpreg node forget "
-                                                + node
-                                                + "' if it is gone for good");
-                            }
-                        });
+        state.nodes().keySet().forEach(node -> checkPresent(node, proposal));
         CompletableFuture<Proposal.Outcome> reply = new CompletableFuture<>();
         if (proposal.isEmpty()) {
             unbound.add(new Applied(now(), new Proposal.Outcome(state.index(), List.of()), reply));
@@ -207,6 +187,22 @@ public final class RegistryLeader {
             leadership.wake();
         }
         return reply;
+    }
+
+    /* A node with a binding lease must store every change, unless the change forgets the node. */
+    private void checkPresent(String node, Proposal proposal) {
+        if (state.node(node).lease().isBinding()
+                && cluster.member(node).isEmpty()
+                && !proposal.deleted()
+                        .contains(Objects.requireNonNull(state.find(NodeRecord.key(node))).id())) {
+            throw MpregException.of(
+                    ErrorCode.UNAVAILABLE,
+                    "no definition can change without node '"
+                            + node
+                            + "'; start it, or run 'mpreg node forget "
+                            + node
+                            + "' if it is gone for good");
+        }
     }
 
     /* A large proposal is alone in its log entry. */

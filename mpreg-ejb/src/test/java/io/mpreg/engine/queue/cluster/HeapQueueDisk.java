@@ -4,8 +4,6 @@ import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.queue.Durability;
 import io.mpreg.engine.journal.recovery.Recovery;
-import io.mpreg.engine.queue.spi.DeadLetterCause;
-import io.mpreg.engine.queue.spi.Failures;
 import io.mpreg.engine.queue.spi.MessageContent;
 import io.mpreg.engine.queue.spi.QueueStore;
 import io.mpreg.engine.queue.spi.QueueStore.Progress;
@@ -21,6 +19,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 
 /**
  * The disk of a simulated node. A write takes a millisecond, so a kill loses those that are not
@@ -148,15 +147,9 @@ public final class HeapQueueDisk {
         }
 
         @Override
-        public void failed(
-                long ref, int group, Failures failures, Durability level, Progress progress) {
-            change(ref, progress, StoredCopies.FRESH.failed(group, failures));
-        }
-
-        @Override
-        public void deadLetter(
-                long ref, int group, DeadLetterCause cause, Durability level, Progress progress) {
-            change(ref, progress, StoredCopies.FRESH.dead(group, cause));
+        public void change(
+                long ref, UnaryOperator<StoredCopies> change, Durability level, Progress progress) {
+            change(ref, progress, change.apply(StoredCopies.FRESH));
         }
 
         @Override

@@ -61,7 +61,7 @@ public final class QueueValidator {
         assertThat(load).as("held by %s", name).isEqualTo(held.size());
         state.copies
                 .dead
-                .select(dead -> true, Integer.MAX_VALUE)
+                .all()
                 .forEach(
                         dead -> {
                             assertThat(dead.copy().state).isEqualTo(Copy.State.DEAD);

@@ -19,6 +19,7 @@ import io.mpreg.engine.queue.spi.ConsumerName;
 import io.mpreg.engine.queue.spi.DeliveryTerms;
 import io.mpreg.engine.queue.spi.MessageContent;
 import io.mpreg.engine.queue.spi.QueueStore;
+import io.mpreg.engine.queue.spi.StoredCopies;
 import io.mpreg.engine.queue.spi.StoredHead;
 import io.mpreg.engine.queue.spi.StoredMessage;
 import io.mpreg.engine.queue.spi.StoredQueue;
@@ -32,6 +33,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import java.util.function.UnaryOperator;
 
 /**
  * Runs random commands on a bare state machine, validates it after each one and records its
@@ -64,7 +66,11 @@ final class RandomHistory {
                             getClass().getClassLoader(),
                             new Class<?>[] {QueueStore.class},
                             (proxy, method, arguments) -> {
-                                outputs.add(method.getName() + Arrays.toString(arguments));
+                                outputs.add(
+                                        method.getName()
+                                                + Arrays.stream(arguments)
+                                                        .map(RandomHistory::shown)
+                                                        .toList());
                                 return null;
                             });
     private long now;
@@ -248,6 +254,14 @@ final class RandomHistory {
         if (count > 0) {
             awake.add(member);
         }
+    }
+
+    /* A change of a message's progress is compared by its result. */
+    @SuppressWarnings("unchecked") // The store takes no other operator.
+    private static Object shown(Object argument) {
+        return argument instanceof UnaryOperator<?> change
+                ? ((UnaryOperator<StoredCopies>) change).apply(StoredCopies.FRESH)
+                : argument;
     }
 
     private final class Member extends ConsumerState {

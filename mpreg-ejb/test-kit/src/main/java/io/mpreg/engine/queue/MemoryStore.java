@@ -3,15 +3,15 @@ package io.mpreg.engine.queue;
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.queue.Durability;
-import io.mpreg.engine.queue.spi.DeadLetterCause;
-import io.mpreg.engine.queue.spi.Failures;
 import io.mpreg.engine.queue.spi.MessageContent;
 import io.mpreg.engine.queue.spi.QueueStore;
+import io.mpreg.engine.queue.spi.StoredCopies;
 import io.mpreg.engine.queue.spi.StoredMessage;
 import io.mpreg.engine.queue.spi.StoredQueue;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.UnaryOperator;
 
 /** A store on the heap, which reports {@link Durability#MEMORY} for every write. */
 public final class MemoryStore implements QueueStore {
@@ -58,14 +58,8 @@ public final class MemoryStore implements QueueStore {
     }
 
     @Override
-    public void failed(
-            long ref, int group, Failures failures, Durability level, Progress progress) {
-        progress.reached(ref, Durability.MEMORY);
-    }
-
-    @Override
-    public void deadLetter(
-            long ref, int group, DeadLetterCause burial, Durability level, Progress progress) {
+    public void change(
+            long ref, UnaryOperator<StoredCopies> change, Durability level, Progress progress) {
         progress.reached(ref, Durability.MEMORY);
     }
 

@@ -1,9 +1,7 @@
 package io.mpreg.engine.queue.cluster.consume;
 
 import io.mpreg.api.Correlation;
-import io.mpreg.api.ErrorCode;
 import io.mpreg.api.Headers;
-import io.mpreg.api.MpregException;
 import io.mpreg.api.Payload;
 import io.mpreg.api.Ulid;
 import io.mpreg.api.queue.Delivery;
@@ -109,15 +107,7 @@ public final class ForwardedDelivery implements NodeDelivery {
                             ? payload()
                             : request.client().context().codec().decode(payload(), request.type());
         } catch (RuntimeException e) {
-            nack(
-                    Refusal.deadLetter(
-                            "not readable: "
-                                    + (e instanceof MpregException known
-                                                    ? known.code()
-                                                    : ErrorCode.CONVERSION)
-                                            .id()
-                                    + ": "
-                                    + LocalConsumer.reason(e)));
+            nack(Refusal.deadLetter("not readable: " + LocalConsumer.undecodable(e)));
             return;
         }
         Object before =

@@ -10,6 +10,7 @@ import io.mpreg.engine.queue.cluster.directory.OwnerContext;
 import io.mpreg.engine.queue.cluster.directory.QueueLocation;
 import io.mpreg.engine.queue.cluster.protocol.OwnerFrames;
 import io.mpreg.engine.queue.live.LiveQueue;
+import io.mpreg.engine.queue.live.QueueArguments;
 import io.mpreg.engine.queue.spi.client.ConsumerEnd;
 import io.mpreg.engine.queue.spi.client.NodeConsumer;
 import io.mpreg.engine.queue.spi.client.NodeDelivery;
@@ -117,9 +118,7 @@ public final class RoamingConsumer implements NodeConsumer {
 
     @Override
     public void request(int deliveries) {
-        if (deliveries < 1) {
-            throw MpregRequestException.field("n", "it must be at least 1, was " + deliveries);
-        }
+        QueueArguments.atLeastOne("n", deliveries);
         life.request(deliveries);
     }
 

@@ -27,7 +27,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
-import java.util.stream.Collectors;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -105,16 +105,7 @@ final class BatchImport {
                             if (failure == null) {
                                 accept(marks);
                             } else {
-                                parts.forEach(
-                                        part ->
-                                                part.ref.thenAccept(
-                                                        ref ->
-                                                                store.finish(
-                                                                        ref,
-                                                                        QueueStore.ALL,
-                                                                        level,
-                                                                        QueueStore.Progress
-                                                                                .IGNORED)));
+                                parts.forEach(part -> part.ref.thenAccept(this::discard));
                             }
                         },
                         workers);
@@ -144,10 +135,7 @@ final class BatchImport {
         if (!atAnEnd || Long.bitCount(queue.receivers()) != 1) {
             return Map.of();
         }
-        Set<Ulid> ids =
-                batch.messages().stream()
-                        .map(one -> one.message().head().id())
-                        .collect(Collectors.toSet());
+        Set<Ulid> ids = batch.ids();
         return queue.call(state -> QueueContents.held(state, ids));
     }
 
@@ -215,12 +203,7 @@ final class BatchImport {
     private Map<Ulid, Long> waitingHere(QueueState state) {
         Map<Ulid, Long> known = waitingHere;
         if (known == null) {
-            known =
-                    QueueContents.held(
-                            state,
-                            batch.messages().stream()
-                                    .map(one -> one.message().head().id())
-                                    .collect(Collectors.toSet()));
+            known = QueueContents.held(state, batch.ids());
             waitingHere = known;
         }
         return known;
@@ -242,43 +225,13 @@ final class BatchImport {
     }
 
     private CompletableFuture<Void> putProgress(long ref, StoredCopies copies) {
-        List<WriteResult> writes = new ArrayList<>();
-        copies.failed()
-                .forEach(
-                        (group, failures) ->
-                                writes.add(
-                                        write(
-                                                result ->
-                                                        store.failed(
-                                                                ref, group, failures, level,
-                                                                result))));
-        copies.failedAt()
-                .forEach(
-                        (name, failures) ->
-                                writes.add(
-                                        write(
-                                                result ->
-                                                        store.failed(
-                                                                ref, name, failures, level,
-                                                                result))));
-        copies.dead()
-                .forEach(
-                        (group, cause) ->
-                                writes.add(
-                                        write(
-                                                result ->
-                                                        store.deadLetter(
-                                                                ref, group, cause, level,
-                                                                result))));
-        copies.acknowledged()
-                .forEach(
-                        name ->
-                                writes.add(
-                                        write(
-                                                result ->
-                                                        store.acknowledged(
-                                                                ref, name, level, result))));
-        return Futures.allOf(writes);
+        List<UnaryOperator<StoredCopies>> changes = new ArrayList<>();
+        copies.failed().forEach((group, failed) -> changes.add(to -> to.failed(group, failed)));
+        copies.failedAt().forEach((name, failed) -> changes.add(to -> to.failed(name, failed)));
+        copies.dead().forEach((group, cause) -> changes.add(to -> to.dead(group, cause)));
+        copies.acknowledged().forEach(name -> changes.add(to -> to.acknowledged(name)));
+        return Futures.forAll(
+                changes, one -> write(result -> store.change(ref, one, level, result)));
     }
 
     private static WriteResult write(Consumer<WriteResult> write) {
@@ -301,5 +254,9 @@ final class BatchImport {
                                 part.message.head(),
                                 part.message.content().size(),
                                 part.copies));
+    }
+
+    private void discard(long ref) {
+        store.finish(ref, QueueStore.ALL, level, QueueStore.Progress.IGNORED);
     }
 }

@@ -21,7 +21,6 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -146,10 +145,7 @@ final class QueueArrivals {
         CompletableFuture<Set<Ulid>> before =
                 Objects.requireNonNullElse(
                         lastBatches.put(source, mine), CompletableFuture.completedFuture(Set.of()));
-        Set<Ulid> ids =
-                batch.messages().stream()
-                        .map(one -> one.message().head().id())
-                        .collect(Collectors.toSet());
+        Set<Ulid> ids = batch.ids();
         return before.thenCompose(
                         known ->
                                 new BatchImport(source.into, batch)

@@ -1,5 +1,6 @@
 package io.mpreg.engine.queue.cluster.move;
 
+import io.mpreg.api.Ulid;
 import io.mpreg.engine.queue.cluster.protocol.OwnerFrames;
 import io.mpreg.engine.queue.spi.StoredCopies;
 import io.mpreg.engine.queue.spi.StoredMark;
@@ -11,6 +12,8 @@ import io.mpreg.wire.bin.BinaryReader;
 import io.mpreg.wire.bin.BinaryWriter;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * A part of a queue on its way to another node.
@@ -28,6 +31,10 @@ record TransferBatch(
         List<StoredMark> marks) {
     /** A message with the progress of its copies, by the sender's groups. */
     record Moved(StoredMessage message, StoredCopies copies) {}
+
+    Set<Ulid> ids() {
+        return messages.stream().map(one -> one.message.head().id()).collect(Collectors.toSet());
+    }
 
     /** Encodes the batch with the sender's time, against which its times count. */
     byte[] toBytes(long millis) {
