@@ -9,6 +9,7 @@ import io.mpreg.api.rpc.RpcRequest;
 import io.mpreg.api.topic.SubscriptionSpec;
 import io.mpreg.engine.cluster.Cluster;
 import io.mpreg.engine.cluster.SimulatedGroup;
+import io.mpreg.engine.cluster.spi.FrameType;
 import io.mpreg.engine.cluster.spi.Group;
 import io.mpreg.engine.cluster.spi.Member;
 import io.mpreg.wire.bin.BinaryReader;
@@ -162,7 +163,10 @@ class RollingUpgradeTest {
             byte flags = in.get();
             byte[] body = new byte[in.getChar()];
             in.get(body);
-            byte[] longer = withField(type == REQUEST ? withLongerRequest(body) : body);
+            byte[] longer =
+                    Byte.toUnsignedInt(type) == FrameType.CACHE_MESSAGES.code()
+                            ? withEntry(body)
+                            : withField(type == REQUEST ? withLongerRequest(body) : body);
             out.put(type).put((byte) (flags | 0x40)).putChar((char) longer.length).put(longer);
         }
         return Arrays.copyOf(out.array(), out.position());
@@ -176,6 +180,11 @@ class RollingUpgradeTest {
                     byte[] request = withField(in.bytes(in.number()));
                     out.number(request.length).rest(request).text("a new field");
                 });
+    }
+
+    /* An empty entry of an unknown kind. */
+    private static byte[] withEntry(byte[] body) {
+        return ByteBuffer.allocate(body.length + 2).put(body).put((byte) 99).put((byte) 0).array();
     }
 
     private static byte[] withField(byte[] body) {

@@ -114,9 +114,7 @@ public final class ClusterPeers implements CachePeers {
                     applied = packet.number();
                     listener.greeted(id);
                 }
-                default -> {
-                    // A kind of a later release.
-                }
+                default -> throw new IllegalArgumentException("kind " + packet.kind());
             }
         }
 
@@ -146,7 +144,9 @@ public final class ClusterPeers implements CachePeers {
                     Peer peer = peer(from, listener);
                     BinaryReader in = new BinaryReader(bytes, at, at + length, null);
                     for (int kind = in.next(); kind >= 0; kind = in.next()) {
-                        peer.receive(PeerPacket.read(kind, in));
+                        if (PeerPacket.isKnown(kind)) {
+                            peer.receive(PeerPacket.read(kind, in));
+                        }
                     }
                 });
         answer(BARRIER, (from, nothing) -> CompletableFuture.completedFuture(nothing));

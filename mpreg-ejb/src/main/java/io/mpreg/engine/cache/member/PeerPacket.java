@@ -32,6 +32,11 @@ record PeerPacket(int kind, long number, String correlation, byte[] bytes) {
         return new PeerPacket(kind, number, Correlation.current().orElse(""), message.bytes());
     }
 
+    /** Returns false for a kind of a later release, whose fields may be others. */
+    static boolean isKnown(int kind) {
+        return kind >= DIRECT && kind <= GREETED;
+    }
+
     static PeerPacket read(int kind, BinaryReader in) {
         return new PeerPacket(kind, in.number(), in.text(), in.rest());
     }
