@@ -67,7 +67,7 @@
 
   <filter>
     <filter-name>tcp-offer</filter-name>
-    <filter-class>io.mpreg.web.endpoint.TcpOfferFilter</filter-class>
+    <filter-class>io.mpreg.web.endpoint.TcpRedirectFilter</filter-class>
     <async-supported>true</async-supported>
   </filter>
   <filter-mapping>

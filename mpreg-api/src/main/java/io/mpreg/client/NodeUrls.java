@@ -3,7 +3,7 @@ package io.mpreg.client;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.MpregRequestException;
 import io.mpreg.client.link.Address;
-import io.mpreg.wire.tcp.TcpOffer;
+import io.mpreg.wire.tcp.TcpRedirect;
 import java.net.URI;
 import java.util.regex.Pattern;
 
@@ -26,7 +26,7 @@ final class NodeUrls {
         } else if (Address.of(url).isEmpty()) {
             throw refusal(url, "has no host and port, as ws://HOST:PORT/mpreg/ws");
         } else if (url.getRawQuery() != null && OTHER_TRANSPORT.matcher(url.getRawQuery()).find()) {
-            throw refusal(url, "must say " + TcpOffer.QUERY + "; with wss:// that is encrypted");
+            throw refusal(url, "must say " + TcpRedirect.QUERY + "; with wss:// that is encrypted");
         }
     }
 
@@ -42,7 +42,7 @@ final class NodeUrls {
             throw refusal(
                     url,
                     "takes no password or token; log in at the WebSocket's URL, which then leads to TCP: wss://HOST:PORT/mpreg/ws?"
-                            + TcpOffer.QUERY);
+                            + TcpRedirect.QUERY);
         }
     }
 

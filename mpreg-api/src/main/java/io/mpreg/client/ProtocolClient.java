@@ -36,8 +36,8 @@ import io.mpreg.client.rpc.RemoteRpc;
 import io.mpreg.client.topic.RemoteTopics;
 import io.mpreg.client.transaction.RemoteTransactions;
 import io.mpreg.wire.Fields;
-import io.mpreg.wire.bin.InvokeForm;
-import io.mpreg.wire.bin.QueueForm;
+import io.mpreg.wire.bin.InvokeCodec;
+import io.mpreg.wire.bin.QueueCodec;
 import io.mpreg.wire.form.ErrorForms;
 import io.mpreg.wire.text.LogText;
 import java.util.List;
@@ -91,12 +91,12 @@ final class ProtocolClient implements RemoteMpregClient {
                     }
 
                     @Override
-                    public void delivery(QueueForm.Pushed delivery) {
+                    public void delivery(QueueCodec.Pushed delivery) {
                         queues.delivery(delivery);
                     }
 
                     @Override
-                    public void invocation(InvokeForm.Invoked invoked) {
+                    public void invocation(InvokeCodec.Invoked invoked) {
                         providers.invoke(invoked);
                     }
                 });

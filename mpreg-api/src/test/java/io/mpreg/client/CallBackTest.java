@@ -10,9 +10,9 @@ import io.mpreg.api.rpc.FunctionSpec;
 import io.mpreg.api.rpc.RpcResult;
 import io.mpreg.wire.bin.BinaryReader;
 import io.mpreg.wire.bin.BinaryWriter;
-import io.mpreg.wire.bin.CallForm;
+import io.mpreg.wire.bin.CallCodec;
 import io.mpreg.wire.bin.Feature;
-import io.mpreg.wire.bin.InvokeForm;
+import io.mpreg.wire.bin.InvokeCodec;
 import io.mpreg.wire.bin.MessageType;
 import io.mpreg.wire.bin.StringCache;
 import io.mpreg.wire.json.Json;
@@ -74,9 +74,9 @@ class CallBackTest {
         Payload invoke(int number) throws Exception {
             say(
                     out ->
-                            InvokeForm.invoke(
+                            InvokeCodec.invoke(
                                     out,
-                                    new InvokeForm.Invoked(
+                                    new InvokeCodec.Invoked(
                                             number,
                                             "p",
                                             "f",
@@ -94,11 +94,11 @@ class CallBackTest {
                 int type = next();
                 if (type == MessageType.CALL) {
                     long id = frame.number();
-                    CallForm.Call call = CallForm.call(frame);
+                    CallCodec.Call call = CallCodec.call(frame);
                     calls++;
                     say(out -> answer(out, id, call.args().get(0)));
                 } else if (type == MessageType.RETURN) {
-                    InvokeForm.Returned returned = InvokeForm.returned(frame);
+                    InvokeCodec.Returned returned = InvokeCodec.returned(frame);
                     assertThat(returned.number()).isEqualTo(number);
                     return returned.value();
                 }
@@ -118,7 +118,7 @@ class CallBackTest {
                             1,
                             0,
                             0);
-            CallForm.result(
+            CallCodec.result(
                     out,
                     id,
                     new RpcResult(

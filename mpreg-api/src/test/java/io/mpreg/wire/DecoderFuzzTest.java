@@ -5,7 +5,7 @@ import io.mpreg.api.MpregRequestException;
 import io.mpreg.wire.bin.BinaryException;
 import io.mpreg.wire.bin.BinaryReader;
 import io.mpreg.wire.bin.MessageType;
-import io.mpreg.wire.bin.PublishForm;
+import io.mpreg.wire.bin.PublishCodec;
 import io.mpreg.wire.bin.StringCache;
 import io.mpreg.wire.json.Json;
 import io.mpreg.wire.json.JsonException;
@@ -54,13 +54,13 @@ class DecoderFuzzTest {
             case MessageType.JSON -> request(in);
             case MessageType.PUBLISH -> {
                 in.number();
-                PublishForm.publication(in);
+                PublishCodec.publication(in);
             }
             case MessageType.PUBLISHED -> {
                 in.number();
-                PublishForm.receipt(in);
+                PublishCodec.receipt(in);
             }
-            case MessageType.MESSAGE, MessageType.MESSAGES -> PublishForm.shared(in, type);
+            case MessageType.MESSAGE, MessageType.MESSAGES -> PublishCodec.shared(in, type);
             default -> {}
         }
     }

@@ -1,7 +1,7 @@
 package io.mpreg.client;
 
 import io.mpreg.api.Attachment;
-import io.mpreg.client.link.BatchFormat;
+import io.mpreg.client.link.BatchFraming;
 import io.mpreg.client.link.Connector;
 import io.mpreg.client.link.Link;
 import io.mpreg.engine.gate.Caller;
@@ -18,7 +18,7 @@ record Wire(LocalNode node, Dialect dialect) implements Connector {
 
     @Override
     public CompletionStage<Link> open(Link.Inbound inbound) {
-        BatchFormat join = dialect == Dialect.BINARY ? BatchFormat.BINARY : BatchFormat.JSON;
+        BatchFraming join = dialect == Dialect.BINARY ? BatchFraming.BINARY : BatchFraming.JSON;
         Channel channel =
                 new Channel() {
                     @Override

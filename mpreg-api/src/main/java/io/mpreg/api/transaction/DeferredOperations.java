@@ -12,7 +12,7 @@ import io.mpreg.wire.json.Json;
 import io.mpreg.wire.name.NameGrammar;
 import io.mpreg.wire.name.TopicGrammar;
 import io.mpreg.wire.rpc.CallScope;
-import io.mpreg.wire.rpc.RequestForm;
+import io.mpreg.wire.rpc.CallWriter;
 import java.security.SecureRandom;
 import java.time.Clock;
 import java.util.Optional;
@@ -94,7 +94,7 @@ public final class DeferredOperations {
         return new DeferredOperation.Call(
                 id,
                 request.requestId().orElseGet(id::toString),
-                Payload.json(Json.write(new RequestForm(codec).of(CallScope.traced(correlated)))));
+                Payload.json(Json.write(new CallWriter(codec).of(CallScope.traced(correlated)))));
     }
 
     private QueueMessage encoded(QueueMessage message) {

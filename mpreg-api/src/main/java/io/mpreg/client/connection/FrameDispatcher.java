@@ -6,13 +6,13 @@ import io.mpreg.client.request.ClientFailures;
 import io.mpreg.wire.Fields;
 import io.mpreg.wire.bin.BinaryException;
 import io.mpreg.wire.bin.BinaryReader;
-import io.mpreg.wire.bin.InvokeForm;
+import io.mpreg.wire.bin.InvokeCodec;
 import io.mpreg.wire.bin.MessageType;
-import io.mpreg.wire.bin.PackForm;
+import io.mpreg.wire.bin.PackCodec;
 import io.mpreg.wire.bin.PartAssembler;
-import io.mpreg.wire.bin.PartForm;
-import io.mpreg.wire.bin.PublishForm;
-import io.mpreg.wire.bin.QueueForm;
+import io.mpreg.wire.bin.PartCodec;
+import io.mpreg.wire.bin.PublishCodec;
+import io.mpreg.wire.bin.QueueCodec;
 import io.mpreg.wire.bin.StringCache;
 import io.mpreg.wire.form.ErrorForms;
 import io.mpreg.wire.json.BatchSplitter;
@@ -160,24 +160,25 @@ final class FrameDispatcher {
                     MessageType.ALL_ACKED,
                     MessageType.RESULT ->
                     replied(in, type);
-            case MessageType.PUBLISHED_RUN -> published(in);
+            case MessageType.PUBLISHED_RANGE -> published(in);
             case MessageType.DELIVERY -> {
                 flushMessages(messages);
-                delivered(QueueForm.pushed(in));
+                delivered(QueueCodec.pushed(in));
             }
             case MessageType.MESSAGE, MessageType.MESSAGES ->
-                    add(PublishForm.shared(in, type), messages);
+                    add(PublishCodec.shared(in, type), messages);
             case MessageType.INVOKE -> {
                 flushMessages(messages);
-                invoked(InvokeForm.invoked(in));
+                invoked(InvokeCodec.invoked(in));
             }
             case MessageType.PACKED ->
                     messages(
                             new BinaryReader(
-                                    PackForm.unpack(PackForm.read(in), MAX_ASSEMBLED_BYTES), texts),
+                                    PackCodec.unpack(PackCodec.read(in), MAX_ASSEMBLED_BYTES),
+                                    texts),
                             messages);
             case MessageType.PART -> {
-                byte[] whole = parts.take(PartForm.part(in));
+                byte[] whole = parts.take(PartCodec.part(in));
                 if (whole != null) {
                     messages(new BinaryReader(whole, texts), messages);
                 }
@@ -186,7 +187,7 @@ final class FrameDispatcher {
         }
     }
 
-    private static void add(PublishForm.Shared shared, List<MessageBatch> messages) {
+    private static void add(PublishCodec.Shared shared, List<MessageBatch> messages) {
         MessageBatch last = messages.isEmpty() ? null : messages.get(messages.size() - 1);
         if (last == null || !last.subscriptions().equals(shared.subscriptions())) {
             last = new MessageBatch(shared.subscriptions());
@@ -225,16 +226,16 @@ final class FrameDispatcher {
     }
 
     private void published(BinaryReader in) {
-        PublishForm.ReceiptRun run = PublishForm.receipts(in);
-        if (UnconfirmedRequests.owns(run.id())) {
-            unconfirmed.ended(run.count());
+        PublishCodec.ReceiptRange range = PublishCodec.receipts(in);
+        if (UnconfirmedRequests.owns(range.id())) {
+            unconfirmed.ended(range.count());
             return;
         }
-        var entries = pending.take(run.id(), run.count());
+        var entries = pending.take(range.id(), range.count());
         for (int i = 0; i < entries.length; i++) {
             PendingRequests.Entry entry = entries[i];
             if (entry != null) {
-                collect(entry.arrived(run.receipt(i)));
+                collect(entry.arrived(range.receipt(i)));
             }
         }
     }
@@ -268,7 +269,7 @@ final class FrameDispatcher {
         }
     }
 
-    private void invoked(InvokeForm.Invoked invoked) {
+    private void invoked(InvokeCodec.Invoked invoked) {
         try {
             if (isOpen.getAsBoolean()) {
                 pushes.invocation(invoked);
@@ -278,7 +279,7 @@ final class FrameDispatcher {
         }
     }
 
-    private void delivered(QueueForm.Pushed delivery) {
+    private void delivered(QueueCodec.Pushed delivery) {
         try {
             if (isOpen.getAsBoolean()) {
                 pushes.delivery(delivery);

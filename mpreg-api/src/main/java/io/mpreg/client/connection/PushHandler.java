@@ -1,8 +1,8 @@
 package io.mpreg.client.connection;
 
 import io.mpreg.wire.Fields;
-import io.mpreg.wire.bin.InvokeForm;
-import io.mpreg.wire.bin.QueueForm;
+import io.mpreg.wire.bin.InvokeCodec;
+import io.mpreg.wire.bin.QueueCodec;
 import java.util.List;
 
 /**
@@ -22,10 +22,10 @@ public interface PushHandler {
                 public void messages(List<MessageBatch> messages) {}
 
                 @Override
-                public void delivery(QueueForm.Pushed delivery) {}
+                public void delivery(QueueCodec.Pushed delivery) {}
 
                 @Override
-                public void invocation(InvokeForm.Invoked invoked) {}
+                public void invocation(InvokeCodec.Invoked invoked) {}
             };
 
     /** Receives a JSON push. */
@@ -35,8 +35,8 @@ public interface PushHandler {
     void messages(List<MessageBatch> messages);
 
     /** Receives a delivery for a consumer. */
-    void delivery(QueueForm.Pushed delivery);
+    void delivery(QueueCodec.Pushed delivery);
 
     /** Receives an invocation of a function. */
-    void invocation(InvokeForm.Invoked invoked);
+    void invocation(InvokeCodec.Invoked invoked);
 }

@@ -1,6 +1,6 @@
 package io.mpreg.client.link;
 
-import io.mpreg.wire.tcp.TcpOffer;
+import io.mpreg.wire.tcp.TcpRedirect;
 import io.mpreg.wire.ws.AcceptKey;
 import io.mpreg.wire.ws.RefusalHeader;
 import java.io.ByteArrayOutputStream;
@@ -27,7 +27,7 @@ import java.util.regex.Pattern;
  * @param offer the TCP port to continue on, if the URL has asked for it and the node has one; no
  *     WebSocket is open then
  */
-record Handshake(String subprotocol, byte[] early, Optional<TcpOffer> offer) {
+record Handshake(String subprotocol, byte[] early, Optional<TcpRedirect> offer) {
 
     private static final int KEY_BYTES = 16;
     private static final int MAX_HEAD = 64 * 1024;
@@ -59,9 +59,9 @@ record Handshake(String subprotocol, byte[] early, Optional<TcpOffer> offer) {
                 || !STATUS.matcher(status[1]).matches()) {
             throw new ProtocolException("it answers '" + answer.get(0) + "'");
         }
-        String offer = headers.get(TcpOffer.HEADER);
-        if (offer != null && TcpOffer.isAskedBy(url.getRawQuery())) {
-            return new Handshake("", new byte[0], Optional.of(TcpOffer.decode(offer)));
+        String offer = headers.get(TcpRedirect.HEADER);
+        if (offer != null && TcpRedirect.isAskedBy(url.getRawQuery())) {
+            return new Handshake("", new byte[0], Optional.of(TcpRedirect.decode(offer)));
         }
         if (!status[1].equals(SWITCHING)) {
             throw ConnectFailures.status(

@@ -4,7 +4,7 @@ import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.wire.tcp.Preface;
 import io.mpreg.wire.tcp.Purpose;
-import io.mpreg.wire.tcp.TcpOffer;
+import io.mpreg.wire.tcp.TcpRedirect;
 import io.mpreg.wire.ws.FrameEncoder;
 import io.mpreg.wire.ws.FrameHead;
 import io.mpreg.wire.ws.FrameMasker;
@@ -92,7 +92,7 @@ public final class ReadingSocket implements AutoCloseable {
         receiver = messages;
         Dial dial = new Dial(address, tls, subprotocol, limit);
         Handshake answer =
-                dial.endpoint(tcp.isPresent() ? URI.create(url + "?" + TcpOffer.QUERY) : url);
+                dial.endpoint(tcp.isPresent() ? URI.create(url + "?" + TcpRedirect.QUERY) : url);
         reader.begin(
                 answer.offer().isPresent()
                         ? dial.follow(url, answer.offer().get())
@@ -175,7 +175,7 @@ public final class ReadingSocket implements AutoCloseable {
         }
 
         /** Continues on the offered port, or returns to the endpoint; returns the early bytes. */
-        byte[] follow(URI endpoint, TcpOffer offer) throws IOException {
+        byte[] follow(URI endpoint, TcpRedirect offer) throws IOException {
             URI target;
             try {
                 target = TcpHandshake.target(endpoint, offer);

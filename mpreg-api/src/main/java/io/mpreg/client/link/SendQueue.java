@@ -22,7 +22,7 @@ final class SendQueue {
     private final int maxBytes;
     private final int batchBytes;
     private final Consumer<byte[]> sink;
-    private volatile BatchFormat join = BatchFormat.JSON;
+    private volatile BatchFraming join = BatchFraming.JSON;
     private final Deque<byte[]> waiting = new ArrayDeque<>();
     private int bytes;
     private boolean sending;
@@ -35,7 +35,7 @@ final class SendQueue {
     }
 
     /** Sets the batch format. Call it before the first send. */
-    void join(BatchFormat how) {
+    void join(BatchFraming how) {
         join = how;
     }
 

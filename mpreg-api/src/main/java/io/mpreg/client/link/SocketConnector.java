@@ -6,7 +6,7 @@ import io.mpreg.client.Credentials;
 import io.mpreg.client.request.ClientFailures;
 import io.mpreg.wire.tcp.Preface;
 import io.mpreg.wire.tcp.Purpose;
-import io.mpreg.wire.tcp.TcpOffer;
+import io.mpreg.wire.tcp.TcpRedirect;
 import io.mpreg.wire.ws.FrameEncoder;
 import io.mpreg.wire.ws.FrameMasker;
 import java.io.IOException;
@@ -61,7 +61,7 @@ final class SocketConnector {
      * offer.
      */
     static boolean leadsToTcp(URI url) {
-        return Address.isTcp(url) || TcpOffer.isAskedBy(url.getRawQuery());
+        return Address.isTcp(url) || TcpRedirect.isAskedBy(url.getRawQuery());
     }
 
     /** Returns whether the URL needs neither TLS nor a proxy. */

@@ -5,7 +5,7 @@ import io.mpreg.api.MpregAccessException;
 import io.mpreg.api.MpregException;
 import io.mpreg.client.request.ClientFailures;
 import io.mpreg.wire.tcp.Preface;
-import io.mpreg.wire.tcp.TcpOffer;
+import io.mpreg.wire.tcp.TcpRedirect;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -22,7 +22,7 @@ final class TcpHandshake {
      *
      * @throws MpregException if the connection would lose the encryption that the endpoint has
      */
-    static URI target(URI endpoint, TcpOffer offer) {
+    static URI target(URI endpoint, TcpRedirect offer) {
         if (Address.isSecure(endpoint) && !offer.tls()) {
             throw ClientFailures.unavailable(
                     endpoint

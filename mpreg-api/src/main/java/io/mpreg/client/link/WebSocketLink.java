@@ -49,7 +49,7 @@ final class WebSocketLink implements Link, WebSocket.Listener {
 
     private void opened(WebSocket made) {
         socket = made;
-        outbox.join(isBinary() ? BatchFormat.BINARY : BatchFormat.JSON);
+        outbox.join(isBinary() ? BatchFraming.BINARY : BatchFraming.JSON);
     }
 
     private void transmit(byte[] message) {

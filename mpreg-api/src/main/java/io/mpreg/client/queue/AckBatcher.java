@@ -6,7 +6,7 @@ import io.mpreg.client.request.BinaryReplies;
 import io.mpreg.client.request.ClientFailures;
 import io.mpreg.client.request.Request;
 import io.mpreg.wire.bin.Feature;
-import io.mpreg.wire.bin.QueueForm;
+import io.mpreg.wire.bin.QueueCodec;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -113,7 +113,7 @@ final class AckBatcher {
         connection
                 .ask(
                         request.compact(
-                                (out, number) -> QueueForm.acks(out, number, batch.deliveries),
+                                (out, number) -> QueueCodec.acks(out, number, batch.deliveries),
                                 () -> request.with("deliveries", batch.deliveries),
                                 Feature.ACKS),
                         reply -> BinaryReplies.value(reply, BitSet.class))

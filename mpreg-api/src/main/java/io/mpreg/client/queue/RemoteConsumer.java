@@ -15,7 +15,7 @@ import io.mpreg.client.connection.Restorable;
 import io.mpreg.client.request.ClientFailures;
 import io.mpreg.client.request.Request;
 import io.mpreg.concurrent.SerialExecutor;
-import io.mpreg.wire.bin.QueueForm;
+import io.mpreg.wire.bin.QueueCodec;
 import io.mpreg.wire.queue.ConsumerForms;
 import io.mpreg.wire.text.LogText;
 import java.time.Duration;
@@ -134,7 +134,7 @@ final class RemoteConsumer<T> implements Consumer, Restorable {
         return ClientFailures.unwrapped(failure).code() == ErrorCode.CONFLICT;
     }
 
-    void delivery(QueueForm.Pushed push) {
+    void delivery(QueueCodec.Pushed push) {
         RemoteDelivery<T> delivery = new RemoteDelivery<>(push, connection, acks);
         Callback callback =
                 new Callback() {

@@ -9,7 +9,7 @@ import io.mpreg.client.connection.Connection;
 import io.mpreg.client.request.BinaryReplies;
 import io.mpreg.client.request.Request;
 import io.mpreg.wire.Fields;
-import io.mpreg.wire.bin.QueueForm;
+import io.mpreg.wire.bin.QueueCodec;
 import io.mpreg.wire.queue.ConsumerForms;
 import java.time.Duration;
 import java.time.Instant;
@@ -25,12 +25,12 @@ final class RemoteDelivery<T> implements Delivery<T> {
 
     private final Connection connection;
     private final long epoch;
-    private final QueueForm.Pushed pushed;
+    private final QueueCodec.Pushed pushed;
     private final AckBatcher acks;
     private final AtomicBoolean settled = new AtomicBoolean();
     private volatile @Nullable T body;
 
-    RemoteDelivery(QueueForm.Pushed pushed, Connection connection, AckBatcher acks) {
+    RemoteDelivery(QueueCodec.Pushed pushed, Connection connection, AckBatcher acks) {
         this.acks = acks;
         this.connection = connection;
         this.epoch = connection.epoch();
@@ -103,7 +103,7 @@ final class RemoteDelivery<T> implements Delivery<T> {
         Request request = Request.op("queue.ack");
         return settle(
                 request.compact(
-                        (out, number) -> QueueForm.ack(out, number, id()),
+                        (out, number) -> QueueCodec.ack(out, number, id()),
                         () -> request.with("delivery", id())),
                 reply -> {
                     Long compact = BinaryReplies.value(reply, Long.class);

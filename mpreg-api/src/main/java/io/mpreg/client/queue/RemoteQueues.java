@@ -32,7 +32,7 @@ import io.mpreg.client.request.ClientFailures;
 import io.mpreg.client.request.Request;
 import io.mpreg.wire.Fields;
 import io.mpreg.wire.Payloads;
-import io.mpreg.wire.bin.QueueForm;
+import io.mpreg.wire.bin.QueueCodec;
 import io.mpreg.wire.form.ErrorForms;
 import io.mpreg.wire.form.Nothing;
 import io.mpreg.wire.form.Operation;
@@ -184,13 +184,13 @@ public final class RemoteQueues implements QueueClient {
         QueueMessage message = Request.correlated(given);
         Request request =
                 Request.op("queue.send").whenRefused(failure -> advice.refused(queue, failure));
-        if (!QueueForm.fits(message)) {
+        if (!QueueCodec.fits(message)) {
             return message(request.with("queue", queue), message);
         }
         Payload payload = codec.encode(message.payload());
-        QueueForm.Addressed addressed = new QueueForm.Addressed(queue, message, payload);
+        QueueCodec.Addressed addressed = new QueueCodec.Addressed(queue, message, payload);
         return request.compact(
-                (out, id) -> QueueForm.send(out, id, addressed),
+                (out, id) -> QueueCodec.send(out, id, addressed),
                 () -> message(request.with("queue", queue), message, payload));
     }
 
@@ -298,7 +298,7 @@ public final class RemoteQueues implements QueueClient {
     /** Handles a delivery in JSON. */
     public void delivery(Fields push) {
         delivery(
-                new QueueForm.Pushed(
+                new QueueCodec.Pushed(
                         push.text("consumer"),
                         push.text("queue"),
                         push.text("delivery"),
@@ -310,7 +310,7 @@ public final class RemoteQueues implements QueueClient {
                         push.instant("timestamp")));
     }
 
-    public void delivery(QueueForm.Pushed push) {
+    public void delivery(QueueCodec.Pushed push) {
         RemoteConsumer<?> consumer = live.get(push.consumer());
         if (consumer != null) {
             consumer.delivery(push);

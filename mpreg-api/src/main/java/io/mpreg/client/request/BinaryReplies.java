@@ -2,10 +2,10 @@ package io.mpreg.client.request;
 
 import io.mpreg.wire.Fields;
 import io.mpreg.wire.bin.BinaryReader;
-import io.mpreg.wire.bin.CallForm;
+import io.mpreg.wire.bin.CallCodec;
 import io.mpreg.wire.bin.MessageType;
-import io.mpreg.wire.bin.PublishForm;
-import io.mpreg.wire.bin.QueueForm;
+import io.mpreg.wire.bin.PublishCodec;
+import io.mpreg.wire.bin.QueueCodec;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -22,10 +22,10 @@ public final class BinaryReplies {
     /** Reads the body of a reply, after its id. */
     public static Object read(int type, BinaryReader in) {
         return switch (type) {
-            case MessageType.PUBLISHED -> PublishForm.receipt(in);
-            case MessageType.SENT -> QueueForm.receipt(in);
-            case MessageType.ALL_ACKED -> QueueForm.notAcked(in);
-            case MessageType.RESULT -> CallForm.result(in);
+            case MessageType.PUBLISHED -> PublishCodec.receipt(in);
+            case MessageType.SENT -> QueueCodec.receipt(in);
+            case MessageType.ALL_ACKED -> QueueCodec.notAcked(in);
+            case MessageType.RESULT -> CallCodec.result(in);
             default -> in.number();
         };
     }

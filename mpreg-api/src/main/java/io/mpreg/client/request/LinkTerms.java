@@ -4,7 +4,7 @@ import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.wire.Fields;
 import io.mpreg.wire.bin.Feature;
-import io.mpreg.wire.bin.PartForm;
+import io.mpreg.wire.bin.PartCodec;
 import java.util.Map;
 import java.util.Set;
 
@@ -53,7 +53,7 @@ public record LinkTerms(Set<String> features, int packFrom, long maxBytes, long 
 
     /** Returns the largest size that is neither split nor refused. */
     long maxUnsplitBytes() {
-        return Math.min(PartForm.SPLIT_THRESHOLD, maxBytes);
+        return Math.min(PartCodec.SPLIT_THRESHOLD, maxBytes);
     }
 
     /**

@@ -12,9 +12,9 @@ import io.mpreg.api.topic.Publication;
 import io.mpreg.wire.Millis;
 import io.mpreg.wire.Payloads;
 import io.mpreg.wire.bin.BinaryWriter;
-import io.mpreg.wire.bin.PackForm;
-import io.mpreg.wire.bin.PartForm;
-import io.mpreg.wire.bin.PublishForm;
+import io.mpreg.wire.bin.PackCodec;
+import io.mpreg.wire.bin.PartCodec;
+import io.mpreg.wire.bin.PublishCodec;
 import io.mpreg.wire.form.Operation;
 import io.mpreg.wire.json.Json;
 import io.mpreg.wire.rpc.CallScope;
@@ -63,12 +63,12 @@ public final class Request {
     public static Request publish(Publication publication) {
         Publication message = correlated(publication);
         Request request = op("publish");
-        if (!PublishForm.fits(message)) {
+        if (!PublishCodec.fits(message)) {
             request.addJsonFields(message);
             return request;
         }
         return request.compact(
-                (out, id) -> PublishForm.publish(out, id, message),
+                (out, id) -> PublishCodec.publish(out, id, message),
                 () -> request.addJsonFields(message));
     }
 
@@ -178,7 +178,7 @@ public final class Request {
         with("correlationId", message.headers().correlationId());
         with("messageId", message.messageId());
         with("guarantee", message.guarantee().name());
-        if (!PublishForm.fits(message)) {
+        if (!PublishCodec.fits(message)) {
             with("priority", message.priority().name());
             millis("ttlMs", message.timeToLive());
             with("requiredAcks", message.requiredAcks());
@@ -299,9 +299,9 @@ public final class Request {
      */
     public List<byte[]> packAndSplit(byte[] message, long id) {
         terms.checkSize(op, message.length);
-        byte[] packed = terms.packs(message.length) ? PackForm.packed(message) : message;
-        return packed.length > PartForm.SPLIT_THRESHOLD && terms.divides()
-                ? PartForm.split(transfer == 0 ? id << 1 : transfer, packed)
+        byte[] packed = terms.packs(message.length) ? PackCodec.packed(message) : message;
+        return packed.length > PartCodec.SPLIT_THRESHOLD && terms.divides()
+                ? PartCodec.split(transfer == 0 ? id << 1 : transfer, packed)
                 : List.of(packed);
     }
 

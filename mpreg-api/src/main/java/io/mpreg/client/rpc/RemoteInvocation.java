@@ -17,7 +17,7 @@ import io.mpreg.client.request.ClientFailures;
 import io.mpreg.client.request.Request;
 import io.mpreg.wire.Fields;
 import io.mpreg.wire.Payloads;
-import io.mpreg.wire.bin.InvokeForm;
+import io.mpreg.wire.bin.InvokeCodec;
 import io.mpreg.wire.rpc.CallDenial;
 import io.mpreg.wire.rpc.CallScope;
 import io.mpreg.wire.rpc.RpcForms;
@@ -45,7 +45,7 @@ final class RemoteInvocation implements RpcContext {
 
     private final Connection connection;
     private final long epoch;
-    private final InvokeForm.Invoked invoked;
+    private final InvokeCodec.Invoked invoked;
     private final String id;
     private final boolean compact;
     private final ValueCodec codec;
@@ -59,7 +59,7 @@ final class RemoteInvocation implements RpcContext {
     private Optional<CommandOutcome.Usage> usage = Optional.empty();
 
     private RemoteInvocation(
-            InvokeForm.Invoked invoked,
+            InvokeCodec.Invoked invoked,
             String id,
             boolean compact,
             ValueCodec codec,
@@ -75,15 +75,15 @@ final class RemoteInvocation implements RpcContext {
 
     /** Creates an invocation that arrived in binary form and replies in it. */
     static RemoteInvocation of(
-            InvokeForm.Invoked invoked, ValueCodec codec, Connection connection) {
+            InvokeCodec.Invoked invoked, ValueCodec codec, Connection connection) {
         return new RemoteInvocation(invoked, id(invoked.number()), true, codec, connection);
     }
 
     /** Creates an invocation that arrived as JSON. */
     static RemoteInvocation of(Fields push, ValueCodec codec, Connection connection) {
         String id = push.text("invocation");
-        InvokeForm.Invoked invoked =
-                new InvokeForm.Invoked(
+        InvokeCodec.Invoked invoked =
+                new InvokeCodec.Invoked(
                         0,
                         push.text("provider", ""),
                         push.text("function"),
@@ -156,7 +156,7 @@ final class RemoteInvocation implements RpcContext {
     void succeed(@Nullable Object value, boolean alone) {
         Payload payload = codec.encode(value);
         if (compact) {
-            sendOneWay((out, none) -> InvokeForm.returned(out, invoked.number(), payload), alone);
+            sendOneWay((out, none) -> InvokeCodec.returned(out, invoked.number(), payload), alone);
         } else {
             ask(
                     withUsage(Request.op(RETURN).with("value", Payloads.toFrame(payload))),
@@ -191,7 +191,7 @@ final class RemoteInvocation implements RpcContext {
     private void fail(String message, String type) {
         if (compact) {
             sendOneWay(
-                    (out, none) -> InvokeForm.failed(out, invoked.number(), message, type), true);
+                    (out, none) -> InvokeCodec.failed(out, invoked.number(), message, type), true);
         } else {
             ask(withUsage(error(message, type)), RemoteInvocation::note);
         }

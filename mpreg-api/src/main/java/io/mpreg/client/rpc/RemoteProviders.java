@@ -8,7 +8,7 @@ import io.mpreg.api.rpc.FunctionSpec;
 import io.mpreg.client.connection.Connection;
 import io.mpreg.client.request.ClientFailures;
 import io.mpreg.wire.Fields;
-import io.mpreg.wire.bin.InvokeForm;
+import io.mpreg.wire.bin.InvokeCodec;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -65,7 +65,7 @@ public final class RemoteProviders {
     }
 
     /** Handles a binary invocation. */
-    public void invoke(InvokeForm.Invoked invoked) {
+    public void invoke(InvokeCodec.Invoked invoked) {
         RemoteProvider provider = find(invoked.provider(), invoked.function(), invoked.version());
         invoke(provider, RemoteInvocation.of(invoked, codec(provider), connection));
     }

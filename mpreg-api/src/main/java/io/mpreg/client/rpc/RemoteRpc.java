@@ -19,10 +19,10 @@ import io.mpreg.client.request.ClientFailures;
 import io.mpreg.client.request.Request;
 import io.mpreg.wire.Fields;
 import io.mpreg.wire.Millis;
-import io.mpreg.wire.bin.CallForm;
+import io.mpreg.wire.bin.CallCodec;
 import io.mpreg.wire.bin.Feature;
 import io.mpreg.wire.form.Nothing;
-import io.mpreg.wire.rpc.RequestForm;
+import io.mpreg.wire.rpc.CallWriter;
 import io.mpreg.wire.rpc.ResultForm;
 import io.mpreg.wire.rpc.RpcForms;
 import java.time.Duration;
@@ -41,14 +41,14 @@ public final class RemoteRpc implements RpcClient {
 
     private final Connection connection;
     private final ValueCodec codec;
-    private final RequestForm requests;
+    private final CallWriter requests;
     private final ResultForm results;
     private final RemoteProviders providers;
 
     public RemoteRpc(Connection connection, ValueCodec codec, RemoteProviders providers) {
         this.connection = connection;
         this.codec = codec;
-        this.requests = new RequestForm(codec);
+        this.requests = new CallWriter(codec);
         this.results = new ResultForm(codec);
         this.providers = providers;
     }
@@ -61,8 +61,8 @@ public final class RemoteRpc implements RpcClient {
     @Override
     public CompletionStage<Value> callAsync(String function, @Nullable Object... args) {
         return start(
-                RpcRequest.of(Command.of(CallForm.COMMAND, function, args)),
-                result -> result.result(CallForm.COMMAND));
+                RpcRequest.of(Command.of(CallCodec.COMMAND, function, args)),
+                result -> result.result(CallCodec.COMMAND));
     }
 
     @Override
@@ -79,7 +79,7 @@ public final class RemoteRpc implements RpcClient {
     private <T> CompletionStage<T> start(RpcRequest given, Function<RpcResult, T> made) {
         RpcRequest request = Request.correlated(given);
         Duration limit = Millis.bounded(request.timeout().orElse(DEFAULT)).plus(GRACE);
-        Optional<CallForm.Call> call = requests.compact(request);
+        Optional<CallCodec.Call> call = requests.compact(request);
         if (call.isEmpty()) {
             return connection.ask(
                     Request.op(CALL).all(requests.of(request)),
@@ -88,7 +88,7 @@ public final class RemoteRpc implements RpcClient {
         }
         Request compact = Request.op(CALL);
         compact.compact(
-                (out, id) -> CallForm.call(out, id, call.get()),
+                (out, id) -> CallCodec.call(out, id, call.get()),
                 () -> compact.all(requests.of(request)),
                 Feature.CALLS);
         return connection.ask(
@@ -96,7 +96,7 @@ public final class RemoteRpc implements RpcClient {
     }
 
     private RpcResult read(Fields reply, String command) {
-        CallForm.Result result = BinaryReplies.value(reply, CallForm.Result.class);
+        CallCodec.Result result = BinaryReplies.value(reply, CallCodec.Result.class);
         return result == null ? results.result(reply) : result.toResult(command, codec);
     }
 

@@ -49,7 +49,7 @@ public final class MessageType {
     public static final int RETURN = 13;
 
     /** One reply to several requests to publish. */
-    public static final int PUBLISHED_RUN = 14;
+    public static final int PUBLISHED_RANGE = 14;
 
     /** A request to acknowledge several deliveries. */
     public static final int ACKS = 15;

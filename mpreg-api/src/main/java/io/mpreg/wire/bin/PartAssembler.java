@@ -51,7 +51,7 @@ public final class PartAssembler {
 
         Transfer(int total) {
             this.total = total;
-            this.frame = new byte[1 + Math.min(total, PartForm.MAX_PART_BYTES)];
+            this.frame = new byte[1 + Math.min(total, PartCodec.MAX_PART_BYTES)];
             frame[0] = MessageType.VERSION;
         }
 
@@ -72,7 +72,7 @@ public final class PartAssembler {
      * @throws BinaryException if the part does not match the earlier parts
      * @throws MpregException at a first part, if the message is too large or too many are in flight
      */
-    public byte @Nullable [] take(PartForm.Part part) {
+    public byte @Nullable [] take(PartCodec.Part part) {
         Transfer transfer = part.first() ? begin(part) : transfers.get(part.transfer());
         if (transfer == null) {
             return null;
@@ -92,7 +92,7 @@ public final class PartAssembler {
         return transfer.frame;
     }
 
-    private Transfer begin(PartForm.Part part) {
+    private Transfer begin(PartCodec.Part part) {
         if (part.total() > maxBytes) {
             throw MpregException.of(
                     ErrorCode.PAYLOAD_TOO_LARGE,

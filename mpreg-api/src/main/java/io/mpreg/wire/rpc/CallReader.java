@@ -36,7 +36,7 @@ public final class CallReader {
 
     /**
      * Reads a request. In that of a session, {@code commands} is raw JSON; a stored one is parsed
-     * with {@code RequestForm.ARGUMENTS}.
+     * with {@code CallWriter.ARGUMENTS}.
      */
     public static RpcRequest request(Fields fields) {
         Optional<ProgressOptions> progress = progress(fields);

@@ -11,7 +11,7 @@ import java.util.Optional;
  * empty line, so that an HTTP server refuses it at once instead of waiting for more.
  *
  * @param purpose the kind of peer
- * @param ticket the ticket of a {@link TcpOffer}; empty for none
+ * @param ticket the ticket of a {@link TcpRedirect}; empty for none
  */
 public record Preface(Purpose purpose, String ticket) {
 

@@ -6,7 +6,7 @@ import io.mpreg.api.Payload;
 import io.mpreg.wire.Fields;
 import io.mpreg.wire.json.Json;
 import io.mpreg.wire.json.JsonException;
-import io.mpreg.wire.rpc.RequestForm;
+import io.mpreg.wire.rpc.CallWriter;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.Map;
@@ -66,7 +66,7 @@ public final class DeferredFormat {
     static Fields object(byte[] json) {
         try {
             return new Fields(
-                    Fields.of(Json.message(json, RequestForm.ARGUMENTS)).fields(),
+                    Fields.of(Json.message(json, CallWriter.ARGUMENTS)).fields(),
                     Fields.Source.CLIENT);
         } catch (JsonException e) {
             throw unreadable(String.valueOf(e.getMessage()));

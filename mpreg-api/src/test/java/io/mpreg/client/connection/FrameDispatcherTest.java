@@ -9,8 +9,8 @@ import io.mpreg.api.Ulid;
 import io.mpreg.client.ClientThreads;
 import io.mpreg.wire.Fields;
 import io.mpreg.wire.bin.BinaryWriter;
-import io.mpreg.wire.bin.InvokeForm;
-import io.mpreg.wire.bin.QueueForm;
+import io.mpreg.wire.bin.InvokeCodec;
+import io.mpreg.wire.bin.QueueCodec;
 import io.mpreg.wire.bin.TestMessages;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -46,10 +46,10 @@ class FrameDispatcherTest {
         }
 
         @Override
-        public void delivery(QueueForm.Pushed delivery) {}
+        public void delivery(QueueCodec.Pushed delivery) {}
 
         @Override
-        public void invocation(InvokeForm.Invoked invoked) {}
+        public void invocation(InvokeCodec.Invoked invoked) {}
     }
 
     @Test

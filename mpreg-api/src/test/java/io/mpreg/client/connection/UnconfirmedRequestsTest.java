@@ -12,7 +12,7 @@ import io.mpreg.client.request.LinkTerms;
 import io.mpreg.client.request.Request;
 import io.mpreg.wire.Fields;
 import io.mpreg.wire.bin.BinaryWriter;
-import io.mpreg.wire.bin.PublishForm;
+import io.mpreg.wire.bin.PublishCodec;
 import io.mpreg.wire.json.Json;
 import java.util.ArrayList;
 import java.util.List;
@@ -92,9 +92,9 @@ class UnconfirmedRequestsTest {
         long first = Long.parseLong(ids.get(0), Character.MAX_RADIX);
         PublishReceipt receipt = new PublishReceipt(new Ulid(1, 1), Optional.empty(), 1);
         BinaryWriter out = new BinaryWriter();
-        PublishForm.published(out, first, receipt, 64);
-        PublishForm.published(out, first + 64, receipt);
-        PublishForm.published(out, 7, receipt, 9);
+        PublishCodec.published(out, first, receipt, 64);
+        PublishCodec.published(out, first + 64, receipt);
+        PublishCodec.published(out, 7, receipt, 9);
 
         replies.binary(out.array(), 0, out.size());
         reply("ok", 65);

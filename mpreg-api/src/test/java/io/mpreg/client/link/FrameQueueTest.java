@@ -9,7 +9,7 @@ import io.mpreg.client.request.Request;
 import io.mpreg.wire.bin.BinaryReader;
 import io.mpreg.wire.bin.Feature;
 import io.mpreg.wire.bin.MessageType;
-import io.mpreg.wire.bin.PublishForm;
+import io.mpreg.wire.bin.PublishCodec;
 import io.mpreg.wire.bin.StringCache;
 import io.mpreg.wire.ws.FrameMasker;
 import java.io.ByteArrayOutputStream;
@@ -79,7 +79,7 @@ class FrameQueueTest {
             while ((type = in.next()) >= 0) {
                 assertThat(type).isEqualTo(MessageType.PUBLISH);
                 assertThat(in.number()).isEqualTo(written.size());
-                written.add(PublishForm.publication(in));
+                written.add(PublishCodec.publication(in));
             }
             frames++;
         }

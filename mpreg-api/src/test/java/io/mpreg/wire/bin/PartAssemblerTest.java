@@ -24,22 +24,22 @@ class PartAssemblerTest {
         return message;
     }
 
-    private static List<PartForm.Part> parts(long transfer, byte[] message) {
-        List<PartForm.Part> parts = new ArrayList<>();
-        for (byte[] part : PartForm.split(transfer, message)) {
+    private static List<PartCodec.Part> parts(long transfer, byte[] message) {
+        List<PartCodec.Part> parts = new ArrayList<>();
+        for (byte[] part : PartCodec.split(transfer, message)) {
             byte[] frame = new byte[part.length + 1];
             frame[0] = MessageType.VERSION;
             System.arraycopy(part, 0, frame, 1, part.length);
             BinaryReader in = new BinaryReader(frame, new StringCache());
             assertThat(in.next()).isEqualTo(MessageType.PART);
-            parts.add(PartForm.part(in));
+            parts.add(PartCodec.part(in));
             assertThat(in.next()).isEqualTo(-1);
         }
         return parts;
     }
 
-    private static PartForm.Part part(long transfer, boolean first, boolean last, int... sizes) {
-        return new PartForm.Part(
+    private static PartCodec.Part part(long transfer, boolean first, boolean last, int... sizes) {
+        return new PartCodec.Part(
                 transfer, first, last, sizes.length > 1 ? sizes[1] : 0, new byte[sizes[0]]);
     }
 
@@ -48,7 +48,7 @@ class PartAssemblerTest {
         for (int seed = 0; seed < 300; seed++) {
             Random random = new Random(seed);
             List<byte[]> messages = new ArrayList<>();
-            List<ArrayDeque<PartForm.Part>> waiting = new ArrayList<>();
+            List<ArrayDeque<PartCodec.Part>> waiting = new ArrayList<>();
             for (int i = 0; i < 4; i++) {
                 messages.add(message(random, 1 + random.nextInt(250_000)));
                 waiting.add(new ArrayDeque<>(parts(i, messages.get(i))));
@@ -56,7 +56,7 @@ class PartAssemblerTest {
             int whole = 0;
             while (whole < messages.size()) {
                 int next = random.nextInt(messages.size());
-                PartForm.Part part = waiting.get(next).poll();
+                PartCodec.Part part = waiting.get(next).poll();
                 byte[] frame = part == null ? null : assembler.take(part);
                 if (frame != null) {
                     whole++;
@@ -83,7 +83,7 @@ class PartAssemblerTest {
     @Test
     void memoryGrowsWithWhatHasCome() {
         assembler.take(part(1, true, false, 10, (int) MOST));
-        assertThat(assembler.allocatedBytes()).isLessThan(2 * PartForm.MAX_PART_BYTES);
+        assertThat(assembler.allocatedBytes()).isLessThan(2 * PartCodec.MAX_PART_BYTES);
     }
 
     @Test
@@ -124,17 +124,19 @@ class PartAssemblerTest {
     @Test
     void theFirstPartTellsWhatAMessageIs() {
         BinaryWriter out = new BinaryWriter();
-        CallForm.call(
+        CallCodec.call(
                 out,
                 700,
-                new CallForm.Call(
+                new CallCodec.Call(
                         "c",
                         "f",
                         List.of(),
                         java.util.Map.of(),
                         java.util.Optional.empty(),
                         java.util.Optional.empty()));
-        assertThat(PartForm.head(out.tail(1))).isEqualTo(new PartForm.Head(MessageType.CALL, 700));
-        assertThatThrownBy(() -> PartForm.head(new byte[] {1})).isInstanceOf(BinaryException.class);
+        assertThat(PartCodec.head(out.tail(1)))
+                .isEqualTo(new PartCodec.Head(MessageType.CALL, 700));
+        assertThatThrownBy(() -> PartCodec.head(new byte[] {1}))
+                .isInstanceOf(BinaryException.class);
     }
 }

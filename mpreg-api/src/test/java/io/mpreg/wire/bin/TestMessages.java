@@ -15,7 +15,7 @@ public final class TestMessages {
     }
 
     public static void write(BinaryWriter out, List<String> subscriptions, Message<?> message) {
-        PublishForm.push(out, subscriptions, new Of(message));
+        PublishCodec.push(out, subscriptions, new Of(message));
     }
 
     /** An adapter for a message of the API. */

@@ -6,7 +6,7 @@ import io.mpreg.api.Payload;
 import io.mpreg.api.Ulid;
 import io.mpreg.api.rpc.EventDependency;
 import io.mpreg.api.transaction.DeferredOperation;
-import io.mpreg.wire.transaction.DeferredForm;
+import io.mpreg.wire.transaction.DeferredCall;
 import org.junit.jupiter.api.Test;
 
 /** A call in a transaction means what the same fields mean in {@code rpc.submit}. */
@@ -23,7 +23,7 @@ class DeferredCallEventsTest {
                         Ulid.parse("01ARZ3NDEKTSV4RRFFQ69G5FAV"),
                         "later",
                         Payload.json(request.replace('\'', '"')));
-        return DeferredForm.request(call).commands().get(0).after().get(0);
+        return DeferredCall.request(call).commands().get(0).after().get(0);
     }
 
     @Test

@@ -12,7 +12,7 @@ import io.mpreg.network.User;
 import io.mpreg.network.tcp.TcpServer;
 import io.mpreg.network.tcp.TcpSettings;
 import io.mpreg.wire.tcp.Purpose;
-import io.mpreg.wire.tcp.TcpOffer;
+import io.mpreg.wire.tcp.TcpRedirect;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.lang.System.Logger;
@@ -84,12 +84,12 @@ public class TcpTransport {
      *
      * @throws MpregException if the transport is not open, or no ticket can be issued
      */
-    public TcpOffer offer(Purpose purpose, User user) {
+    public TcpRedirect redirect(Purpose purpose, User user) {
         TcpServer on = running;
         if (on == null) {
             throw MpregException.of(ErrorCode.UNAVAILABLE, "the node is stopping");
         }
-        return on.offer(purpose, user);
+        return on.redirect(purpose, user);
     }
 
     /**

@@ -9,7 +9,7 @@ import io.mpreg.engine.cluster.spi.BodyCodec;
 import io.mpreg.engine.cluster.spi.FrameType;
 import io.mpreg.engine.cluster.spi.Member;
 import io.mpreg.engine.cluster.spi.MemberQuestion;
-import io.mpreg.engine.consensus.raft.ConsensusFrames;
+import io.mpreg.engine.consensus.raft.ConsensusProtocol;
 import io.mpreg.engine.consensus.raft.ReplicaHost;
 import io.mpreg.engine.consensus.spi.Placement;
 import io.mpreg.engine.consensus.spi.ReplicaDisk;
@@ -45,10 +45,10 @@ public final class ConsensusGroups implements AutoCloseable {
     private record Move(String group, Placement placement) {}
 
     private static final MemberQuestion<Slot, Nothing> FOUND =
-            ConsensusFrames.question(
+            ConsensusProtocol.question(
                     FrameType.REPLICA_FOUND, BodyCodec.of(Slot.class), BodyCodec.NOTHING);
     private static final MemberQuestion<Move, Nothing> PLACE =
-            ConsensusFrames.question(
+            ConsensusProtocol.question(
                     FrameType.REPLICA_PLACE, BodyCodec.of(Move.class), BodyCodec.NOTHING);
 
     private final Cluster cluster;
@@ -77,11 +77,11 @@ public final class ConsensusGroups implements AutoCloseable {
         this.cluster = cluster;
         this.questions = cluster.questions();
         this.random = new SplittableRandom(cluster.self().incarnation());
-        this.directory = new GroupDirectory(cluster, ConsensusFrames.QUEUES.catalogKind());
+        this.directory = new GroupDirectory(cluster, ConsensusProtocol.QUEUES.catalogKind());
         this.host =
                 new ReplicaHost(
                         cluster,
-                        ConsensusFrames.QUEUES,
+                        ConsensusProtocol.QUEUES,
                         platform,
                         memory,
                         replaceAfter,
@@ -191,7 +191,7 @@ public final class ConsensusGroups implements AutoCloseable {
                 (any, failure) ->
                         host.platform()
                                 .timers()
-                                .schedule(ConsensusFrames.TIMEOUT, () -> foundings.remove(slot)));
+                                .schedule(ConsensusProtocol.TIMEOUT, () -> foundings.remove(slot)));
     }
 
     private CompletableFuture<Nothing> invite(

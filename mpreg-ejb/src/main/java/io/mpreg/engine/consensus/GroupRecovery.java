@@ -5,7 +5,7 @@ import io.mpreg.engine.cluster.spi.BodyCodec;
 import io.mpreg.engine.cluster.spi.FrameType;
 import io.mpreg.engine.cluster.spi.Member;
 import io.mpreg.engine.cluster.spi.MemberQuestion;
-import io.mpreg.engine.consensus.raft.ConsensusFrames;
+import io.mpreg.engine.consensus.raft.ConsensusProtocol;
 import io.mpreg.engine.consensus.raft.RaftReplica;
 import io.mpreg.wire.form.FieldTypes;
 import io.mpreg.wire.form.Nothing;
@@ -26,12 +26,12 @@ public final class GroupRecovery {
     private record Secession(String group, String successor) {}
 
     private static final MemberQuestion<String, RaftReplica.LogEnd> SURVEY =
-            ConsensusFrames.question(
+            ConsensusProtocol.question(
                     FrameType.REPLICA_SURVEY,
                     BodyCodec.of(FieldTypes.TEXT),
                     BodyCodec.of(RaftReplica.LogEnd.class));
     private static final MemberQuestion<Secession, Nothing> SECEDE =
-            ConsensusFrames.question(
+            ConsensusProtocol.question(
                     FrameType.REPLICA_SECEDE, BodyCodec.of(Secession.class), BodyCodec.NOTHING);
 
     private final Questions questions;

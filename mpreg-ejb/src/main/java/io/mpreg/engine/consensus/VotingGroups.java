@@ -2,7 +2,7 @@ package io.mpreg.engine.consensus;
 
 import io.mpreg.api.MpregRequestException;
 import io.mpreg.engine.cluster.Cluster;
-import io.mpreg.engine.consensus.raft.ConsensusFrames;
+import io.mpreg.engine.consensus.raft.ConsensusProtocol;
 import io.mpreg.engine.consensus.raft.ReplicaHost;
 import io.mpreg.engine.consensus.spi.ElasticMachine;
 import io.mpreg.engine.consensus.spi.MachineImage;
@@ -41,7 +41,7 @@ public final class VotingGroups implements AutoCloseable {
             MemoryAccount memory,
             ReplicaDisk disk,
             Supplier<ElasticMachine> machines) {
-        ConsensusFrames frames = ConsensusFrames.VOTERS;
+        ConsensusProtocol frames = ConsensusProtocol.VOTERS;
         this.cluster = cluster;
         this.random = new SplittableRandom(~cluster.self().incarnation());
         this.directory = new GroupDirectory(cluster, frames.catalogKind());
@@ -66,7 +66,7 @@ public final class VotingGroups implements AutoCloseable {
     public void start(Predicate<String> accepted) {
         cluster.questions()
                 .answerLater(
-                        ConsensusFrames.VOTERS.join(),
+                        ConsensusProtocol.VOTERS.join(),
                         (from, identity) -> {
                             if (!accepted.test(identity.group())) {
                                 throw MpregRequestException.notFound("group", identity.group());

@@ -15,13 +15,13 @@ import io.mpreg.engine.federation.carrier.CacheCarrier;
 import io.mpreg.engine.federation.carrier.CallCarrier;
 import io.mpreg.engine.federation.carrier.ExportExplainer;
 import io.mpreg.engine.federation.carrier.LocalInterests;
-import io.mpreg.engine.federation.carrier.OfferResponder;
 import io.mpreg.engine.federation.carrier.QueueCarrier;
+import io.mpreg.engine.federation.carrier.SummaryResponder;
 import io.mpreg.engine.federation.carrier.TimelineCarrier;
 import io.mpreg.engine.federation.carrier.TopicCarrier;
 import io.mpreg.engine.federation.core.FederationHost;
 import io.mpreg.engine.federation.durable.LinkQueues;
-import io.mpreg.engine.federation.durable.OfferedQueues;
+import io.mpreg.engine.federation.durable.RemoteQueueNames;
 import io.mpreg.engine.federation.protocol.RemoteCluster;
 import io.mpreg.engine.federation.relay.GatewayDesk;
 import io.mpreg.engine.federation.relay.Relay;
@@ -98,7 +98,7 @@ public final class FederationEngine implements FederationPort, AutoCloseable {
         relay = new Relay(host, directory);
         desk = new GatewayDesk(host, relay);
         queues = new LinkQueues(host, directory, relay, systems.queues::replicas);
-        OfferedQueues.keep(host, directory);
+        RemoteQueueNames.keep(host, directory);
         explainer = new ExportExplainer(host, directory);
         ForeignCalls rpc = systems.rpc.foreignCalls();
         TopicCarrier topics =
@@ -123,7 +123,7 @@ public final class FederationEngine implements FederationPort, AutoCloseable {
                         host,
                         directory,
                         relay,
-                        new OfferResponder(host, directory, relay, interests, rpc));
+                        new SummaryResponder(host, directory, relay, interests, rpc));
         host.node.router().federate(announcer);
         TimelineCarrier.register(host, relay);
         host.node
@@ -188,7 +188,7 @@ public final class FederationEngine implements FederationPort, AutoCloseable {
         rules.check(rule);
         desk.check(rule);
         boolean created = rules.put(rule);
-        announcer.awaitOffers();
+        announcer.awaitSummaries();
         return created;
     }
 

@@ -28,11 +28,11 @@ final class EventRing {
     /** The estimated size of an event without its texts. */
     private static final int BASE_BYTES = 160;
 
-    /** The estimated size of an event in a run, with an id of usual length. */
+    /** The estimated size of an event in a chunk, with an id of usual length. */
     private static final int MEMBER_BYTES = 128;
 
-    /** The number of runs that must fit for the ring to accept runs. */
-    private static final int MIN_RUNS = 16;
+    /** The number of chunks that must fit for the ring to accept chunks. */
+    private static final int MIN_CHUNKS = 16;
 
     /** Events between two checks of the byte limit; a large event is checked at once. */
     private static final int CHECK_EVERY = 64;
@@ -96,17 +96,18 @@ final class EventRing {
         }
     }
 
-    /** Returns whether the ring is large enough for runs of this length. */
-    boolean takesRunsOf(int count) {
-        return count * MIN_RUNS <= capacity && (long) count * MEMBER_BYTES * MIN_RUNS <= maxBytes;
+    /** Returns whether the ring is large enough for chunks of this length. */
+    boolean takesChunksOf(int count) {
+        return count * MIN_CHUNKS <= capacity
+                && (long) count * MEMBER_BYTES * MIN_CHUNKS <= maxBytes;
     }
 
-    /** Stores a run at the first of the places reserved for its full capacity. */
-    void put(long place, EventRun run, long now) {
-        int count = run.capacity();
+    /** Stores a chunk at the first of the places reserved for its full capacity. */
+    void put(long place, EventChunk chunk, long now) {
+        int count = chunk.capacity();
         int size = BASE_BYTES + count * MEMBER_BYTES;
-        if (!run.details().isEmpty()) {
-            size += (int) Math.min(LARGE, size(run.details()));
+        if (!chunk.details().isEmpty()) {
+            size += (int) Math.min(LARGE, size(chunk.details()));
         }
         // Clear the other places, or their events from the previous lap would survive.
         int gone = 0;
@@ -117,7 +118,7 @@ final class EventRing {
                 gone += empty(slot, place + i);
             }
         }
-        put(place, count, now, size, run, -gone);
+        put(place, count, now, size, chunk, -gone);
         if (place % CHECK_EVERY + count > CHECK_EVERY) {
             shrink();
         }
@@ -132,7 +133,7 @@ final class EventRing {
     }
 
     /**
-     * Visits the matching events, roughly newest first. Runs that begin before a place may be
+     * Visits the matching events, roughly newest first. Chunks that begin before a place may be
      * skipped.
      */
     void scan(long from, Predicate<Event> test, Consumer<RecordedEvent> found) {
@@ -176,8 +177,8 @@ final class EventRing {
             VarHandle.acquireFence();
             if ((long) STAMP.getOpaque(stamps, slot) == stamp) {
                 long sequence = stamp / 2 - 1;
-                if (what instanceof EventRun run) {
-                    read(run, sequence, latest, size / run.capacity(), test, found);
+                if (what instanceof EventChunk chunk) {
+                    read(chunk, sequence, latest, size / chunk.capacity(), test, found);
                 } else if (what instanceof Event event && test.test(event)) {
                     found.accept(
                             new RecordedEvent(
@@ -189,16 +190,16 @@ final class EventRing {
     }
 
     private static void read(
-            EventRun run,
+            EventChunk chunk,
             long sequence,
             long latest,
             int size,
             Predicate<Event> test,
             Consumer<RecordedEvent> found) {
-        for (int i = run.size() - 1; i >= 0; i--) {
-            Event event = run.event(i);
+        for (int i = chunk.size() - 1; i >= 0; i--) {
+            Event event = chunk.event(i);
             if (test.test(event)) {
-                long at = run.millis(i);
+                long at = chunk.millis(i);
                 found.accept(
                         new RecordedEvent(
                                 sequence + i, at, HybridClock.stamp(latest, at), size, event));

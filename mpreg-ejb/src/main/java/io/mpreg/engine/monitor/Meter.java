@@ -98,16 +98,16 @@ final class Meter {
         }
     }
 
-    void countAll(EventRun run) {
-        int count = run.size();
+    void countAll(EventChunk chunk) {
+        int count = chunk.size();
         operations.add(count);
-        if (!run.success()) {
+        if (!chunk.success()) {
             errors.add(count);
         }
         int from = 0;
-        for (int i = run.isUniform() ? Math.max(0, count - 1) : 0; i < count; i++) {
-            long nanos = run.latencyNanos(i);
-            if (i + 1 == count || run.latencyNanos(i + 1) != nanos) {
+        for (int i = chunk.isUniform() ? Math.max(0, count - 1) : 0; i < count; i++) {
+            long nanos = chunk.latencyNanos(i);
+            if (i + 1 == count || chunk.latencyNanos(i + 1) != nanos) {
                 if (nanos > 0) {
                     latencies.recordValueWithCount(Math.min(nanos, MAX_NANOS), i + 1L - from);
                 }

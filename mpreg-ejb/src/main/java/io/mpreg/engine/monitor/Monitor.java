@@ -75,15 +75,15 @@ public interface Monitor {
     }
 
     /**
-     * Stores a run, with its present and future events, at the places reserved for its capacity.
+     * Stores a chunk, with its present and future events, at the places reserved for its capacity.
      * The events are not counted yet.
      *
      * @param millis the first event's time in epoch milliseconds
      */
-    default void place(long place, EventRun run, long millis) {}
+    default void place(long place, EventChunk chunk, long millis) {}
 
-    /** Counts the events of a finished run. */
-    default void countAll(EventRun run) {}
+    /** Counts the events of a finished chunk. */
+    default void countAll(EventChunk chunk) {}
 
     /** Counts the first {@code count} placed events, which must share one type and system. */
     default void countAll(Event[] events, int count) {}

@@ -117,7 +117,7 @@ public final class NodeMonitor implements Monitor, AutoCloseable {
     @Override
     public long reserve(MpregSystem system, int count) {
         boolean all = sampling.level(system) == MonitorLevel.ALL && !sampling.isPartial(system);
-        boolean fitting = count == 1 || ring.takesRunsOf(count);
+        boolean fitting = count == 1 || ring.takesChunksOf(count);
         return all && fitting && !closed ? ring.reserve(count) : -1;
     }
 
@@ -127,14 +127,14 @@ public final class NodeMonitor implements Monitor, AutoCloseable {
     }
 
     @Override
-    public void place(long place, EventRun run, long millis) {
-        ring.put(place, run, millis);
+    public void place(long place, EventChunk chunk, long millis) {
+        ring.put(place, chunk, millis);
     }
 
     @Override
-    public void countAll(EventRun run) {
-        if (run.size() > 0 && isOperation(run.type())) {
-            meterOf(run.type(), run.system()).countAll(run);
+    public void countAll(EventChunk chunk) {
+        if (chunk.size() > 0 && isOperation(chunk.type())) {
+            meterOf(chunk.type(), chunk.system()).countAll(chunk);
         }
     }
 

@@ -25,8 +25,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class PairFinder {
 
-    /** The places that a run of publications or deliveries may leave empty. */
-    private static final int RUN = 64;
+    /** The places that a chunk of publications or deliveries may leave empty. */
+    private static final int CHUNK = 64;
 
     private static final Set<String> OPERATIONS =
             Set.of(
@@ -82,7 +82,7 @@ final class PairFinder {
         LongSummaryStatistics fresh = new LongSummaryStatistics();
         Set<Object> correlations = new HashSet<>();
         ring.scan(
-                from - RUN,
+                from - CHUNK,
                 event -> true,
                 recorded -> {
                     if (recorded.sequence() >= Math.max(from, oldest)) {
@@ -97,7 +97,7 @@ final class PairFinder {
             return;
         }
         double weight =
-                fresh.getMin() - from <= RUN
+                fresh.getMin() - from <= CHUNK
                         ? 1
                         : (unseen - from) / (double) (unseen - fresh.getMin());
         Map<Object, Chain> chains = new HashMap<>();

@@ -1,4 +1,4 @@
 package io.mpreg.engine.monitor;
 
 /** The content of a ring slot. */
-sealed interface RingEntry permits Event, EventRun {}
+sealed interface RingEntry permits Event, EventChunk {}

@@ -31,8 +31,8 @@ public final class Policies {
     private final Clock clock;
     private final Optional<Cluster> cluster;
 
-    /** The name of this node's run from its start to its stop. */
-    private final String run;
+    /** The name of this node's incarnation from its start to its stop. */
+    private final String incarnation;
 
     // Guarded by this.
     private final Map<String, PolicyBook.Entry> configured = new LinkedHashMap<>();
@@ -51,7 +51,9 @@ public final class Policies {
         this.registry = registry;
         this.cluster = cluster;
         this.clock = clock;
-        run = cluster.map(members -> run(members.self())).orElseGet(() -> ulids.next().toString());
+        incarnation =
+                cluster.map(members -> incarnation(members.self()))
+                        .orElseGet(() -> ulids.next().toString());
         book.entries().forEach(entry -> configured.put(entry.policy().id(), entry));
         registry.watch(StoredPolicy.KIND, this::policyChanged);
         registry.watch(PolicyRemoval.KIND, this::removalChanged);
@@ -78,15 +80,15 @@ public final class Policies {
         if (!isConfigured(name) && !isStored(name)) {
             return false;
         }
-        List<String> runs =
+        List<String> incarnations =
                 Stream.concat(
-                                Stream.of(run),
+                                Stream.of(incarnation),
                                 cluster.stream()
                                         .flatMap(all -> all.members().stream())
-                                        .map(Policies::run))
+                                        .map(Policies::incarnation))
                         .distinct()
                         .toList();
-        byte[] removal = new PolicyRemoval(nextTime(), runs).toBytes();
+        byte[] removal = new PolicyRemoval(nextTime(), incarnations).toBytes();
         // In this order, a configured policy does not apply between the two changes.
         change(PolicyRemoval.KIND, name, present -> Optional.of(removal));
         change(StoredPolicy.KIND, name, present -> Optional.empty());
@@ -111,7 +113,7 @@ public final class Policies {
         return registry.await(registry.update(kind, name, edit));
     }
 
-    private static String run(Member member) {
+    private static String incarnation(Member member) {
         return member.node() + " " + member.incarnation();
     }
 
@@ -151,7 +153,7 @@ public final class Policies {
                 registry.find(PolicyRemoval.KIND, name).map(PolicyRemoval::of).orElse(null);
         if (removal != null) {
             removals.put(name, removal.time());
-            if (removal.runs().contains(run) && configured.remove(name) != null) {
+            if (removal.incarnations().contains(incarnation) && configured.remove(name) != null) {
                 activate();
             }
         }

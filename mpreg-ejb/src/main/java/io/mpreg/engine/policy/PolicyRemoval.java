@@ -13,9 +13,9 @@ import java.util.stream.Stream;
  * The last removal of a policy's name, as the registry holds it in JSON. It is needed for
  * configured policies, which are not in the registry.
  *
- * @param runs the runs of nodes that do without a configured policy of that name
+ * @param incarnations the incarnations of nodes that do without a configured policy of that name
  */
-record PolicyRemoval(long time, List<String> runs) {
+record PolicyRemoval(long time, List<String> incarnations) {
 
     /** The kind of these definitions. Two that were made apart both count. */
     static final DefinitionKind KIND =
@@ -26,11 +26,13 @@ record PolicyRemoval(long time, List<String> runs) {
     private PolicyRemoval and(PolicyRemoval other) {
         return new PolicyRemoval(
                 Math.max(time, other.time),
-                Stream.concat(runs.stream(), other.runs.stream()).distinct().toList());
+                Stream.concat(incarnations.stream(), other.incarnations.stream())
+                        .distinct()
+                        .toList());
     }
 
     byte[] toBytes() {
-        return Json.write(new TreeMap<>(Map.of("time", Long.toString(time), "runs", runs)));
+        return Json.write(new TreeMap<>(Map.of("time", Long.toString(time), "runs", incarnations)));
     }
 
     static PolicyRemoval of(Definition definition) {

@@ -74,7 +74,7 @@ final class ClientSends {
     }
 
     SendReceipt send(String queue, QueueMessage given) {
-        QueueMessage message = withDefaults(given);
+        QueueMessage message = withEffectiveTerms(given);
         authorize(context, queue);
         RefusedStage<SendReceipt> refused = refusal(queue, message);
         if (refused != null) {
@@ -90,7 +90,7 @@ final class ClientSends {
     }
 
     CompletionStage<SendReceipt> sendAsync(String queue, QueueMessage given) {
-        QueueMessage message = withDefaults(given);
+        QueueMessage message = withEffectiveTerms(given);
         try {
             authorize(context, queue);
             RefusedStage<SendReceipt> refused = refusal(queue, message);
@@ -182,8 +182,8 @@ final class ClientSends {
                 drive);
     }
 
-    /* The node's own messages do not depend on a default that is meant for applications. */
-    private QueueMessage withDefaults(QueueMessage message) {
+    /* Applies the defaults for applications, and federation's guarantee for a message from another cluster. The node's own messages take neither. */
+    private QueueMessage withEffectiveTerms(QueueMessage message) {
         if (context.caller().origin() == Caller.Origin.NODE) {
             return message;
         }
@@ -198,7 +198,7 @@ final class ClientSends {
     private CompletableFuture<RoutedReceipt> route(
             String topic, QueueMessage message, SendStrategy strategy) {
         permissions.authorize(Action.SEND, topic);
-        DeliveryTerms terms = SendTerms.of(withDefaults(message), shared);
+        DeliveryTerms terms = SendTerms.of(withEffectiveTerms(message), shared);
         MessageContent content = content(Optional.of(topic), message);
         Ulid id = id(message);
         Supplier<CompletableFuture<RoutedReceipt>> here =

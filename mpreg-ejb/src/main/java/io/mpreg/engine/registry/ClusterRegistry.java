@@ -119,7 +119,7 @@ public final class ClusterRegistry implements SharedRegistry, AutoCloseable {
                 RegistryQuestions.RENEW, (from, renewal) -> leader().renew(from, renewal));
         questions.answerLater(
                 RegistryQuestions.PROPOSE,
-                (from, change) -> leader().propose(change.run(), change.proposal()));
+                (from, change) -> leader().propose(change.incarnation(), change.proposal()));
         questions.answerLater(
                 RegistryQuestions.RETIRE,
                 (from, nothing) -> CompletableFuture.completedFuture(leader().canSpare(from)));
@@ -132,7 +132,7 @@ public final class ClusterRegistry implements SharedRegistry, AutoCloseable {
     }
 
     /**
-     * Starts to take part, after the systems have declared their kinds and offered their
+     * Starts to take part, after the systems have declared their kinds and introduced their
      * definitions, and before the cluster starts.
      */
     public void start() {
@@ -170,8 +170,8 @@ public final class ClusterRegistry implements SharedRegistry, AutoCloseable {
     }
 
     @Override
-    public void offer(DefinitionKind kind, Map<String, Definition> found) {
-        copy.offer(kind, found);
+    public void introduce(DefinitionKind kind, Map<String, Definition> found) {
+        copy.introduce(kind, found);
         context.wake();
     }
 

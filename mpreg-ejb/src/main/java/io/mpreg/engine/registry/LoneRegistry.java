@@ -77,8 +77,8 @@ public final class LoneRegistry implements Registry, AutoCloseable {
     }
 
     @Override
-    public void offer(DefinitionKind kind, Map<String, Definition> found) {
-        copy.offer(kind, found);
+    public void introduce(DefinitionKind kind, Map<String, Definition> found) {
+        copy.introduce(kind, found);
     }
 
     @Override

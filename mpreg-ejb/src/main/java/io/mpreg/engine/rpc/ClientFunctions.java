@@ -10,7 +10,7 @@ import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.gate.Permissions;
 import io.mpreg.engine.rpc.cluster.FunctionCatalog;
-import io.mpreg.engine.rpc.provider.FunctionOffer;
+import io.mpreg.engine.rpc.provider.FunctionDescriptor;
 import io.mpreg.engine.rpc.provider.Provider;
 import io.mpreg.engine.rpc.provider.Providers;
 import io.mpreg.engine.rpc.run.OpenRequests;
@@ -61,7 +61,7 @@ final class ClientFunctions {
         if (requests.isClosed()) {
             throw OpenRequests.stopping();
         }
-        FunctionOffer offer = FunctionOffer.of(spec);
+        FunctionDescriptor descriptor = FunctionDescriptor.of(spec);
         if (TopicName.of(spec.name()).isControl()
                 && owner.caller().origin() != Caller.Origin.NODE) {
             throw owner.gate()
@@ -80,7 +80,7 @@ final class ClientFunctions {
         spec.publishTo().ifPresent(topic -> permissions.authorize(Action.PUBLISH, topic));
         spec.publishTo()
                 .ifPresent(topic -> owner.gate().admitPublish(owner.caller(), TopicName.of(topic)));
-        Provided entry = new Provided(offer.name(), offer.version());
+        Provided entry = new Provided(descriptor.name(), descriptor.version());
         if (!provided.add(entry)) {
             throw MpregException.of(
                     ErrorCode.CONFLICT,
@@ -91,7 +91,7 @@ final class ClientFunctions {
                             + "' already",
                     Map.of("function", spec.name(), "version", spec.version()));
         }
-        Provider provider = providers.createLocal(offer, owner, handler, host);
+        Provider provider = providers.createLocal(descriptor, owner, handler, host);
         Registered registered = new Registered(provider, entry);
         try {
             if (catalog == null) {
@@ -127,7 +127,7 @@ final class ClientFunctions {
         synchronized void updateTrigger() {
             boolean serves = !closed.get() && providers.suspension(provider).isEmpty();
             if (serves && closeTrigger == null) {
-                closeTrigger = topics.open(provider.offer(), owner);
+                closeTrigger = topics.open(provider.descriptor(), owner);
             } else if (!serves && closeTrigger != null) {
                 closeTrigger.run();
                 closeTrigger = null;

@@ -9,18 +9,18 @@ import io.mpreg.engine.session.core.SessionCore;
 import io.mpreg.engine.session.queue.SendOperations;
 import io.mpreg.engine.session.rpc.CallOperations;
 import io.mpreg.engine.session.spi.SessionSettings;
-import io.mpreg.engine.session.topic.PublishRun;
+import io.mpreg.engine.session.topic.PublishBurst;
 import io.mpreg.engine.session.topic.TopicOperations;
 import io.mpreg.wire.bin.BinaryException;
 import io.mpreg.wire.bin.BinaryReader;
-import io.mpreg.wire.bin.CallForm;
-import io.mpreg.wire.bin.InvokeForm;
+import io.mpreg.wire.bin.CallCodec;
+import io.mpreg.wire.bin.InvokeCodec;
 import io.mpreg.wire.bin.MessageType;
-import io.mpreg.wire.bin.PackForm;
+import io.mpreg.wire.bin.PackCodec;
 import io.mpreg.wire.bin.PartAssembler;
-import io.mpreg.wire.bin.PartForm;
-import io.mpreg.wire.bin.PublishForm;
-import io.mpreg.wire.bin.QueueForm;
+import io.mpreg.wire.bin.PartCodec;
+import io.mpreg.wire.bin.PublishCodec;
+import io.mpreg.wire.bin.QueueCodec;
 import io.mpreg.wire.bin.StringCache;
 import java.util.Arrays;
 import java.util.List;
@@ -63,29 +63,29 @@ final class BinaryRequests {
      */
     void decode(byte[] frame) {
         BinaryReader in = new BinaryReader(frame, texts());
-        PublishRun run = null;
+        PublishBurst burst = null;
         try {
             int type;
             while (!session.isClosed() && (type = in.next()) >= 0) {
-                boolean inRun = type == MessageType.PUBLISH && session.isIdle();
-                if (inRun && run == null) {
-                    run = new PublishRun(session);
-                } else if (!inRun && run != null) {
-                    run.end();
+                boolean inBurst = type == MessageType.PUBLISH && session.isIdle();
+                if (inBurst && burst == null) {
+                    burst = new PublishBurst(session);
+                } else if (!inBurst && burst != null) {
+                    burst.end();
                 }
-                decodeOne(type, in, inRun ? run : null);
+                decodeOne(type, in, inBurst ? burst : null);
             }
         } finally {
-            if (run != null) {
-                run.end();
+            if (burst != null) {
+                burst.end();
             }
         }
     }
 
-    private void decodeOne(int type, BinaryReader in, @Nullable PublishRun run) {
+    private void decodeOne(int type, BinaryReader in, @Nullable PublishBurst burst) {
         try {
-            if (run != null) {
-                publish(in, run);
+            if (burst != null) {
+                publish(in, burst);
             } else {
                 dispatch(type, in);
             }
@@ -103,7 +103,7 @@ final class BinaryRequests {
             return;
         }
         session.host().counts().malformed();
-        refuse(new PartForm.Head(type, in.head()), why);
+        refuse(new PartCodec.Head(type, in.head()), why);
     }
 
     private StringCache texts() {
@@ -115,18 +115,18 @@ final class BinaryRequests {
         return made;
     }
 
-    private void publish(BinaryReader in, PublishRun run) {
+    private void publish(BinaryReader in, PublishBurst burst) {
         long number = in.number();
-        boolean takesRuns = PublishForm.takesRuns(in);
-        Publication publication = session.principalHeader().stamp(PublishForm.publication(in));
+        boolean takesRanges = PublishCodec.takesRanges(in);
+        Publication publication = session.principalHeader().stamp(PublishCodec.publication(in));
         session.wellFormed();
         if (!session.health().breaker().isClosed()) {
-            run.end();
+            burst.end();
             if (!passesBreaker(number, "publish", BreakerRule.IF_ALLOWED)) {
                 return;
             }
         }
-        run.add(number, publication, takesRuns);
+        burst.add(number, publication, takesRanges);
     }
 
     private void dispatch(int type, BinaryReader in) {
@@ -138,14 +138,14 @@ final class BinaryRequests {
             }
             case MessageType.PUBLISH -> {
                 long number = in.number();
-                Publication publication = PublishForm.publication(in);
+                Publication publication = PublishCodec.publication(in);
                 if (passesBreaker(number, "publish", BreakerRule.IF_ALLOWED)) {
                     TopicOperations.publish(session, number, publication);
                 }
             }
             case MessageType.SEND -> {
                 long number = in.number();
-                QueueForm.Addressed addressed = QueueForm.addressed(in);
+                QueueCodec.Addressed addressed = QueueCodec.addressed(in);
                 if (passesBreaker(number, "queue.send", BreakerRule.IF_ALLOWED)) {
                     SendOperations.send(session, number, addressed);
                 }
@@ -159,15 +159,15 @@ final class BinaryRequests {
             }
             case MessageType.ACKS -> {
                 long number = in.number();
-                List<String> deliveries = QueueForm.acknowledged(in);
+                List<String> deliveries = QueueCodec.acknowledged(in);
                 if (passesBreaker(number, "queue.ack", BreakerRule.UNLESS_FORCED)) {
                     handlers.consumers().ack(number, deliveries);
                 }
             }
-            case MessageType.CALL -> call(in.number(), CallForm.call(in));
-            case MessageType.RETURN -> returned(InvokeForm.returned(in));
+            case MessageType.CALL -> call(in.number(), CallCodec.call(in));
+            case MessageType.RETURN -> returned(InvokeCodec.returned(in));
             case MessageType.PACKED -> packed(in);
-            case MessageType.PART -> part(PartForm.part(in));
+            case MessageType.PART -> part(PartCodec.part(in));
             default -> {
                 session.host().counts().malformed();
                 return;
@@ -184,7 +184,7 @@ final class BinaryRequests {
     void skipped(byte[] prefix, MpregException why) {
         try {
             byte[] first = Arrays.copyOfRange(prefix, 1, Math.max(1, prefix.length));
-            refuse(PartForm.head(first), why);
+            refuse(PartCodec.head(first), why);
         } catch (BinaryException e) {
             session.sendError(why, "");
         }
@@ -198,11 +198,11 @@ final class BinaryRequests {
     /*
      * Collects a part, and handles the message once it is complete.
      */
-    private void part(PartForm.Part part) {
+    private void part(PartCodec.Part part) {
         if (part.first()
                 && part.total() <= maxMessageBytes()
                 && !held.reserve(parts().announced() + part.total())) {
-            refuse(PartForm.head(part.bytes()), session.host().memory().refusal("the message"));
+            refuse(PartCodec.head(part.bytes()), session.host().memory().refusal("the message"));
             return;
         }
         byte[] whole;
@@ -211,7 +211,7 @@ final class BinaryRequests {
             held.reserve(parts().announced());
         } catch (MpregException e) {
             held.reserve(parts().announced());
-            refuse(PartForm.head(part.bytes()), e);
+            refuse(PartCodec.head(part.bytes()), e);
             return;
         }
         if (whole != null) {
@@ -234,12 +234,12 @@ final class BinaryRequests {
     }
 
     private void packed(BinaryReader in) {
-        PackForm.Packed message = PackForm.read(in);
+        PackCodec.Packed message = PackCodec.read(in);
         byte[] whole;
         try {
-            whole = PackForm.unpack(message, maxMessageBytes());
+            whole = PackCodec.unpack(message, maxMessageBytes());
         } catch (MpregException e) {
-            refuse(PackForm.head(message), e);
+            refuse(PackCodec.head(message), e);
             return;
         }
         decode(whole);
@@ -248,7 +248,7 @@ final class BinaryRequests {
     /*
      * Sends the failure to the party that waits for this message's outcome.
      */
-    private void refuse(PartForm.Head head, MpregException failure) {
+    private void refuse(PartCodec.Head head, MpregException failure) {
         switch (head.type()) {
             case MessageType.PUBLISH -> refuse(head.number(), "publish", failure);
             case MessageType.SEND -> refuse(head.number(), "queue.send", failure);
@@ -256,7 +256,7 @@ final class BinaryRequests {
             case MessageType.CALL -> refuse(head.number(), "rpc.call", failure);
             case MessageType.RETURN -> {
                 returned(
-                        new InvokeForm.Returned(
+                        new InvokeCodec.Returned(
                                 head.number(), null, String.valueOf(failure.getMessage()), ""));
                 session.sendError(failure, "rpc.return");
             }
@@ -268,7 +268,7 @@ final class BinaryRequests {
         session.refuse(number, op, session.host().platform().clock().nanos(), failure);
     }
 
-    private void call(long number, CallForm.Call call) {
+    private void call(long number, CallCodec.Call call) {
         PendingReply answer =
                 PendingReply.compact(
                         session, number, "rpc.call", session.host().platform().clock().nanos());
@@ -284,7 +284,7 @@ final class BinaryRequests {
         }
     }
 
-    private void returned(InvokeForm.Returned returned) {
+    private void returned(InvokeCodec.Returned returned) {
         session.runInOrder(
                 () -> handlers.providers().returned(returned),
                 refusal -> session.host().counts().malformed());

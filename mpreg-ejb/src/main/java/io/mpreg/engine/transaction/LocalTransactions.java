@@ -10,7 +10,7 @@ import io.mpreg.engine.gate.Action;
 import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.gate.Permissions;
-import io.mpreg.wire.transaction.DeferredForm;
+import io.mpreg.wire.transaction.DeferredCall;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -143,7 +143,7 @@ public final class LocalTransactions implements TransactionClient {
             case PUBLISH, SEND_VIA -> permissions.authorize(Action.SUBSCRIBE, operation.target());
             case INVALIDATE -> permissions.authorize(Action.CACHE_READ, operation.target());
             case CALL ->
-                    DeferredForm.request((DeferredOperation.Call) operation)
+                    DeferredCall.request((DeferredOperation.Call) operation)
                             .commands()
                             .forEach(
                                     command ->

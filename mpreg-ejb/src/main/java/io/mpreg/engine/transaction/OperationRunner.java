@@ -10,7 +10,7 @@ import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.gate.PrincipalHeader;
 import io.mpreg.engine.queue.DeferredSends;
-import io.mpreg.wire.transaction.DeferredForm;
+import io.mpreg.wire.transaction.DeferredCall;
 import io.mpreg.wire.transaction.TransientRefusals;
 import java.util.ArrayList;
 import java.util.List;
@@ -86,7 +86,7 @@ final class OperationRunner {
                 case INVALIDATE -> targets.check(context, (DeferredOperation.Invalidate) operation);
                 case CALL ->
                         targets.check(
-                                context, DeferredForm.request((DeferredOperation.Call) operation));
+                                context, DeferredCall.request((DeferredOperation.Call) operation));
             }
         } catch (RuntimeException e) {
             admitted.release();
@@ -168,7 +168,7 @@ final class OperationRunner {
             if (operation instanceof DeferredOperation.Publish publish) {
                 targets.publish(contexts.apply(sender), publish.publication());
             } else if (operation instanceof DeferredOperation.Call call) {
-                targets.submit(contexts.apply(sender), DeferredForm.request(call));
+                targets.submit(contexts.apply(sender), DeferredCall.request(call));
             }
         } finally {
             Correlation.leave(before);

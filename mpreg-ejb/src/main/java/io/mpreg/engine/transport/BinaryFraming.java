@@ -2,7 +2,7 @@ package io.mpreg.engine.transport;
 
 import io.mpreg.wire.bin.BinaryWriter;
 import io.mpreg.wire.bin.MessageType;
-import io.mpreg.wire.bin.PackForm;
+import io.mpreg.wire.bin.PackCodec;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -24,7 +24,7 @@ final class BinaryFraming implements Framing {
         if (out.size() - begin < packFrom || out.array()[begin] == MessageType.PART) {
             return;
         }
-        byte[] packed = PackForm.pack(out.array(), begin, out.size());
+        byte[] packed = PackCodec.pack(out.array(), begin, out.size());
         if (packed != null) {
             out.truncate(begin);
             out.rest(packed);

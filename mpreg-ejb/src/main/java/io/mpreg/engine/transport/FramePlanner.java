@@ -1,7 +1,7 @@
 package io.mpreg.engine.transport;
 
 import io.mpreg.engine.route.UnifiedMessage;
-import io.mpreg.wire.bin.PartForm;
+import io.mpreg.wire.bin.PartCodec;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -147,7 +147,7 @@ final class FramePlanner {
         Outgoing message;
         while ((message = from.get(from.head())) != null) {
             int size = message.size();
-            if (peer.parts() && size > PartForm.SPLIT_THRESHOLD) {
+            if (peer.parts() && size > PartCodec.SPLIT_THRESHOLD) {
                 if (splitting == null) {
                     splitting = new LongMessage(message, ++transfers, peer.packFrom());
                     from.removeFirst();

@@ -1,7 +1,7 @@
 package io.mpreg.engine.transport;
 
 import io.mpreg.wire.bin.BinaryWriter;
-import io.mpreg.wire.bin.PartForm;
+import io.mpreg.wire.bin.PartCodec;
 import io.mpreg.wire.json.JsonWriter;
 import org.jspecify.annotations.Nullable;
 
@@ -42,7 +42,7 @@ final class LongMessage implements Outgoing {
     /** Returns the size of one part. */
     @Override
     public int size() {
-        return PartForm.MAX_PART_BYTES;
+        return PartCodec.MAX_PART_BYTES;
     }
 
     @Override
@@ -69,7 +69,7 @@ final class LongMessage implements Outgoing {
             BinaryFraming.pack(all, 1, packFrom);
             whole = all;
         }
-        at = PartForm.part(out, transfer, all.array(), 1, all.size(), at);
+        at = PartCodec.part(out, transfer, all.array(), 1, all.size(), at);
         over = at == all.size();
     }
 

@@ -6,7 +6,7 @@ import io.mpreg.api.Ulid;
 import io.mpreg.engine.route.UnifiedMessage;
 import io.mpreg.wire.Payloads;
 import io.mpreg.wire.bin.BinaryWriter;
-import io.mpreg.wire.bin.PublishForm;
+import io.mpreg.wire.bin.PublishCodec;
 import io.mpreg.wire.bin.PushedMessage;
 import io.mpreg.wire.json.JsonWriter;
 import java.time.Instant;
@@ -90,7 +90,7 @@ final class Push implements Outgoing, PushedMessage {
     public void write(BinaryWriter out) {
         boolean all = count == 1 || recipients.allWant(message, count);
         List<String> ids = all ? recipients.ids(count) : recipients.idsWanting(message, count);
-        PublishForm.push(out, ids, this);
+        PublishCodec.push(out, ids, this);
     }
 
     @Override

@@ -8,7 +8,7 @@ import io.mpreg.network.SocketSettings;
 import io.mpreg.network.User;
 import io.mpreg.wire.tcp.Preface;
 import io.mpreg.wire.tcp.Purpose;
-import io.mpreg.wire.tcp.TcpOffer;
+import io.mpreg.wire.tcp.TcpRedirect;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.util.EnumMap;
@@ -136,7 +136,7 @@ final class NodeAdmission implements TcpAdmission {
     private static String whyAnonymous(LoopSocket socket, SocketSettings settings) {
         if (socket.certificates().isEmpty()) {
             return "the node is secured; show a trusted client certificate, or log in at wss://HOST:PORT/mpreg/ws?"
-                    + TcpOffer.QUERY;
+                    + TcpRedirect.QUERY;
         }
         return settings.certificates()
                 ? "the client certificate belongs to no user"

@@ -9,7 +9,7 @@ import io.mpreg.network.SessionPort;
 import io.mpreg.network.TicketPort;
 import io.mpreg.network.User;
 import io.mpreg.wire.tcp.Purpose;
-import io.mpreg.wire.tcp.TcpOffer;
+import io.mpreg.wire.tcp.TcpRedirect;
 import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -113,8 +113,8 @@ public final class TcpServer implements AutoCloseable {
     }
 
     /** Returns the port and a ticket for a peer that an endpoint has admitted. */
-    public TcpOffer offer(Purpose purpose, User user) {
-        return new TcpOffer(
+    public TcpRedirect redirect(Purpose purpose, User user) {
+        return new TcpRedirect(
                 encrypted, listener.address().getPort(), admission.ticket(purpose, user));
     }
 

@@ -16,7 +16,7 @@ import io.mpreg.engine.session.WireClient;
 import io.mpreg.wire.Fields;
 import io.mpreg.wire.json.Json;
 import io.mpreg.wire.rpc.CallReader;
-import io.mpreg.wire.rpc.RequestForm;
+import io.mpreg.wire.rpc.CallWriter;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -139,7 +139,7 @@ class EventConditionsTest {
             RpcRequest request =
                     RpcRequest.of(Command.of("a", "mpreg.echo", Ref.to("e")).after(event));
             assertApplied(request);
-            byte[] stored = Json.write(new RequestForm(Codecs.plain()).of(request));
+            byte[] stored = Json.write(new CallWriter(Codecs.plain()).of(request));
             assertApplied(CallReader.request(Fields.of(Json.parse(stored))));
         }
     }

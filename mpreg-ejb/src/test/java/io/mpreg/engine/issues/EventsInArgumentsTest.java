@@ -18,7 +18,7 @@ import io.mpreg.engine.topic.TopicName;
 import io.mpreg.wire.Fields;
 import io.mpreg.wire.json.Json;
 import io.mpreg.wire.rpc.CallReader;
-import io.mpreg.wire.rpc.RequestForm;
+import io.mpreg.wire.rpc.CallWriter;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -42,7 +42,7 @@ class EventsInArgumentsTest {
                                 List.of(Map.of("who", paid.field("a.b").index(1))),
                                 Ref.event("mpreg.queue.ship.completed")),
                         Command.of("event-0", "mpreg.echo", 1));
-        byte[] sent = Json.write(new RequestForm(Codecs.plain()).of(request));
+        byte[] sent = Json.write(new CallWriter(Codecs.plain()).of(request));
         for (RpcRequest one : List.of(request, CallReader.request(Fields.of(Json.parse(sent))))) {
             CompletableFuture<RpcResult> result = fixture.start(one);
             fixture.publish("orders.42.paid", "{\"amount\":7,\"a.b\":[0,\"ann\"]}", Headers.NONE);
@@ -78,7 +78,7 @@ class EventsInArgumentsTest {
     void aMapOfTheCallerThatLooksLikeAReferenceStaysAMap() {
         Map<String, Object> map = Map.of("$event", "orders.x", "field", "f");
         RpcRequest request = RpcRequest.of(Command.of("a", "mpreg.echo", map));
-        byte[] sent = Json.write(new RequestForm(Codecs.plain()).of(request));
+        byte[] sent = Json.write(new CallWriter(Codecs.plain()).of(request));
         RpcRequest read = CallReader.request(Fields.of(Json.parse(sent)));
         assertThat(Json.parse(fixture.run(read).result("a").payload().bytes())).isEqualTo(map);
     }

@@ -74,7 +74,7 @@ class EventRingStressTest {
         int i = 0;
         while (i < EVENTS) {
             int count = 1 + random.nextInt(30);
-            EventRun run = new EventRun("x", MpregSystem.RPC, Map.of(), count);
+            EventChunk run = new EventChunk("x", MpregSystem.RPC, Map.of(), count);
             ring.put(ring.reserve(count), run, i);
             int filled = random.nextInt(count + 1);
             for (int j = 0; j < filled; j++) {

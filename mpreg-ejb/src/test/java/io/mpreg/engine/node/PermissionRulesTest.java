@@ -25,9 +25,9 @@ import io.mpreg.engine.session.Sessions;
 import io.mpreg.engine.session.spi.Dialect;
 import io.mpreg.engine.transport.spi.Channel;
 import io.mpreg.wire.bin.BinaryWriter;
-import io.mpreg.wire.bin.CallForm;
-import io.mpreg.wire.bin.PublishForm;
-import io.mpreg.wire.bin.QueueForm;
+import io.mpreg.wire.bin.CallCodec;
+import io.mpreg.wire.bin.PublishCodec;
+import io.mpreg.wire.bin.QueueCodec;
 import io.mpreg.wire.json.Json;
 import io.mpreg.wire.queue.QueueForms;
 import java.nio.charset.StandardCharsets;
@@ -187,16 +187,16 @@ ok queue.create 'queue':'mine'
                     public void close(int code, String reason) {}
                 };
         BinaryWriter out = new BinaryWriter();
-        PublishForm.publish(out, 1, Publication.on("secret.t").payload(Payload.NULL));
-        QueueForm.send(
+        PublishCodec.publish(out, 1, Publication.on("secret.t").payload(Payload.NULL));
+        QueueCodec.send(
                 out,
                 2,
-                new QueueForm.Addressed("secret.q", QueueMessage.of(Payload.NULL), Payload.NULL));
-        CallForm.call(
+                new QueueCodec.Addressed("secret.q", QueueMessage.of(Payload.NULL), Payload.NULL));
+        CallCodec.call(
                 out,
                 3,
-                new CallForm.Call(
-                        CallForm.COMMAND,
+                new CallCodec.Call(
+                        CallCodec.COMMAND,
                         "secret.f",
                         List.of(),
                         Map.of(),

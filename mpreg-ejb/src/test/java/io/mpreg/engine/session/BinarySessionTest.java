@@ -17,8 +17,8 @@ import io.mpreg.engine.transport.spi.Channel;
 import io.mpreg.wire.bin.BinaryReader;
 import io.mpreg.wire.bin.BinaryWriter;
 import io.mpreg.wire.bin.MessageType;
-import io.mpreg.wire.bin.PublishForm;
-import io.mpreg.wire.bin.QueueForm;
+import io.mpreg.wire.bin.PublishCodec;
+import io.mpreg.wire.bin.QueueCodec;
 import io.mpreg.wire.bin.StringCache;
 import io.mpreg.wire.json.Json;
 import java.util.ArrayList;
@@ -45,7 +45,7 @@ class BinarySessionTest {
         private final List<ReceivedPush> messages = new ArrayList<>();
         private final List<Map.Entry<Long, PublishReceipt>> receipts = new ArrayList<>();
         private final List<Map.Entry<Long, SendReceipt>> sent = new ArrayList<>();
-        private final List<QueueForm.Pushed> deliveries = new ArrayList<>();
+        private final List<QueueCodec.Pushed> deliveries = new ArrayList<>();
         private final List<Map.Entry<Long, Long>> acked = new ArrayList<>();
         final List<Map.Entry<Long, BitSet>> notAcked = new ArrayList<>();
         private int closeCode;
@@ -62,20 +62,20 @@ class BinarySessionTest {
                 switch (type) {
                     case MessageType.JSON -> objects.add((Map<?, ?>) Json.parse(in.rest()));
                     case MessageType.PUBLISHED ->
-                            receipts.add(Map.entry(in.number(), PublishForm.receipt(in)));
-                    case MessageType.PUBLISHED_RUN -> {
+                            receipts.add(Map.entry(in.number(), PublishCodec.receipt(in)));
+                    case MessageType.PUBLISHED_RANGE -> {
                         runs++;
-                        PublishForm.ReceiptRun run = PublishForm.receipts(in);
+                        PublishCodec.ReceiptRange run = PublishCodec.receipts(in);
                         for (int i = 0; i < run.count(); i++) {
                             receipts.add(Map.entry(run.id() + i, run.receipt(i)));
                         }
                     }
                     case MessageType.SENT ->
-                            sent.add(Map.entry(in.number(), QueueForm.receipt(in)));
-                    case MessageType.DELIVERY -> deliveries.add(QueueForm.pushed(in));
+                            sent.add(Map.entry(in.number(), QueueCodec.receipt(in)));
+                    case MessageType.DELIVERY -> deliveries.add(QueueCodec.pushed(in));
                     case MessageType.ACKED -> acked.add(Map.entry(in.number(), in.number()));
                     case MessageType.ALL_ACKED ->
-                            notAcked.add(Map.entry(in.number(), QueueForm.notAcked(in)));
+                            notAcked.add(Map.entry(in.number(), QueueCodec.notAcked(in)));
                     case MessageType.MESSAGE -> messages.addAll(ReceivedPush.read(in, type));
                     case MessageType.MESSAGES -> {
                         joined++;
@@ -118,7 +118,7 @@ class BinarySessionTest {
         BinaryWriter out = new BinaryWriter();
         out.json(Json.write(WireClient.request("create", "queue.create", "queue", "q")));
         for (int i = 1; i <= requests; i++) {
-            QueueForm.ack(out, i, "unknown");
+            QueueCodec.ack(out, i, "unknown");
         }
         session.frame(out.toBytes());
     }
@@ -129,7 +129,7 @@ class BinarySessionTest {
                 () -> {
                     for (int i = 1; i <= 3; i++) {
                         BinaryWriter out = new BinaryWriter();
-                        PublishForm.publish(out, i, Publication.on("t").payload(Payload.NULL));
+                        PublishCodec.publish(out, i, Publication.on("t").payload(Payload.NULL));
                         session.frame(out.toBytes());
                     }
                     session.closed("closed by the client");
@@ -151,9 +151,9 @@ class BinarySessionTest {
     void publishesAndDeliversInCompactForm() {
         ask("1", "subscribe", "subscription", "s", "patterns", List.of("t.#"));
         BinaryWriter out = new BinaryWriter();
-        PublishForm.publish(
+        PublishCodec.publish(
                 out, 7, Publication.on("t.x").payload(Payload.json("[1]")).header("k", "v"));
-        PublishForm.publish(
+        PublishCodec.publish(
                 out,
                 8,
                 Publication.on("t.y")
@@ -181,7 +181,7 @@ class BinarySessionTest {
         BinaryWriter out = new BinaryWriter();
         for (int i = 3; i < 9; i++) {
             Guarantee guarantee = i % 3 == 0 ? Guarantee.AT_LEAST_ONCE : Guarantee.FIRE_AND_FORGET;
-            PublishForm.publish(
+            PublishCodec.publish(
                     out, i, Publication.on("t.x").payload(Payload.NULL).guarantee(guarantee));
         }
         session.frame(out.toBytes());
@@ -199,16 +199,16 @@ class BinarySessionTest {
         ask("2", "queue.consume", "queue", "q", "consumer", "c");
         Payload payload = new Payload("application/x", new byte[] {1, 2});
         BinaryWriter out = new BinaryWriter();
-        QueueForm.send(
+        QueueCodec.send(
                 out,
                 7,
-                new QueueForm.Addressed(
+                new QueueCodec.Addressed(
                         "q", QueueMessage.of(payload).header("k", "v").topic("t.x"), payload));
         session.frame(out.toBytes());
         node.settle();
         assertThat(wire.sent.get(0).getKey()).isEqualTo(7);
         assertThat(wire.deliveries).hasSize(1);
-        QueueForm.Pushed delivery = wire.deliveries.get(0);
+        QueueCodec.Pushed delivery = wire.deliveries.get(0);
         assertThat(delivery.consumer()).isEqualTo("c");
         assertThat(delivery.queue()).isEqualTo("q");
         assertThat(delivery.topic()).contains("t.x");
@@ -217,8 +217,8 @@ class BinarySessionTest {
         assertThat(delivery.attempt()).isEqualTo(1);
         assertThat(delivery.messageId()).isEqualTo(wire.sent.get(0).getValue().messageId());
         BinaryWriter acks = new BinaryWriter();
-        QueueForm.ack(acks, 8, delivery.delivery());
-        QueueForm.ack(acks, 9, delivery.delivery());
+        QueueCodec.ack(acks, 8, delivery.delivery());
+        QueueCodec.ack(acks, 9, delivery.delivery());
         session.frame(acks.toBytes());
         node.settle();
         assertThat(wire.acked).containsExactlyInAnyOrder(Map.entry(8L, 1L), Map.entry(9L, 0L));
@@ -228,8 +228,8 @@ class BinarySessionTest {
     void refusesAMessageForAQueueByAnObject() {
         Payload payload = Payload.NULL;
         BinaryWriter out = new BinaryWriter();
-        QueueForm.send(
-                out, 40, new QueueForm.Addressed("no queue", QueueMessage.of(payload), payload));
+        QueueCodec.send(
+                out, 40, new QueueCodec.Addressed("no queue", QueueMessage.of(payload), payload));
         session.frame(out.toBytes());
         node.settle();
         Map<?, ?> error = wire.objects.get(0);
@@ -259,7 +259,7 @@ class BinarySessionTest {
         wire.frames = 0;
         BinaryWriter out = new BinaryWriter();
         for (int i = 0; i < 20; i++) {
-            PublishForm.publish(out, i, Publication.on("t.x").payload(Payload.json("" + i)));
+            PublishCodec.publish(out, i, Publication.on("t.x").payload(Payload.json("" + i)));
         }
         publisher.frame(out.toBytes());
         node.settle();
@@ -288,7 +288,7 @@ class BinarySessionTest {
         for (int i = 0; i < 300; i++) {
             String topic = i == 100 ? "mpreg.x" : i < 200 ? "t.x" : "u.x";
             Publication publication = Publication.on(topic).payload(Payload.json("" + i));
-            PublishForm.publish(
+            PublishCodec.publish(
                     out, 1_000 + i, i == 50 ? publication.correlationId("c") : publication);
         }
         session.frame(out.toBytes());
@@ -312,7 +312,7 @@ class BinarySessionTest {
     @Test
     void refusesAPublicationByAnObject() {
         BinaryWriter out = new BinaryWriter();
-        PublishForm.publish(out, 40, Publication.on("mpreg.x").payload(Payload.NULL));
+        PublishCodec.publish(out, 40, Publication.on("mpreg.x").payload(Payload.NULL));
         session.frame(out.toBytes());
         Map<?, ?> error = wire.objects.get(0);
         assertThat(error.get("code")).isEqualTo("MPREG-1403");
@@ -324,7 +324,7 @@ class BinarySessionTest {
     void keepsTheOrderBehindABlockingRequest() {
         BinaryWriter out = new BinaryWriter();
         out.json(Json.write(WireClient.request("1", "latest", "pattern", "#")));
-        PublishForm.publish(out, 2, Publication.on("t").payload(Payload.NULL));
+        PublishCodec.publish(out, 2, Publication.on("t").payload(Payload.NULL));
         session.frame(out.toBytes());
         assertThat(wire.receipts).isEmpty();
         node.settle();
@@ -339,9 +339,9 @@ class BinarySessionTest {
             ask("s" + i, "queue.send", "queue", "q", "payload", 1);
         }
         ask("2", "queue.consume", "queue", "q", "consumer", "c");
-        List<String> ids = wire.deliveries.stream().map(QueueForm.Pushed::delivery).toList();
+        List<String> ids = wire.deliveries.stream().map(QueueCodec.Pushed::delivery).toList();
         BinaryWriter out = new BinaryWriter();
-        QueueForm.acks(out, 9, List.of(ids.get(0), "nonsense", ids.get(2), ids.get(0)));
+        QueueCodec.acks(out, 9, List.of(ids.get(0), "nonsense", ids.get(2), ids.get(0)));
         session.frame(out.toBytes());
         node.settle();
         BitSet failed = new BitSet();
@@ -382,7 +382,7 @@ class BinarySessionTest {
                             other,
                             Dialect.BINARY);
             BinaryWriter out = new BinaryWriter();
-            PublishForm.publish(out, 1, Publication.on("t").payload(Payload.json("[1, \"x\"]")));
+            PublishCodec.publish(out, 1, Publication.on("t").payload(Payload.json("[1, \"x\"]")));
             out.json(Json.write(WireClient.request("1", "publish", "topic", "t")));
             byte[] frame = out.toBytes();
             for (int i = random.nextInt(4); i >= 0; i--) {

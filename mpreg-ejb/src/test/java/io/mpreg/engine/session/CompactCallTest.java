@@ -9,9 +9,9 @@ import io.mpreg.engine.session.spi.Dialect;
 import io.mpreg.engine.transport.spi.Channel;
 import io.mpreg.wire.bin.BinaryReader;
 import io.mpreg.wire.bin.BinaryWriter;
-import io.mpreg.wire.bin.CallForm;
+import io.mpreg.wire.bin.CallCodec;
 import io.mpreg.wire.bin.Feature;
-import io.mpreg.wire.bin.InvokeForm;
+import io.mpreg.wire.bin.InvokeCodec;
 import io.mpreg.wire.bin.MessageType;
 import io.mpreg.wire.bin.StringCache;
 import io.mpreg.wire.json.Json;
@@ -36,8 +36,8 @@ class CompactCallTest {
     /** A client that knows the compact form of the protocol. */
     private final class Wire implements Channel {
         private final List<Map<?, ?>> objects = new ArrayList<>();
-        private final Map<Long, CallForm.Result> results = new LinkedHashMap<>();
-        private final List<InvokeForm.Invoked> invoked = new ArrayList<>();
+        private final Map<Long, CallCodec.Result> results = new LinkedHashMap<>();
+        private final List<InvokeCodec.Invoked> invoked = new ArrayList<>();
         private final Session session =
                 node.sessions.open(
                         new Caller("test", "", Set.of(), Caller.Origin.REMOTE),
@@ -57,8 +57,8 @@ class CompactCallTest {
             while ((type = in.next()) >= 0) {
                 switch (type) {
                     case MessageType.JSON -> objects.add((Map<?, ?>) Json.parse(in.rest()));
-                    case MessageType.RESULT -> results.put(in.number(), CallForm.result(in));
-                    case MessageType.INVOKE -> invoked.add(InvokeForm.invoked(in));
+                    case MessageType.RESULT -> results.put(in.number(), CallCodec.result(in));
+                    case MessageType.INVOKE -> invoked.add(InvokeCodec.invoked(in));
                     default -> in.rest();
                 }
             }
@@ -87,9 +87,9 @@ class CompactCallTest {
     private final Wire caller = new Wire(Feature.ALL);
     private final Wire provider = new Wire(Feature.ALL);
 
-    private static CallForm.Call call(String function, Payload... args) {
-        return new CallForm.Call(
-                CallForm.COMMAND,
+    private static CallCodec.Call call(String function, Payload... args) {
+        return new CallCodec.Call(
+                CallCodec.COMMAND,
                 function,
                 List.of(args),
                 Map.of(),
@@ -113,17 +113,17 @@ class CompactCallTest {
         provider.objects.clear();
         caller.say(
                 out ->
-                        CallForm.call(
+                        CallCodec.call(
                                 out,
                                 7,
-                                new CallForm.Call(
+                                new CallCodec.Call(
                                         "c",
                                         "f",
                                         List.of(ONE, bytes),
                                         Map.of("k", Payload.json("{\"$ref\":\"x\"}")),
                                         Optional.of(Duration.ofSeconds(3)),
                                         Optional.of("corr"))));
-        InvokeForm.Invoked invoked = provider.invoked.get(0);
+        InvokeCodec.Invoked invoked = provider.invoked.get(0);
         assertThat(invoked.function()).isEqualTo("f");
         assertThat(invoked.version()).isEqualTo("2");
         assertThat(invoked.args()).containsExactly(ONE, bytes);
@@ -133,8 +133,8 @@ class CompactCallTest {
         assertThat(invoked.command()).isEqualTo("c");
         assertThat(invoked.correlationId()).isEqualTo("corr");
         assertThat(invoked.idempotencyKey()).isEqualTo(invoked.requestId() + ":c");
-        provider.say(out -> InvokeForm.returned(out, invoked.number(), bytes));
-        CallForm.Result result = caller.results.get(7L);
+        provider.say(out -> InvokeCodec.returned(out, invoked.number(), bytes));
+        CallCodec.Result result = caller.results.get(7L);
         assertThat(result.status()).isEqualTo(CommandStatus.SUCCEEDED);
         assertThat(result.value()).contains(bytes);
         assertThat(result.requestId()).isEqualTo(invoked.requestId());
@@ -152,7 +152,7 @@ class CompactCallTest {
         caller.say(
                 out -> {
                     for (int i = 0; i < 50; i++) {
-                        CallForm.call(out, i, call("f", Payload.json("" + i)));
+                        CallCodec.call(out, i, call("f", Payload.json("" + i)));
                     }
                 });
         assertThat(provider.invoked).hasSize(50);
@@ -160,7 +160,7 @@ class CompactCallTest {
         provider.say(
                 out ->
                         provider.invoked.forEach(
-                                i -> InvokeForm.returned(out, i.number(), i.args().get(0))));
+                                i -> InvokeCodec.returned(out, i.number(), i.args().get(0))));
         assertThat(caller.frames).isEqualTo(3);
         for (int i = 0; i < 50; i++) {
             assertThat(caller.results.get((long) i).value()).contains(Payload.json("" + i));
@@ -170,26 +170,26 @@ class CompactCallTest {
     @Test
     void aFailureOfTheFunctionIsAnOutcome() {
         provide();
-        caller.say(out -> CallForm.call(out, 1, call("f")));
+        caller.say(out -> CallCodec.call(out, 1, call("f")));
         long number = provider.invoked.get(0).number();
-        provider.say(out -> InvokeForm.failed(out, number, "no", "E"));
-        CallForm.Result result = caller.results.get(1L);
+        provider.say(out -> InvokeCodec.failed(out, number, "no", "E"));
+        CallCodec.Result result = caller.results.get(1L);
         assertThat(result.status()).isEqualTo(CommandStatus.FAILED);
         assertThat(result.error().orElseThrow().code()).isEqualTo("MPREG-1003");
         assertThat(result.error().orElseThrow().message()).isEqualTo("no");
-        caller.say(out -> CallForm.call(out, 2, call("no.such")));
+        caller.say(out -> CallCodec.call(out, 2, call("no.such")));
         assertThat(caller.results.get(2L).error().orElseThrow().code()).isEqualTo("MPREG-1001");
     }
 
     @Test
     void argumentsAndValuesMustMatchTheirContentType() {
         provide();
-        caller.say(out -> CallForm.call(out, 35, call("f", Payload.json("{"))));
+        caller.say(out -> CallCodec.call(out, 35, call("f", Payload.json("{"))));
         assertThat(caller.lastObject().get("code")).isEqualTo("MPREG-1400");
         assertThat(caller.lastObject().get("id")).isEqualTo("z");
-        caller.say(out -> CallForm.call(out, 2, call("f")));
+        caller.say(out -> CallCodec.call(out, 2, call("f")));
         long number = provider.invoked.get(0).number();
-        provider.say(out -> InvokeForm.returned(out, number, Payload.json("[")));
+        provider.say(out -> InvokeCodec.returned(out, number, Payload.json("[")));
         assertThat(caller.results.get(2L).error().orElseThrow().code()).isEqualTo("MPREG-1003");
         assertThat(provider.lastObject().get("op")).isEqualTo("error");
     }
@@ -198,13 +198,13 @@ class CompactCallTest {
     void aReturnTooMuchChangesNothing() {
         provide();
         provider.objects.clear();
-        caller.say(out -> CallForm.call(out, 1, call("f")));
+        caller.say(out -> CallCodec.call(out, 1, call("f")));
         long number = provider.invoked.get(0).number();
         provider.say(
                 out -> {
-                    InvokeForm.returned(out, number, ONE);
-                    InvokeForm.returned(out, number, Payload.json("2"));
-                    InvokeForm.returned(out, 999, ONE);
+                    InvokeCodec.returned(out, number, ONE);
+                    InvokeCodec.returned(out, number, Payload.json("2"));
+                    InvokeCodec.returned(out, 999, ONE);
                 });
         assertThat(caller.results.get(1L).value()).contains(ONE);
         assertThat(provider.objects).isEmpty();
@@ -213,8 +213,8 @@ class CompactCallTest {
     @Test
     void anIdThatIsInUseIsRefused() {
         provide();
-        caller.say(out -> CallForm.call(out, 1, call("f")));
-        caller.say(out -> CallForm.call(out, 1, call("f")));
+        caller.say(out -> CallCodec.call(out, 1, call("f")));
+        caller.say(out -> CallCodec.call(out, 1, call("f")));
         assertThat(caller.lastObject().get("code")).isEqualTo("MPREG-1409");
         assertThat(provider.invoked).hasSize(1);
     }
@@ -223,7 +223,7 @@ class CompactCallTest {
     void aProviderThatDoesNotKnowGetsObjects() {
         Wire older = new Wire(List.of());
         older.ask("r", "rpc.register", "function", "g");
-        caller.say(out -> CallForm.call(out, 1, call("g", ONE)));
+        caller.say(out -> CallCodec.call(out, 1, call("g", ONE)));
         Map<?, ?> push = older.lastObject();
         assertThat(push.get("op")).isEqualTo("rpc.invoke");
         assertThat(push.get("args")).isEqualTo(List.of(1L));
@@ -235,7 +235,7 @@ class CompactCallTest {
     @Test
     void cancelsAnAbandonedCall() {
         provide();
-        caller.say(out -> CallForm.call(out, 1, call("f")));
+        caller.say(out -> CallCodec.call(out, 1, call("f")));
         caller.session.closed("cut");
         node.settle();
         assertThat(provider.lastObject().get("op")).isEqualTo("rpc.cancelled");
@@ -250,9 +250,9 @@ class CompactCallTest {
             Random random = new Random(seed);
             Wire other = new Wire(Feature.ALL);
             BinaryWriter out = new BinaryWriter();
-            CallForm.call(out, 1, call("f", Payload.json("[1, \"x\"]"), ONE));
-            InvokeForm.returned(out, 5, ONE);
-            InvokeForm.failed(out, 6, "a", "b");
+            CallCodec.call(out, 1, call("f", Payload.json("[1, \"x\"]"), ONE));
+            InvokeCodec.returned(out, 5, ONE);
+            InvokeCodec.failed(out, 6, "a", "b");
             byte[] frame = out.toBytes();
             for (int i = random.nextInt(4); i >= 0; i--) {
                 frame[random.nextInt(frame.length)] = (byte) random.nextInt(256);
@@ -265,7 +265,7 @@ class CompactCallTest {
             other.session.closed("cut");
             node.settle();
         }
-        caller.say(out -> CallForm.call(out, 1, call("mpreg.add", ONE, ONE)));
+        caller.say(out -> CallCodec.call(out, 1, call("mpreg.add", ONE, ONE)));
         assertThat(caller.results.get(1L).value()).contains(Payload.json("2"));
     }
 }

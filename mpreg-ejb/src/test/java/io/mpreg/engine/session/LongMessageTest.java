@@ -9,14 +9,14 @@ import io.mpreg.engine.session.spi.Dialect;
 import io.mpreg.engine.transport.spi.Channel;
 import io.mpreg.wire.bin.BinaryReader;
 import io.mpreg.wire.bin.BinaryWriter;
-import io.mpreg.wire.bin.CallForm;
+import io.mpreg.wire.bin.CallCodec;
 import io.mpreg.wire.bin.Feature;
-import io.mpreg.wire.bin.InvokeForm;
+import io.mpreg.wire.bin.InvokeCodec;
 import io.mpreg.wire.bin.MessageType;
-import io.mpreg.wire.bin.PackForm;
+import io.mpreg.wire.bin.PackCodec;
 import io.mpreg.wire.bin.PartAssembler;
-import io.mpreg.wire.bin.PartForm;
-import io.mpreg.wire.bin.PublishForm;
+import io.mpreg.wire.bin.PartCodec;
+import io.mpreg.wire.bin.PublishCodec;
 import io.mpreg.wire.bin.StringCache;
 import io.mpreg.wire.json.Json;
 import java.util.ArrayDeque;
@@ -43,8 +43,8 @@ class LongMessageTest {
         private final List<Integer> types = new ArrayList<>();
         private final List<Map<?, ?>> objects = new ArrayList<>();
         private final List<ReceivedPush> messages = new ArrayList<>();
-        private final List<CallForm.Result> results = new ArrayList<>();
-        private final List<InvokeForm.Invoked> invoked = new ArrayList<>();
+        private final List<CallCodec.Result> results = new ArrayList<>();
+        private final List<InvokeCodec.Invoked> invoked = new ArrayList<>();
         private final ArrayDeque<Sent> inFlight = new ArrayDeque<>();
         private final Session session =
                 node.sessions.open(
@@ -87,15 +87,15 @@ class LongMessageTest {
                     case MessageType.MESSAGE -> messages.addAll(ReceivedPush.read(in, type));
                     case MessageType.RESULT -> {
                         in.number();
-                        results.add(CallForm.result(in));
+                        results.add(CallCodec.result(in));
                     }
                     case MessageType.PACKED -> {
                         packed++;
-                        take(PackForm.unpack(PackForm.read(in), 32 << 20));
+                        take(PackCodec.unpack(PackCodec.read(in), 32 << 20));
                     }
-                    case MessageType.INVOKE -> invoked.add(InvokeForm.invoked(in));
+                    case MessageType.INVOKE -> invoked.add(InvokeCodec.invoked(in));
                     case MessageType.PART -> {
-                        byte[] whole = parts.take(PartForm.part(in));
+                        byte[] whole = parts.take(PartCodec.part(in));
                         if (whole != null) {
                             take(whole);
                         }
@@ -133,7 +133,7 @@ class LongMessageTest {
     private static List<byte[]> inParts(long transfer, Consumer<BinaryWriter> message) {
         BinaryWriter out = new BinaryWriter();
         message.accept(out);
-        return PartForm.split(transfer, out.tail(1));
+        return PartCodec.split(transfer, out.tail(1));
     }
 
     private static Payload payload(int seed, int size) {
@@ -142,9 +142,9 @@ class LongMessageTest {
         return new Payload("application/x", bytes);
     }
 
-    private static CallForm.Call call(String function, Payload arg) {
-        return new CallForm.Call(
-                CallForm.COMMAND,
+    private static CallCodec.Call call(String function, Payload arg) {
+        return new CallCodec.Call(
+                CallCodec.COMMAND,
                 function,
                 List.of(arg),
                 Map.of(),
@@ -157,11 +157,11 @@ class LongMessageTest {
         client.ask("s", "subscribe", "subscription", "s", "patterns", List.of("t"));
         Payload payload = payload(1, SIZE);
         client.sayInParts(
-                3, out -> PublishForm.publish(out, 9, Publication.on("t").payload(payload)));
+                3, out -> PublishCodec.publish(out, 9, Publication.on("t").payload(payload)));
         assertThat(client.messages).hasSize(1);
         assertThat(client.messages.get(0).message().payload()).isEqualTo(payload);
         assertThat(client.types).contains(MessageType.PART, MessageType.PUBLISHED);
-        assertThat(client.longest).isLessThan(3 * PartForm.MAX_PART_BYTES);
+        assertThat(client.longest).isLessThan(3 * PartCodec.MAX_PART_BYTES);
     }
 
     @Test
@@ -169,14 +169,14 @@ class LongMessageTest {
         Wire provider = new Wire(Feature.ALL);
         provider.ask("r", "rpc.register", "function", "f");
         Payload payload = payload(2, SIZE);
-        client.sayInParts(1, out -> CallForm.call(out, 5, call("f", payload)));
+        client.sayInParts(1, out -> CallCodec.call(out, 5, call("f", payload)));
         assertThat(provider.invoked.get(0).args()).containsExactly(payload);
         long number = provider.invoked.get(0).number();
         Payload value = payload(3, SIZE);
-        provider.sayInParts(1, out -> InvokeForm.returned(out, number, value));
+        provider.sayInParts(1, out -> InvokeCodec.returned(out, number, value));
         assertThat(client.results.get(0).value()).contains(value);
         assertThat(Math.max(client.longest, provider.longest))
-                .isLessThan(3 * PartForm.MAX_PART_BYTES);
+                .isLessThan(3 * PartCodec.MAX_PART_BYTES);
     }
 
     @Test
@@ -185,7 +185,7 @@ class LongMessageTest {
         older.ask("s", "subscribe", "subscription", "s", "patterns", List.of("t"));
         Payload payload = payload(4, SIZE);
         client.sayInParts(
-                1, out -> PublishForm.publish(out, 9, Publication.on("t").payload(payload)));
+                1, out -> PublishCodec.publish(out, 9, Publication.on("t").payload(payload)));
         assertThat(older.types).doesNotContain(MessageType.PART);
         assertThat(older.messages.get(0).message().payload()).isEqualTo(payload);
     }
@@ -198,9 +198,11 @@ class LongMessageTest {
         client.reads = false;
         other.sayInParts(
                 1,
-                out -> PublishForm.publish(out, 1, Publication.on("t").payload(payload(5, SIZE))));
+                out -> PublishCodec.publish(out, 1, Publication.on("t").payload(payload(5, SIZE))));
         other.say(
-                out -> PublishForm.publish(out, 2, Publication.on("t").payload(Payload.json("2"))));
+                out ->
+                        PublishCodec.publish(
+                                out, 2, Publication.on("t").payload(Payload.json("2"))));
         client.ask("p", "ping");
         int rounds = 0;
         while (!client.inFlight.isEmpty()) {
@@ -208,7 +210,7 @@ class LongMessageTest {
             node.settle();
             rounds++;
         }
-        assertThat(rounds).isGreaterThan(SIZE / PartForm.MAX_PART_BYTES);
+        assertThat(rounds).isGreaterThan(SIZE / PartCodec.MAX_PART_BYTES);
         assertThat(client.messages)
                 .extracting(pushed -> pushed.message().payload().size())
                 .containsExactly(SIZE, 1);
@@ -222,8 +224,8 @@ class LongMessageTest {
     void refusesAnOversizedMessageByItsId() {
         Payload payload = payload(6, 25 << 20);
         client.sayInParts(
-                1, out -> PublishForm.publish(out, 71, Publication.on("t").payload(payload)));
-        client.sayInParts(2, out -> CallForm.call(out, 72, call("mpreg.echo", payload)));
+                1, out -> PublishCodec.publish(out, 71, Publication.on("t").payload(payload)));
+        client.sayInParts(2, out -> CallCodec.call(out, 72, call("mpreg.echo", payload)));
         assertThat(client.objects).hasSize(2);
         for (int i = 0; i < 2; i++) {
             assertThat(client.objects.get(i).get("code")).isEqualTo("MPREG-1413");
@@ -237,9 +239,9 @@ class LongMessageTest {
     void theCallerLearnsOfAValueThatIsTooLong() {
         Wire provider = new Wire(Feature.ALL);
         provider.ask("r", "rpc.register", "function", "f");
-        client.say(out -> CallForm.call(out, 5, call("f", Payload.NULL)));
+        client.say(out -> CallCodec.call(out, 5, call("f", Payload.NULL)));
         long number = provider.invoked.get(0).number();
-        provider.sayInParts(1, out -> InvokeForm.returned(out, number, payload(7, 25 << 20)));
+        provider.sayInParts(1, out -> InvokeCodec.returned(out, number, payload(7, 25 << 20)));
         assertThat(client.results.get(0).error().orElseThrow().message()).contains("at most");
         assertThat(provider.objects.get(provider.objects.size() - 1).get("code"))
                 .isEqualTo("MPREG-1413");
@@ -252,7 +254,7 @@ class LongMessageTest {
                     inParts(
                             i,
                             out ->
-                                    PublishForm.publish(
+                                    PublishCodec.publish(
                                             out, 1, Publication.on("t").payload(payload(8, SIZE))));
             client.say(out -> out.rest(parts.get(0)));
         }
@@ -270,7 +272,7 @@ class LongMessageTest {
     private static Consumer<BinaryWriter> packed(Consumer<BinaryWriter> message) {
         BinaryWriter out = new BinaryWriter();
         message.accept(out);
-        byte[] packed = PackForm.packed(out.tail(1));
+        byte[] packed = PackCodec.packed(out.tail(1));
         return all -> all.rest(packed);
     }
 
@@ -288,7 +290,7 @@ class LongMessageTest {
                     1,
                     packed(
                             out ->
-                                    PublishForm.publish(
+                                    PublishCodec.publish(
                                             out, 9, Publication.on("t").payload(payload))));
         }
         assertThat(asking.messages)
@@ -305,7 +307,7 @@ class LongMessageTest {
     @Test
     void limitsTheDecompressedSize() {
         Payload large = monotone(25 << 20);
-        client.say(packed(out -> PublishForm.publish(out, 1, Publication.on("t").payload(large))));
+        client.say(packed(out -> PublishCodec.publish(out, 1, Publication.on("t").payload(large))));
         assertThat(client.objects.get(0).get("code")).isEqualTo("MPREG-1413");
         assertThat(client.objects.get(0).get("id")).isEqualTo("1");
         client.objects.clear();
@@ -314,12 +316,12 @@ class LongMessageTest {
         Consumer<BinaryWriter> once =
                 packed(
                         out ->
-                                PublishForm.publish(
+                                PublishCodec.publish(
                                         out, 1, Publication.on("t").payload(monotone(2_000))));
         BinaryWriter again = new BinaryWriter();
         once.accept(again);
         byte[] padded = Arrays.copyOf(again.tail(1), 4_000);
-        client.say(out -> out.rest(PackForm.packed(padded)));
+        client.say(out -> out.rest(PackCodec.packed(padded)));
         assertThat(client.objects)
                 .hasSize(3)
                 .allSatisfy(object -> assertThat(object.get("code")).isEqualTo("MPREG-1400"));
@@ -331,7 +333,10 @@ class LongMessageTest {
             Random random = new Random(seed);
             Wire tested = new Wire(Feature.ALL);
             BinaryWriter out = new BinaryWriter();
-            packed(one -> PublishForm.publish(one, 1, Publication.on("t").payload(monotone(3_000))))
+            packed(
+                            one ->
+                                    PublishCodec.publish(
+                                            one, 1, Publication.on("t").payload(monotone(3_000))))
                     .accept(out);
             byte[] frame = out.toBytes();
             for (int i = random.nextInt(4); i >= 0; i--) {
@@ -370,7 +375,7 @@ class LongMessageTest {
                     inParts(
                             1,
                             out ->
-                                    PublishForm.publish(
+                                    PublishCodec.publish(
                                             out,
                                             1,
                                             Publication.on("t").payload(payload(9, 150_000))))) {

@@ -17,7 +17,7 @@ import io.mpreg.engine.transport.spi.Channel;
 import io.mpreg.wire.bin.BinaryReader;
 import io.mpreg.wire.bin.BinaryWriter;
 import io.mpreg.wire.bin.MessageType;
-import io.mpreg.wire.bin.PublishForm;
+import io.mpreg.wire.bin.PublishCodec;
 import io.mpreg.wire.bin.StringCache;
 import io.mpreg.wire.json.Json;
 import java.nio.charset.StandardCharsets;
@@ -160,7 +160,7 @@ class UnreadableRequestTest {
                                         refused.add((Map<?, ?>) Json.parse(in.rest()));
                                 case MessageType.PUBLISHED -> published.add(in.number());
                                 default -> {
-                                    PublishForm.ReceiptRun run = PublishForm.receipts(in);
+                                    PublishCodec.ReceiptRange run = PublishCodec.receipts(in);
                                     for (int i = 0; i < run.count(); i++) {
                                         published.add(run.id() + i);
                                     }
@@ -189,7 +189,7 @@ class UnreadableRequestTest {
         for (int i = 1; i <= 4; i++) {
             Payload payload = Payload.json(i == 2 ? "{oops" : "" + i);
             Publication publication = Publication.on(i == 1 ? "a" : "b").payload(payload);
-            PublishForm.publish(out, i, publication.headers(Headers.of("k", "v")));
+            PublishCodec.publish(out, i, publication.headers(Headers.of("k", "v")));
         }
         session.frame(out.toBytes());
         listener.pushes("message").forEach(push -> topics.add((String) push.get("topic")));

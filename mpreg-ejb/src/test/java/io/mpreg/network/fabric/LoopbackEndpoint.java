@@ -3,7 +3,7 @@ package io.mpreg.network.fabric;
 import io.mpreg.api.MpregException;
 import io.mpreg.engine.transport.spi.Channel;
 import io.mpreg.engine.transport.spi.FrameReceiver;
-import io.mpreg.wire.tcp.TcpOffer;
+import io.mpreg.wire.tcp.TcpRedirect;
 import io.mpreg.wire.ws.AcceptKey;
 import io.mpreg.wire.ws.FrameHead;
 import io.mpreg.wire.ws.Opcode;
@@ -31,7 +31,7 @@ public final class LoopbackEndpoint implements AutoCloseable {
     private volatile Function<Channel, FrameReceiver> acceptor;
     private volatile int frames;
     private volatile String lastRequest = "";
-    private volatile Supplier<TcpOffer> offers;
+    private volatile Supplier<TcpRedirect> offers;
     final AtomicInteger calls = new AtomicInteger();
 
     public LoopbackEndpoint(javax.net.ServerSocketFactory factory) throws IOException {
@@ -80,7 +80,7 @@ public final class LoopbackEndpoint implements AutoCloseable {
     }
 
     /** Answers the handshakes that ask for TCP. */
-    public void offer(Supplier<TcpOffer> from) {
+    public void offer(Supplier<TcpRedirect> from) {
         offers = from;
     }
 
@@ -120,7 +120,7 @@ public final class LoopbackEndpoint implements AutoCloseable {
                 head.append((char) in.readByte());
             }
             lastRequest = head.toString();
-            if (offers != null && lastRequest.contains(TcpOffer.QUERY)) {
+            if (offers != null && lastRequest.contains(TcpRedirect.QUERY)) {
                 socket.getOutputStream()
                         .write(
                                 ("HTTP/1.1 204 No Content\r\nmpreg-tcp: "

@@ -17,7 +17,7 @@ import io.mpreg.network.SessionPort;
 import io.mpreg.network.SocketSettings;
 import io.mpreg.network.User;
 import io.mpreg.wire.tcp.Purpose;
-import io.mpreg.wire.tcp.TcpOffer;
+import io.mpreg.wire.tcp.TcpRedirect;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -109,8 +109,8 @@ final class EchoNode implements SessionPort, PeerPort, AutoCloseable {
         return tcp.scheme() + "://127.0.0.1:" + port();
     }
 
-    TcpOffer offer(Purpose purpose, User user) {
-        return new TcpOffer(tcp.isEncrypted(), port(), admission.ticket(purpose, user));
+    TcpRedirect offer(Purpose purpose, User user) {
+        return new TcpRedirect(tcp.isEncrypted(), port(), admission.ticket(purpose, user));
     }
 
     long count(String name) {

@@ -11,7 +11,7 @@ import io.mpreg.client.link.WebSocketConnector;
 import io.mpreg.network.User;
 import io.mpreg.network.fabric.LoopbackEndpoint;
 import io.mpreg.wire.tcp.Purpose;
-import io.mpreg.wire.tcp.TcpOffer;
+import io.mpreg.wire.tcp.TcpRedirect;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.URI;
@@ -180,7 +180,7 @@ class TcpDiallingTest implements Link.Inbound {
             endpoint.offer(() -> node.offer(purpose, ANN));
             assertThat(link(endpoint, purpose)).isEmpty();
             assertThat(node.count("accepted")).isOne();
-            endpoint.offer(() -> new TcpOffer(tls, node.port(), "foreign"));
+            endpoint.offer(() -> new TcpRedirect(tls, node.port(), "foreign"));
             assertThat(link(endpoint, purpose).orElseThrow()).contains("another node");
             node.listener.close();
             assertThat(link(endpoint, purpose).orElseThrow())

@@ -276,7 +276,7 @@ class TcpListenerTest {
                 .hasMessageContainingAll("mpreg.transport.tcp = '127.0.0.1:", "a free port");
         node.close();
         try (TcpServer next = new TcpServer(same, node.platform, ports)) {
-            assertThat(next.offer(Purpose.CLIENT, User.ANONYMOUS).port()).isEqualTo(node.port());
+            assertThat(next.redirect(Purpose.CLIENT, User.ANONYMOUS).port()).isEqualTo(node.port());
         }
         EchoNode.eventually(() -> assertThat(node.threads).noneMatch(Thread::isAlive));
     }

@@ -1,6 +1,6 @@
 package io.mpreg.bench.server;
 
-import io.mpreg.wire.tcp.TcpOffer;
+import io.mpreg.wire.tcp.TcpRedirect;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Objects;
@@ -68,7 +68,7 @@ public record NodeSpec(
         }
         Matcher parts = TCP_ADDRESS.matcher(address);
         if (!parts.matches() || isSecured()) {
-            return Optional.of(webSocket() + "?" + TcpOffer.QUERY);
+            return Optional.of(webSocket() + "?" + TcpRedirect.QUERY);
         }
         String host =
                 Objects.requireNonNullElse(parts.group(1), "")

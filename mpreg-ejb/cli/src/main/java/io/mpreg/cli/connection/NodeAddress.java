@@ -2,7 +2,7 @@ package io.mpreg.cli.connection;
 
 import io.mpreg.cli.terminal.CommandFailure;
 import io.mpreg.client.link.Address;
-import io.mpreg.wire.tcp.TcpOffer;
+import io.mpreg.wire.tcp.TcpRedirect;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.util.Locale;
@@ -27,7 +27,7 @@ record NodeAddress(String root, String query) {
             if (scheme.matches("tcp|tls")) {
                 throw CommandFailure.wrongUse(
                         "the commands need the node's HTTP port; for messages over TCP, give it as 'http://HOST:9080?"
-                                + TcpOffer.QUERY
+                                + TcpRedirect.QUERY
                                 + "'");
             }
             if (url.getHost() == null || !scheme.matches("https?")) {
@@ -36,7 +36,7 @@ record NodeAddress(String root, String query) {
             String path = url.getRawPath().replaceFirst("(/ws|/api/v1|/index\\.html)?/*$", "");
             return new NodeAddress(
                     scheme + "://" + url.getRawAuthority() + (path.isEmpty() ? "/mpreg" : path),
-                    TcpOffer.isAskedBy(url.getRawQuery()) ? "?" + TcpOffer.QUERY : "");
+                    TcpRedirect.isAskedBy(url.getRawQuery()) ? "?" + TcpRedirect.QUERY : "");
         } catch (URISyntaxException e) {
             throw invalid(text);
         }

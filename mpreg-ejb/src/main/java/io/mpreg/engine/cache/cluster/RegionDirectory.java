@@ -101,10 +101,10 @@ final class RegionDirectory {
                     cascade.removeRegion(gone.name(), ChangeCause.ofPeer(from));
                 }
             }
-            for (DatedDefinition offered : message.present()) {
-                if (enter(offered)) {
-                    reconcile(offered.name(), from);
-                    repeatEarly(offered);
+            for (DatedDefinition received : message.present()) {
+                if (enter(received)) {
+                    reconcile(received.name(), from);
+                    repeatEarly(received);
                 }
             }
         }
@@ -152,14 +152,14 @@ final class RegionDirectory {
     }
 
     /** Returns whether a definition is new and wins. */
-    private synchronized boolean enter(DatedDefinition offered) {
-        DatedDefinition known = present.get(offered.name());
-        if (removed.contains(offered)
-                || (known != null && DatedDefinition.PRECEDENCE.compare(known, offered) <= 0)) {
+    private synchronized boolean enter(DatedDefinition received) {
+        DatedDefinition known = present.get(received.name());
+        if (removed.contains(received)
+                || (known != null && DatedDefinition.PRECEDENCE.compare(known, received) <= 0)) {
             return false;
         }
-        present.put(offered.name(), offered);
-        outbox.broadcast(new PeerMessage.Definitions(List.of(offered), List.of(), false));
+        present.put(received.name(), received);
+        outbox.broadcast(new PeerMessage.Definitions(List.of(received), List.of(), false));
         return true;
     }
 

@@ -3,7 +3,7 @@ package io.mpreg.engine.cluster.spi;
 import java.util.Objects;
 
 /**
- * One run of a node, from its start to its end.
+ * One incarnation of a node, from its start to its end.
  *
  * @param node the node's stable id
  * @param incarnation a random number that is new at each start

@@ -22,7 +22,7 @@ import java.util.function.Supplier;
  */
 public record ReplicaHost(
         Cluster cluster,
-        ConsensusFrames frames,
+        ConsensusProtocol frames,
         Platform platform,
         MemoryAccount memory,
         Duration replaceAfter,

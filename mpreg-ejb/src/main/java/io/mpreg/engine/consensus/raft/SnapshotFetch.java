@@ -24,7 +24,7 @@ final class SnapshotFetch {
     private static final int REPLY_BYTES = 1 << 20;
 
     private final Cluster cluster;
-    private final MemberQuestion<ConsensusFrames.Wanted, List<Attachment>> question;
+    private final MemberQuestion<ConsensusProtocol.Wanted, List<Attachment>> question;
     private final ReplicaLog log;
     private final RaftNodeImpl node;
     private final RaftLinks links;
@@ -75,8 +75,8 @@ final class SnapshotFetch {
         }
         asking = true;
         long[] refs = Arrays.copyOfRange(missing, next, Math.min(missing.length, next + MAX_REFS));
-        ConsensusFrames.Wanted wanted =
-                new ConsensusFrames.Wanted(leader.token(), Arrays.stream(refs).boxed().toList());
+        ConsensusProtocol.Wanted wanted =
+                new ConsensusProtocol.Wanted(leader.token(), Arrays.stream(refs).boxed().toList());
         var unused =
                 cluster.questions()
                         .ask(member.get(), question, wanted)

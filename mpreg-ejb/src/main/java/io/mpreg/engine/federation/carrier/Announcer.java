@@ -49,7 +49,7 @@ public final class Announcer implements Router.OtherClusters {
     private final Relay relay;
     private final Questions questions;
     private final Set<CompletableFuture<Void>> waits = ConcurrentHashMap.newKeySet();
-    private final Set<CompletableFuture<Void>> waitsForOffers = ConcurrentHashMap.newKeySet();
+    private final Set<CompletableFuture<Void>> waitsForSummaries = ConcurrentHashMap.newKeySet();
     private volatile Consumer<CompletableFuture<?>> blocking = CompletableFuture::join;
     private volatile boolean closed;
 
@@ -62,13 +62,13 @@ public final class Announcer implements Router.OtherClusters {
             FederationHost host,
             ClusterDirectory directory,
             Relay relay,
-            OfferResponder responder) {
+            SummaryResponder responder) {
         this.host = host;
         this.directory = directory;
         this.relay = relay;
         this.questions = Questions.of(host.node.cluster(), host.node.info().node());
         countedAt = host.clock.nanos();
-        directory.onChange(host.linkLoop.coalescing(this::checkOffers));
+        directory.onChange(host.linkLoop.coalescing(this::checkSummaries));
         questions.answerLater(
                 ANNOUNCE,
                 (from, names) -> responder.announce(names).thenApply(known -> Nothing.VALUE));
@@ -103,18 +103,18 @@ public final class Announcer implements Router.OtherClusters {
     }
 
     /** Waits until the reachable clusters have answered the present rules. */
-    public void awaitOffers() {
+    public void awaitSummaries() {
         if (mayWait()) {
             CompletableFuture<Void> wait = begin();
-            waitsForOffers.add(wait);
-            checkOffers();
+            waitsForSummaries.add(wait);
+            checkSummaries();
             await(wait);
-            waitsForOffers.remove(wait);
+            waitsForSummaries.remove(wait);
         }
     }
 
-    private void checkOffers() {
-        for (CompletableFuture<Void> wait : waitsForOffers) {
+    private void checkSummaries() {
+        for (CompletableFuture<Void> wait : waitsForSummaries) {
             ExportTable table = directory.table();
             if (table.clusters().stream()
                     .allMatch(one -> !one.isReachable() || table.isCurrent(one.name()))) {

@@ -15,8 +15,8 @@ import io.mpreg.engine.cache.spi.RegionChange;
 import io.mpreg.engine.federation.core.FederationHost;
 import io.mpreg.engine.federation.durable.LinkQueues;
 import io.mpreg.engine.federation.protocol.Envelope;
+import io.mpreg.engine.federation.protocol.FederationCodec;
 import io.mpreg.engine.federation.protocol.FederationMessage;
-import io.mpreg.engine.federation.protocol.Records;
 import io.mpreg.engine.federation.relay.Relay;
 import io.mpreg.engine.federation.rule.ClusterDirectory;
 import io.mpreg.engine.federation.rule.Export;
@@ -133,7 +133,7 @@ public final class CacheCarrier {
 
     private static void write(BinaryWriter out, RegionChange change) {
         PutOptions options = change.options();
-        Records.constant(out, change.invalidation().by());
+        FederationCodec.constant(out, change.invalidation().by());
         out.text(change.invalidation().value())
                 .flag(change.value().isPresent())
                 .number(options.timeToLive().map(life -> Math.max(1, life.toMillis())).orElse(0L))
@@ -150,7 +150,7 @@ public final class CacheCarrier {
         BinaryReader in = BinaryReader.record(message.options());
         long stamp = in.number();
         Invalidation changed =
-                new Invalidation(Records.constant(in, Invalidation.By.values()), in.text());
+                new Invalidation(FederationCodec.constant(in, Invalidation.By.values()), in.text());
         boolean hasValue = in.flag();
         long life = in.number();
         long weight = in.number() - 1;

@@ -8,8 +8,8 @@ import io.mpreg.api.federation.FederationKind;
 import io.mpreg.api.federation.HopStrategy;
 import io.mpreg.engine.federation.core.FederationHost;
 import io.mpreg.engine.federation.protocol.Envelope;
+import io.mpreg.engine.federation.protocol.FederationCodec;
 import io.mpreg.engine.federation.protocol.FederationMessage;
-import io.mpreg.engine.federation.protocol.Records;
 import io.mpreg.engine.federation.protocol.RemoteCluster;
 import io.mpreg.engine.federation.relay.Relay;
 import io.mpreg.engine.federation.rule.ClusterDirectory;
@@ -83,7 +83,7 @@ public final class CallCarrier {
                 refusal ->
                         fail(
                                 refusal.reference().number(),
-                                Records.error(BinaryReader.record(refusal.body())),
+                                FederationCodec.error(BinaryReader.record(refusal.body())),
                                 false));
         relay.on(
                 Envelope.Type.LOST,
@@ -103,7 +103,7 @@ public final class CallCarrier {
                 Envelope.Type.PROBE,
                 probe -> {
                     if (!incoming.containsKey(key(probe))) {
-                        relay.send(probe.answer(Envelope.Type.LOST, Records.EMPTY));
+                        relay.send(probe.answer(Envelope.Type.LOST, FederationCodec.EMPTY));
                     }
                 });
         directory.onChange(this::importFunctions);
@@ -115,7 +115,7 @@ public final class CallCarrier {
         ExportTable table = directory.table();
         Map<Imported, Runnable> now = new HashMap<>();
         for (RemoteCluster cluster : table.clusters()) {
-            for (ForeignCalls.Signature function : cluster.offer().functions()) {
+            for (ForeignCalls.Signature function : cluster.summary().functions()) {
                 for (String name :
                         table.originals(FederationKind.RPC, cluster.name(), function.name())) {
                     HopStrategy strategy =
@@ -179,7 +179,7 @@ public final class CallCarrier {
                         List.of(),
                         Headers.of(Headers.CORRELATION_ID, attempt.correlationId()),
                         attempt.call(),
-                        Records.EMPTY);
+                        FederationCodec.EMPTY);
         relay.send(
                 new Envelope(
                         Envelope.Type.CALL,
@@ -198,7 +198,7 @@ public final class CallCarrier {
     }
 
     private void signal(Envelope.Type type, String cluster, long number) {
-        relay.send(host.signal(type, cluster, number, Records.EMPTY));
+        relay.send(host.signal(type, cluster, number, FederationCodec.EMPTY));
     }
 
     private Optional<Outgoing> answered(Envelope answer) {
@@ -246,7 +246,7 @@ public final class CallCarrier {
     /** Starts a call of another cluster. */
     public CompletionStage<?> arrive(Envelope envelope) {
         FederationMessage message = envelope.message();
-        AtomicReference<byte[]> progress = new AtomicReference<>(Records.EMPTY);
+        AtomicReference<byte[]> progress = new AtomicReference<>(FederationCodec.EMPTY);
         Runnable report =
                 host.linkLoop.coalescing(
                         () ->

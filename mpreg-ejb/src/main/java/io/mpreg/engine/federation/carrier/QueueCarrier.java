@@ -14,8 +14,8 @@ import io.mpreg.api.queue.SendStrategy;
 import io.mpreg.engine.federation.core.FederationHost;
 import io.mpreg.engine.federation.durable.LinkQueues;
 import io.mpreg.engine.federation.protocol.Envelope;
+import io.mpreg.engine.federation.protocol.FederationCodec;
 import io.mpreg.engine.federation.protocol.FederationMessage;
-import io.mpreg.engine.federation.protocol.Records;
 import io.mpreg.engine.federation.rule.ClusterDirectory;
 import io.mpreg.engine.federation.rule.Export;
 import io.mpreg.engine.gate.Caller;
@@ -246,7 +246,7 @@ public final class QueueCarrier implements QueueExport {
         byte[] options =
                 BinaryWriter.record(
                         out -> {
-                            Records.constant(out, strategy.orElse(SendStrategy.FANOUT_ALL));
+                            FederationCodec.constant(out, strategy.orElse(SendStrategy.FANOUT_ALL));
                             out.octet(
                                             (message.guaranteeSet() ? GUARANTEE_SET : 0)
                                                     | (message.timeToLive().isPresent()
@@ -303,7 +303,7 @@ public final class QueueCarrier implements QueueExport {
     public CompletionStage<?> arrive(Envelope envelope) {
         FederationMessage sent = envelope.message();
         BinaryReader in = BinaryReader.record(sent.options());
-        SendStrategy strategy = Records.constant(in, SendStrategy.values());
+        SendStrategy strategy = FederationCodec.constant(in, SendStrategy.values());
         int flags = in.octet();
         QueueMessage message =
                 new QueueMessage(

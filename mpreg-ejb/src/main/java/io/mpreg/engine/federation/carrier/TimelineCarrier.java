@@ -7,7 +7,7 @@ import io.mpreg.api.federation.FederationKind;
 import io.mpreg.api.monitor.MonitorEvent;
 import io.mpreg.engine.federation.core.FederationHost;
 import io.mpreg.engine.federation.protocol.Envelope;
-import io.mpreg.engine.federation.protocol.Records;
+import io.mpreg.engine.federation.protocol.FederationCodec;
 import io.mpreg.engine.federation.relay.Relay;
 import io.mpreg.engine.federation.rule.NameFilter;
 import io.mpreg.engine.federation.spi.NeighbourSettings;
@@ -59,7 +59,7 @@ public final class TimelineCarrier {
         Map.Entry<String, Long> key = Map.entry(cluster, numbers.incrementAndGet());
         CompletableFuture<byte[]> answer = new CompletableFuture<>();
         open.put(key, answer);
-        host.node.platform().timers().schedule(timeout, () -> end(key, Records.EMPTY));
+        host.node.platform().timers().schedule(timeout, () -> end(key, FederationCodec.EMPTY));
         relay.send(host.signal(Envelope.Type.TIMELINE, cluster, key.getValue(), question));
         return answer;
     }
@@ -86,7 +86,7 @@ public final class TimelineCarrier {
                                 relay.send(
                                         question.answer(
                                                 Envelope.Type.EVENTS,
-                                                failure == null ? events : Records.EMPTY)));
+                                                failure == null ? events : FederationCodec.EMPTY)));
     }
 
     private boolean isShown(String neighbour, MonitorEvent event) {

@@ -9,8 +9,8 @@ import io.mpreg.api.topic.TopicClient;
 import io.mpreg.engine.federation.core.FederationHost;
 import io.mpreg.engine.federation.durable.LinkQueues;
 import io.mpreg.engine.federation.protocol.Envelope;
+import io.mpreg.engine.federation.protocol.FederationCodec;
 import io.mpreg.engine.federation.protocol.FederationMessage;
-import io.mpreg.engine.federation.protocol.Records;
 import io.mpreg.engine.federation.protocol.RemoteCluster;
 import io.mpreg.engine.federation.relay.Relay;
 import io.mpreg.engine.federation.rule.ClusterDirectory;
@@ -220,7 +220,7 @@ public final class TopicCarrier implements PublicationExport {
                 covered,
                 ForeignIdentity.outbound(message.headers()),
                 message.payload(),
-                Records.EMPTY);
+                FederationCodec.EMPTY);
     }
 
     private List<String> covered(List<String> before, List<Export> all) {

@@ -48,7 +48,9 @@ public final class FederationHost {
     /** The loop of links and routes. Its tasks never wait. */
     public final SerialLoop linkLoop;
 
-    /** The loop of link queues, guaranteed arrivals and offers. Its tasks may wait for a store. */
+    /**
+     * The loop of link queues, guaranteed arrivals and summaries. Its tasks may wait for a store.
+     */
     public final SerialLoop storeLoop;
 
     private volatile @Nullable Executor threads;

@@ -16,8 +16,8 @@ import io.mpreg.api.queue.SendReceipt;
 import io.mpreg.engine.federation.core.DropCause;
 import io.mpreg.engine.federation.core.FederationHost;
 import io.mpreg.engine.federation.protocol.Envelope;
+import io.mpreg.engine.federation.protocol.FederationCodec;
 import io.mpreg.engine.federation.protocol.FederationMessage;
-import io.mpreg.engine.federation.protocol.Records;
 import io.mpreg.engine.federation.protocol.RemoteCluster;
 import io.mpreg.engine.federation.relay.Relay;
 import io.mpreg.engine.federation.rule.ClusterDirectory;
@@ -96,7 +96,7 @@ public final class LinkQueues {
         relay.on(
                 Envelope.Type.NACK,
                 nack -> {
-                    MpregException error = Records.error(BinaryReader.record(nack.body()));
+                    MpregException error = FederationCodec.error(BinaryReader.record(nack.body()));
                     host.storeLoop.execute(
                             () ->
                                     senders.values()

@@ -6,7 +6,7 @@ import io.mpreg.api.Ulid;
 import io.mpreg.engine.federation.core.DropCause;
 import io.mpreg.engine.federation.core.FederationHost;
 import io.mpreg.engine.federation.protocol.Envelope;
-import io.mpreg.engine.federation.protocol.Records;
+import io.mpreg.engine.federation.protocol.FederationCodec;
 import io.mpreg.engine.federation.relay.Relay;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -181,7 +181,8 @@ public final class StreamReceiver {
                                             FederationHost.typed(failure));
                                 }
                                 if (last != null) {
-                                    relay.send(last.answer(Envelope.Type.ACK, Records.EMPTY));
+                                    relay.send(
+                                            last.answer(Envelope.Type.ACK, FederationCodec.EMPTY));
                                 }
                                 storing = false;
                                 settle();

@@ -242,10 +242,10 @@ public final class ClusterGraph {
                     continue;
                 }
                 Neighbour via = neighbours.get(near.path().isEmpty() ? far : near.path().get(0));
-                Announcement offer = via == null ? null : via.offerFor(far);
-                if (offer != null) {
-                    found.put(far, offer);
-                    open.add(offer);
+                Announcement announcement = via == null ? null : via.announcementFor(far);
+                if (announcement != null) {
+                    found.put(far, announcement);
+                    open.add(announcement);
                 }
             }
         }

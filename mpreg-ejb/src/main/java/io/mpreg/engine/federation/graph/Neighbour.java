@@ -7,7 +7,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A directly linked cluster, with the paths that it has offered and been offered. Not thread-safe.
+ * A directly linked cluster, with the paths that it has announced and been told. Not thread-safe.
  */
 final class Neighbour {
 
@@ -35,7 +35,7 @@ final class Neighbour {
         sent = Map.of();
     }
 
-    @Nullable Announcement offerFor(String destination) {
+    @Nullable Announcement announcementFor(String destination) {
         return received.get(destination);
     }
 
@@ -66,20 +66,22 @@ final class Neighbour {
      */
     PathUpdate update(Collection<Announcement> selected, int maxHops) {
         Map<String, Announcement> before = sent;
-        Map<String, Announcement> offered = new LinkedHashMap<>();
+        Map<String, Announcement> announced = new LinkedHashMap<>();
         for (Announcement one : selected) {
             if (one.path().isEmpty()
                     || (one.path().size() < maxHops
                             && !one.path().contains(name)
                             && !one.hasSteadyLinkTo(name))) {
-                offered.put(one.destination(), one);
+                announced.put(one.destination(), one);
             }
         }
-        sent = offered;
+        sent = announced;
         return new PathUpdate(
-                offered.values().stream()
+                announced.values().stream()
                         .filter(one -> !one.isSameAs(before.get(one.destination())))
                         .toList(),
-                before.keySet().stream().filter(cluster -> !offered.containsKey(cluster)).toList());
+                before.keySet().stream()
+                        .filter(cluster -> !announced.containsKey(cluster))
+                        .toList());
     }
 }

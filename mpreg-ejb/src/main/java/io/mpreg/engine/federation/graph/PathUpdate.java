@@ -20,7 +20,7 @@ import java.util.regex.Pattern;
  * unknown entries and trailing bytes.
  *
  * @param announced new or changed paths
- * @param withdrawn the destinations to which the sender offers no path any more
+ * @param withdrawn the destinations to which the sender announces no path any more
  */
 record PathUpdate(List<Announcement> announced, List<String> withdrawn) {
 

@@ -5,7 +5,7 @@ import io.mpreg.api.MpregException;
 import io.mpreg.api.Ulid;
 import io.mpreg.engine.federation.core.FederationHost;
 import io.mpreg.engine.federation.protocol.Envelope;
-import io.mpreg.engine.federation.protocol.Records;
+import io.mpreg.engine.federation.protocol.FederationCodec;
 import io.mpreg.engine.federation.spi.LinkListener;
 import io.mpreg.engine.time.HybridClock;
 import io.mpreg.engine.transport.spi.Channel;
@@ -90,10 +90,10 @@ final class LinkConnection implements LinkListener, Channel.Sent {
 
     void greet() {
         control(
-                LinkFrames.HELLO,
+                LinkProtocol.HELLO,
                 out ->
-                        out.number(LinkFrames.VERSION)
-                                .number(LinkFrames.VERSION)
+                        out.number(LinkProtocol.VERSION)
+                                .number(LinkProtocol.VERSION)
                                 .text(host.self)
                                 .text(host.node.info().node()));
     }
@@ -139,13 +139,13 @@ final class LinkConnection implements LinkListener, Channel.Sent {
             pinging = true;
             pingedAt = host.clock.nanos();
             ping++;
-            control(LinkFrames.PING, out -> out.number(ping));
+            control(LinkProtocol.PING, out -> out.number(ping));
             grant();
         }
     }
 
     private void grant() {
-        control(LinkFrames.CREDIT, out -> out.number(ungranted));
+        control(LinkProtocol.CREDIT, out -> out.number(ungranted));
         ungranted = 0;
     }
 
@@ -198,7 +198,7 @@ final class LinkConnection implements LinkListener, Channel.Sent {
         if (ended) {
             return;
         }
-        if (unhandled.addAndGet(frame.length) > 2L * LinkFrames.WINDOW) {
+        if (unhandled.addAndGet(frame.length) > 2L * LinkProtocol.WINDOW) {
             closed("the other gateway sends without credit");
             return;
         }
@@ -209,7 +209,7 @@ final class LinkConnection implements LinkListener, Channel.Sent {
     private void handle(byte[] frame) {
         // After an overrun a frame is missing, so the count must stay too high for later ones.
         unhandled.updateAndGet(
-                bytes -> bytes > 2L * LinkFrames.WINDOW ? bytes : bytes - frame.length);
+                bytes -> bytes > 2L * LinkProtocol.WINDOW ? bytes : bytes - frame.length);
         meter.bytesReceived.add(frame.length);
         try {
             read(frame, true);
@@ -220,7 +220,7 @@ final class LinkConnection implements LinkListener, Channel.Sent {
             end(FederationHost.typed(e), true);
         }
         ungranted += frame.length;
-        if (ungranted > LinkFrames.WINDOW / 8 && !ended) {
+        if (ungranted > LinkProtocol.WINDOW / 8 && !ended) {
             grant();
         }
     }
@@ -228,12 +228,12 @@ final class LinkConnection implements LinkListener, Channel.Sent {
     private void read(byte[] frame, boolean outermost) {
         BinaryReader in = new BinaryReader(frame, 0, frame.length, null);
         for (int type = in.next(); type >= 0 && !ended; type = in.next()) {
-            if (type == LinkFrames.GOODBYE) {
-                end(Records.error(in), false);
+            if (type == LinkProtocol.GOODBYE) {
+                end(FederationCodec.error(in), false);
             } else if (peer.isEmpty()) {
                 hello(type, in);
-            } else if (outermost && (type == LinkFrames.PART || type == LinkFrames.LAST_PART)) {
-                part(in.rest(), type == LinkFrames.LAST_PART);
+            } else if (outermost && (type == LinkProtocol.PART || type == LinkProtocol.LAST_PART)) {
+                part(in.rest(), type == LinkProtocol.LAST_PART);
             } else {
                 record(type, in);
             }
@@ -241,43 +241,43 @@ final class LinkConnection implements LinkListener, Channel.Sent {
     }
 
     private void hello(int type, BinaryReader in) {
-        if (type != LinkFrames.HELLO) {
+        if (type != LinkProtocol.HELLO) {
             throw new BinaryException("the first record must be a greeting");
         }
         long oldest = in.number();
         long newest = in.number();
-        if (oldest > LinkFrames.VERSION || newest < LinkFrames.VERSION) {
+        if (oldest > LinkProtocol.VERSION || newest < LinkProtocol.VERSION) {
             throw new BinaryException(
                     "cluster '"
                             + host.self
                             + "' speaks version "
-                            + LinkFrames.VERSION
+                            + LinkProtocol.VERSION
                             + " of federation, the other "
                             + oldest
                             + " to "
                             + newest
                             + "; upgrade the older one");
         }
-        table.greeted(this, Records.id(in), Records.id(in));
+        table.greeted(this, FederationCodec.id(in), FederationCodec.id(in));
     }
 
     private void record(int type, BinaryReader in) {
         switch (type) {
-            case LinkFrames.PING -> {
+            case LinkProtocol.PING -> {
                 long number = in.number();
-                control(LinkFrames.PONG, out -> out.number(number));
+                control(LinkProtocol.PONG, out -> out.number(number));
             }
-            case LinkFrames.PONG -> pong(in.number());
-            case LinkFrames.CREDIT -> {
+            case LinkProtocol.PONG -> pong(in.number());
+            case LinkProtocol.CREDIT -> {
                 output.grant(in.number());
                 if (output.hasCredit() && !sending) {
                     drainedAt = host.clock.nanos();
                 }
                 flushLater();
             }
-            case LinkFrames.CLOCK -> observe(in.number());
-            case LinkFrames.PATHS -> table.announced(peer, in.rest());
-            case LinkFrames.ENVELOPE -> {
+            case LinkProtocol.CLOCK -> observe(in.number());
+            case LinkProtocol.PATHS -> table.announced(peer, in.rest());
+            case LinkProtocol.ENVELOPE -> {
                 Envelope envelope = Envelope.read(in, () -> in.sized());
                 if (envelope.shared()) {
                     recent.add(envelope);
@@ -287,7 +287,7 @@ final class LinkConnection implements LinkListener, Channel.Sent {
                 }
                 table.owner.receive(peer, envelope);
             }
-            case LinkFrames.REPEAT ->
+            case LinkProtocol.REPEAT ->
                     table.owner.receive(peer, Envelope.read(in, () -> repeated(in.ulid())));
             default -> {}
         }
@@ -321,7 +321,7 @@ final class LinkConnection implements LinkListener, Channel.Sent {
         if (parts.size() > MAX_RECORD_BYTES) {
             throw new BinaryException("a record has more than " + MAX_RECORD_BYTES + " bytes");
         }
-        if (parts.size() < LinkFrames.WINDOW) {
+        if (parts.size() < LinkProtocol.WINDOW) {
             host.memory.add(piece.length);
         } else if (!host.memory.reserve(piece.length)) {
             throw host.node.memory().refusal("a message of cluster '" + peer + "'");
@@ -352,7 +352,7 @@ final class LinkConnection implements LinkListener, Channel.Sent {
         takeParts();
         table.ended(this, reason, output.drain());
         if (explain) {
-            control(LinkFrames.GOODBYE, out -> Records.error(out, reason));
+            control(LinkProtocol.GOODBYE, out -> FederationCodec.error(out, reason));
             host.linkLoop.after(host.settings.heartbeat(), this::closeSocket);
         } else {
             closeSocket();

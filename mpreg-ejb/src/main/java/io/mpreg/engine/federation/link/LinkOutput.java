@@ -2,7 +2,7 @@ package io.mpreg.engine.federation.link;
 
 import io.mpreg.engine.federation.core.FederationHost;
 import io.mpreg.engine.federation.protocol.Envelope;
-import io.mpreg.engine.federation.protocol.Records;
+import io.mpreg.engine.federation.protocol.FederationCodec;
 import io.mpreg.engine.federation.spi.LinkListener;
 import io.mpreg.wire.bin.BinaryWriter;
 import java.util.ArrayDeque;
@@ -29,9 +29,9 @@ final class LinkOutput {
     private final Deque<byte[]> paths = new ArrayDeque<>();
     private final RecentBodies recent = new RecentBodies();
     private BinaryWriter record = new BinaryWriter();
-    private byte[] longRecord = Records.EMPTY;
+    private byte[] longRecord = FederationCodec.EMPTY;
     private int longOffset;
-    private long credit = LinkFrames.WINDOW;
+    private long credit = LinkProtocol.WINDOW;
     private boolean bulkTurn;
 
     LinkOutput(FederationHost host) {
@@ -56,7 +56,7 @@ final class LinkOutput {
     }
 
     void grant(long bytes) {
-        credit += Math.min(bytes, LinkFrames.WINDOW - credit);
+        credit += Math.min(bytes, LinkProtocol.WINDOW - credit);
     }
 
     boolean hasCredit() {
@@ -75,7 +75,7 @@ final class LinkOutput {
     /** Returns the next frame; null if nothing can be sent. */
     byte @Nullable [] next(LinkMeter meter) {
         if (hasCredit() && !(urgent.waiting.isEmpty() && bulk.waiting.isEmpty())) {
-            control(LinkFrames.CLOCK, out -> out.number(host.node.monitor().clock().next()));
+            control(LinkProtocol.CLOCK, out -> out.number(host.node.monitor().clock().next()));
         }
         while (hasCredit()
                 && frame.size() < CHUNK
@@ -96,7 +96,7 @@ final class LinkOutput {
     private boolean encodeNext(LinkMeter meter) {
         record.clear();
         if (!paths.isEmpty()) {
-            record.begin(LinkFrames.PATHS).rest(paths.remove()).end();
+            record.begin(LinkProtocol.PATHS).rest(paths.remove()).end();
         } else if (urgent.waiting.isEmpty() && bulk.waiting.isEmpty()) {
             return false;
         } else {
@@ -116,10 +116,12 @@ final class LinkOutput {
     private void encode(Envelope envelope, LinkMeter meter) {
         if (envelope.shared()
                 && Arrays.equals(recent.find(envelope.message().id()), envelope.body())) {
-            envelope.writeHead(record.begin(LinkFrames.REPEAT)).ulid(envelope.message().id()).end();
+            envelope.writeHead(record.begin(LinkProtocol.REPEAT))
+                    .ulid(envelope.message().id())
+                    .end();
             return;
         }
-        envelope.writeHead(record.begin(LinkFrames.ENVELOPE))
+        envelope.writeHead(record.begin(LinkProtocol.ENVELOPE))
                 .number(envelope.body().length)
                 .rest(envelope.body())
                 .end();
@@ -134,11 +136,11 @@ final class LinkOutput {
     private void appendPart() {
         int end = Math.min(longRecord.length, longOffset + CHUNK);
         boolean last = end == longRecord.length;
-        frame.begin(last ? LinkFrames.LAST_PART : LinkFrames.PART)
+        frame.begin(last ? LinkProtocol.LAST_PART : LinkProtocol.PART)
                 .bytes(longRecord, longOffset, end)
                 .end();
         longOffset = end;
-        longRecord = last ? Records.EMPTY : longRecord;
+        longRecord = last ? FederationCodec.EMPTY : longRecord;
     }
 
     /** Removes and returns the waiting envelopes. */

@@ -51,9 +51,9 @@ public record Envelope(
         QUESTION,
         /** The request for a timeline. */
         TIMELINE,
-        /** The confirmation that all nodes of the source know an offer. */
+        /** The confirmation that all nodes of the source know a summary. */
         ADOPTED,
-        OFFER,
+        SUMMARY,
         /** The confirmation of a stream up to a sequence number. */
         ACK,
         /** The error that ends a stream. */
@@ -73,7 +73,7 @@ public record Envelope(
 
         /** Returns whether it goes back to the node of its reference. */
         public boolean isAnswer() {
-            return compareTo(OFFER) >= 0;
+            return compareTo(SUMMARY) >= 0;
         }
 
         /** Returns whether calls and signals may overtake it. */
@@ -163,13 +163,13 @@ public record Envelope(
                 ? Optional.of(
                         answer(
                                 type == Type.CALL ? Type.REFUSAL : Type.NACK,
-                                BinaryWriter.record(out -> Records.error(out, error))))
+                                BinaryWriter.record(out -> FederationCodec.error(out, error))))
                 : Optional.empty();
     }
 
     /** Writes all fields but the body. */
     public BinaryWriter writeHead(BinaryWriter out) {
-        Records.constant(out, type);
+        FederationCodec.constant(out, type);
         out.texts(route);
         return out.text(reference.node)
                 .number(reference.number)
@@ -184,10 +184,11 @@ public record Envelope(
      * @param bodies supplies the body, once the other fields are read
      */
     public static Envelope read(BinaryReader in, Supplier<byte[]> bodies) {
-        Type type = Records.constant(in, Type.values());
-        List<String> route = in.list(Records::id);
+        Type type = FederationCodec.constant(in, Type.values());
+        List<String> route = in.list(FederationCodec::id);
         Reference reference = new Reference(in.text(), in.number(), in.number());
-        if (route.size() < 2 || !(reference.node.isEmpty() || Records.isId(reference.node))) {
+        if (route.size() < 2
+                || !(reference.node.isEmpty() || FederationCodec.isId(reference.node))) {
             throw new BinaryException("an envelope lacks its source, target or node");
         }
         long age = in.number();

@@ -73,9 +73,9 @@ public record FederationMessage(
     public byte[] toBytes() {
         return BinaryWriter.record(
                 out -> {
-                    Records.constant(out.ulid(id), operation);
-                    Records.constant(out.text(name), guarantee);
-                    Records.constant(out, priority);
+                    FederationCodec.constant(out.ulid(id), operation);
+                    FederationCodec.constant(out.text(name), guarantee);
+                    FederationCodec.constant(out, priority);
                     out.number(lifeMs).texts(passed);
                     out.texts(covered);
                     Arguments.value(out.headers(headers), payload);
@@ -87,13 +87,13 @@ public record FederationMessage(
         BinaryReader in = BinaryReader.record(bytes);
         return new FederationMessage(
                 in.ulid(),
-                Records.constant(in, Operation.values()),
+                FederationCodec.constant(in, Operation.values()),
                 name(in),
-                Records.constant(in, Guarantee.values()),
-                Records.constant(in, Priority.values()),
+                FederationCodec.constant(in, Guarantee.values()),
+                FederationCodec.constant(in, Priority.values()),
                 in.number(),
-                in.list(Records::id),
-                in.list(Records::id),
+                in.list(FederationCodec::id),
+                in.list(FederationCodec::id),
                 in.headers(),
                 Arguments.value(in),
                 in.sized());

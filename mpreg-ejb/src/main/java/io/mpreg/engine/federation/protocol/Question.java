@@ -6,7 +6,10 @@ import io.mpreg.wire.bin.BinaryReader;
 import io.mpreg.wire.bin.BinaryWriter;
 import java.util.List;
 
-/** The names that one cluster's rules would send to another. The answer is an {@link Offer}. */
+/**
+ * The names that one cluster's rules would send to another. The answer is an {@link
+ * InterestSummary}.
+ */
 public record Question(List<Item> items) {
 
     /**
@@ -26,13 +29,13 @@ public record Question(List<Item> items) {
                         out.list(
                                 items,
                                 (item, to) -> {
-                                    Records.constant(to, item.kind);
+                                    FederationCodec.constant(to, item.kind);
                                     to.text(item.pattern.value()).texts(item.targets);
                                 }));
     }
 
     public long digest() {
-        return Records.digest(toBytes());
+        return FederationCodec.digest(toBytes());
     }
 
     public static Question of(byte[] bytes) {
@@ -41,8 +44,9 @@ public record Question(List<Item> items) {
                         .list(
                                 in ->
                                         new Item(
-                                                Records.constant(in, FederationKind.values()),
+                                                FederationCodec.constant(
+                                                        in, FederationKind.values()),
                                                 TopicPattern.of(in.text()),
-                                                in.list(Records::id))));
+                                                in.list(FederationCodec::id))));
     }
 }

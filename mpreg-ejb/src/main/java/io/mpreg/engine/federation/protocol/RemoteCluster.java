@@ -10,13 +10,17 @@ import java.util.List;
  *
  * @param path the shortest path from a neighbour to it; empty if it is unreachable
  * @param reliability the share of messages that arrive on that path
- * @param offer its last offer
+ * @param summary its last summary
  */
 public record RemoteCluster(
-        String name, List<String> path, double latencyMs, double reliability, Offer offer) {
+        String name,
+        List<String> path,
+        double latencyMs,
+        double reliability,
+        InterestSummary summary) {
 
     public static RemoteCluster unknown(String name) {
-        return new RemoteCluster(name, List.of(), 0, 1, Offer.NONE);
+        return new RemoteCluster(name, List.of(), 0, 1, InterestSummary.NONE);
     }
 
     public boolean isReachable() {
@@ -24,10 +28,10 @@ public record RemoteCluster(
     }
 
     public RemoteCluster lost() {
-        return new RemoteCluster(name, List.of(), latencyMs, reliability, offer.outdated());
+        return new RemoteCluster(name, List.of(), latencyMs, reliability, summary.outdated());
     }
 
-    public RemoteCluster with(Offer newer) {
+    public RemoteCluster with(InterestSummary newer) {
         return new RemoteCluster(name, path, latencyMs, reliability, newer);
     }
 
@@ -41,7 +45,7 @@ public record RemoteCluster(
         return BinaryWriter.record(
                 out -> {
                     out.text(name).texts(path);
-                    offer.write(
+                    summary.write(
                             out.number(Double.doubleToLongBits(Math.abs(latencyMs)))
                                     .number(Double.doubleToLongBits(Math.abs(reliability))));
                 });
@@ -51,9 +55,9 @@ public record RemoteCluster(
         BinaryReader in = BinaryReader.record(bytes);
         return new RemoteCluster(
                 in.text(),
-                in.list(Records::id),
+                in.list(FederationCodec::id),
                 Double.longBitsToDouble(in.number()),
                 Double.longBitsToDouble(in.number()),
-                Offer.read(in));
+                InterestSummary.read(in));
     }
 }

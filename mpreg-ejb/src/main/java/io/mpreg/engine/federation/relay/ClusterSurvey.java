@@ -6,9 +6,9 @@ import io.mpreg.engine.cluster.Cluster;
 import io.mpreg.engine.federation.core.FederationHost;
 import io.mpreg.engine.federation.graph.ClusterGraph;
 import io.mpreg.engine.federation.protocol.Envelope;
-import io.mpreg.engine.federation.protocol.Offer;
+import io.mpreg.engine.federation.protocol.FederationCodec;
+import io.mpreg.engine.federation.protocol.InterestSummary;
 import io.mpreg.engine.federation.protocol.Question;
-import io.mpreg.engine.federation.protocol.Records;
 import io.mpreg.engine.federation.protocol.RemoteCluster;
 import io.mpreg.engine.federation.rule.ClusterDirectory;
 import io.mpreg.engine.federation.rule.ExportTable;
@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The active gateway's knowledge of the other clusters. It takes their paths from the graph, asks
- * them for their offers, and passes both to all nodes.
+ * them for their summaries, and passes both to all nodes.
  *
  * <p><b>Threads.</b> Confined to the link loop.
  */
@@ -39,7 +39,7 @@ final class ClusterSurvey {
     private final ClusterDirectory directory;
     private final Consumer<Envelope> sender;
     private final Map<String, Question> asked = new HashMap<>();
-    private final Map<String, Long> offerDigests = new HashMap<>();
+    private final Map<String, Long> summaryDigests = new HashMap<>();
     private final Set<String> joined = new HashSet<>();
     private final Map<List<String>, FederationPlan.Edge> edges = new HashMap<>();
     private long edgesVersion = -1;
@@ -83,7 +83,7 @@ final class ClusterSurvey {
         return edges.get(List.of(from, to));
     }
 
-    /** Makes the next refresh repeat all questions, which repairs lost offers. */
+    /** Makes the next refresh repeat all questions, which repairs lost summaries. */
     void askAgain() {
         asked.clear();
     }
@@ -110,7 +110,7 @@ final class ClusterSurvey {
                 }
             } else {
                 asked.remove(name);
-                offerDigests.remove(name);
+                summaryDigests.remove(name);
                 if (joined.remove(name)) {
                     announce("leave", cluster);
                 }
@@ -132,22 +132,25 @@ final class ClusterSurvey {
             reliability *= edge.reliability();
             from = to;
         }
-        return new RemoteCluster(known.name(), paths.get(0), latency, reliability, known.offer());
+        return new RemoteCluster(known.name(), paths.get(0), latency, reliability, known.summary());
     }
 
     private void ask(String cluster, ExportTable table) {
         Question question = table.question(cluster);
         if (!question.equals(asked.put(cluster, question)) && !question.items().isEmpty()) {
-            long held = table.isCurrent(cluster) ? offerDigests.getOrDefault(cluster, 0L) : 0;
+            long held = table.isCurrent(cluster) ? summaryDigests.getOrDefault(cluster, 0L) : 0;
             sender.accept(host.signal(Envelope.Type.QUESTION, cluster, held, question.toBytes()));
         }
     }
 
-    void offered(Envelope envelope) {
+    void summarized(Envelope envelope) {
         RemoteCluster known = directory.table().cluster(envelope.source());
         if (active && known.isReachable()) {
-            publish(List.of(known.with(Offer.read(BinaryReader.record(envelope.body())))));
-            offerDigests.put(known.name(), Records.digest(envelope.body()));
+            publish(
+                    List.of(
+                            known.with(
+                                    InterestSummary.read(BinaryReader.record(envelope.body())))));
+            summaryDigests.put(known.name(), FederationCodec.digest(envelope.body()));
             announce("sync", known);
             host.node
                     .router()
@@ -155,7 +158,8 @@ final class ClusterSurvey {
                     .thenRunAsync(
                             () ->
                                     sender.accept(
-                                            envelope.answer(Envelope.Type.ADOPTED, Records.EMPTY)),
+                                            envelope.answer(
+                                                    Envelope.Type.ADOPTED, FederationCodec.EMPTY)),
                             host.linkLoop);
         }
     }

@@ -3,7 +3,7 @@ package io.mpreg.engine.federation.relay;
 import io.mpreg.engine.cluster.Cluster;
 import io.mpreg.engine.cluster.spi.Member;
 import io.mpreg.engine.federation.core.FederationHost;
-import io.mpreg.engine.federation.protocol.Records;
+import io.mpreg.engine.federation.protocol.FederationCodec;
 import io.mpreg.engine.federation.protocol.RemoteCluster;
 import io.mpreg.engine.federation.rule.ClusterDirectory;
 import io.mpreg.engine.federation.spi.LinkDialler;
@@ -106,7 +106,7 @@ final class GatewayElection {
                         return;
                     }
                     if (joined || host.elapsed(since, host.settings.silence())) {
-                        cluster.catalog().put(Relay.GATEWAYS, self.node(), Records.EMPTY);
+                        cluster.catalog().put(Relay.GATEWAYS, self.node(), FederationCodec.EMPTY);
                         elect();
                     } else {
                         standWhenJoined(cluster, since);

@@ -11,7 +11,7 @@ import io.mpreg.engine.cluster.spi.SendResult;
 import io.mpreg.engine.federation.core.DropCause;
 import io.mpreg.engine.federation.core.FederationHost;
 import io.mpreg.engine.federation.protocol.Envelope;
-import io.mpreg.engine.federation.protocol.Records;
+import io.mpreg.engine.federation.protocol.FederationCodec;
 import io.mpreg.engine.federation.rule.ClusterDirectory;
 import io.mpreg.engine.federation.spi.LinkDialler;
 import io.mpreg.engine.federation.spi.LinkListener;
@@ -54,7 +54,7 @@ public final class Relay {
         this.host = host;
         gateway = new Gateway(host, directory, this::arrived);
         election = new GatewayElection(host, directory, gateway);
-        on(Envelope.Type.OFFER, gateway.survey::offered);
+        on(Envelope.Type.SUMMARY, gateway.survey::summarized);
         directory.onChange(gateway::graphChanged);
         host.node.cluster().ifPresent(this::join);
         host.linkLoop.every(
@@ -71,7 +71,7 @@ public final class Relay {
                 (from, bytes, offset, length) -> {
                     BinaryReader in = BinaryReader.record(bytes, offset, length);
                     Envelope envelope = Envelope.read(in, () -> in.sized());
-                    HopStrategy strategy = Records.constant(in, HopStrategy.values());
+                    HopStrategy strategy = FederationCodec.constant(in, HopStrategy.values());
                     enqueue(envelope, () -> gateway.send(envelope, strategy));
                 });
         cluster.onFrame(
@@ -170,7 +170,7 @@ public final class Relay {
                         type,
                         BinaryWriter.record(
                                 out ->
-                                        Records.constant(
+                                        FederationCodec.constant(
                                                 envelope.writeHead(out)
                                                         .number(envelope.body().length)
                                                         .rest(envelope.body()),

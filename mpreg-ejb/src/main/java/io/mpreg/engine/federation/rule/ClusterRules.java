@@ -53,7 +53,7 @@ public final class ClusterRules {
         }
         activate();
         registry.watch(StoredRule.KIND, this::changed);
-        EarlierRules.offer(host);
+        EarlierRules.introduce(host);
     }
 
     /** Throws if a rule is invalid or cannot be added. */

@@ -2,7 +2,7 @@ package io.mpreg.engine.federation.rule;
 
 import io.mpreg.api.MpregRequestException;
 import io.mpreg.api.federation.FederationRule;
-import io.mpreg.engine.federation.protocol.Records;
+import io.mpreg.engine.federation.protocol.FederationCodec;
 import io.mpreg.engine.topic.TopicName;
 import io.mpreg.engine.topic.TopicPattern;
 import java.util.List;
@@ -48,7 +48,7 @@ public record CompiledRule(FederationRule rule, TopicPattern pattern) {
     }
 
     private static void checkId(String field, String id) {
-        if (!Records.isId(id)) {
+        if (!FederationCodec.isId(id)) {
             throw MpregRequestException.field(
                     field, "'" + id + "' must be 1 to 64 letters, digits, '_' or '-'");
         }

@@ -24,8 +24,8 @@ final class EarlierRules {
 
     private EarlierRules() {}
 
-    /** Offers this node's rules to the registry, unless it has done so before. */
-    static void offer(FederationHost host) {
+    /** Introduces this node's rules to the registry, unless it has done so before. */
+    static void introduce(FederationHost host) {
         Registry registry = host.node.registry();
         String node = host.node.info().node();
         if (registry.find(DONE, node).isPresent()) {
@@ -37,8 +37,8 @@ final class EarlierRules {
                         (id, last) ->
                                 found.put(id, definition(StoredRule.KIND, id, last.toBytes())));
         if (!found.isEmpty()) {
-            registry.offer(StoredRule.KIND, found);
-            registry.offer(DONE, Map.of(node, definition(DONE, node, new byte[0])));
+            registry.introduce(StoredRule.KIND, found);
+            registry.introduce(DONE, Map.of(node, definition(DONE, node, new byte[0])));
         }
     }
 

@@ -8,7 +8,7 @@ import io.mpreg.engine.federation.protocol.RemoteCluster;
  * The decision of a rule for one name and one target.
  *
  * @param name the name as the target calls it
- * @param current whether the target's offer is up to date; if not, the last three fields may be
+ * @param current whether the target's summary is up to date; if not, the last three fields may be
  *     wrong
  * @param subscribed whether the target has a subscriber for the topic
  * @param bound whether it has a queue that is bound to the topic

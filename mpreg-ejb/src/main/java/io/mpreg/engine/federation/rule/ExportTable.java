@@ -2,7 +2,7 @@ package io.mpreg.engine.federation.rule;
 
 import io.mpreg.api.federation.FederationKind;
 import io.mpreg.api.federation.FederationMode;
-import io.mpreg.engine.federation.protocol.Offer;
+import io.mpreg.engine.federation.protocol.InterestSummary;
 import io.mpreg.engine.federation.protocol.Question;
 import io.mpreg.engine.federation.protocol.RemoteCluster;
 import io.mpreg.engine.federation.spi.FederationSettings;
@@ -83,14 +83,14 @@ public final class ExportTable {
             }
         }
         Question question = new Question(items);
-        Offer offer = cluster.offer();
+        InterestSummary summary = cluster.summary();
         return new Indexed(
                 cluster,
                 question,
-                items.isEmpty() || offer.question() == question.digest(),
-                new NamePatterns(offer.topics()),
-                new NamePatterns(offer.bindings()),
-                Set.copyOf(offer.queues()));
+                items.isEmpty() || summary.question() == question.digest(),
+                new NamePatterns(summary.topics()),
+                new NamePatterns(summary.bindings()),
+                Set.copyOf(summary.queues()));
     }
 
     /** Returns the rules for a kind and a target, in their order. */
@@ -115,7 +115,7 @@ public final class ExportTable {
         return known == null ? new Question(List.of()) : known.question;
     }
 
-    /** Returns whether a cluster's offer answers the present rules. */
+    /** Returns whether a cluster's summary answers the present rules. */
     public boolean isCurrent(String cluster) {
         Indexed known = clusters.get(cluster);
         return known != null && known.current;

@@ -18,7 +18,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads records by position, singly or in runs of neighbours.
+ * Reads records by position, singly or in ranges of neighbours.
  *
  * <p><b>Threads.</b> Thread-safe. A segment is pinned during a read, so it cannot be recycled.
  */
@@ -89,9 +89,9 @@ public final class JournalReader {
             }
             Arrays.sort(filed, 0, files, ORDER);
             for (int from = 0; from < files; ) {
-                int to = run(filed, from, files);
+                int to = range(filed, from, files);
                 if (to - from > 1) {
-                    readRun(filed, from, to, block, into);
+                    readRange(filed, from, to, block, into);
                 }
                 from = to;
             }
@@ -117,9 +117,9 @@ public final class JournalReader {
     }
 
     /*
-     * Returns the end index of a run of neighbours.
+     * Returns the end index of a range of neighbours.
      */
-    private static int run(Wanted[] all, int from, int end) {
+    private static int range(Wanted[] all, int from, int end) {
         AppendLog.Found first = all[from].found;
         int to = from + 1;
         while (to < end
@@ -131,7 +131,8 @@ public final class JournalReader {
         return to;
     }
 
-    private static void readRun(Wanted[] all, int from, int to, ByteBuffer block, RecordSink into) {
+    private static void readRange(
+            Wanted[] all, int from, int to, ByteBuffer block, RecordSink into) {
         Segment segment = all[from].found.segment();
         int begin = all[from].offset();
         int end = Math.min(all[to - 1].offset() + FIRST, segment.capacity);

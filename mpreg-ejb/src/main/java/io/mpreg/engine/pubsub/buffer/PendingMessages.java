@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * The messages that wait for one subscriber: replayed ones first, then live ones. {@link
  * SlowConsumerRule} decides which are dropped when there is no room.
  *
- * <p><b>Threads.</b> Guarded by the subscriber's lock, except for {@link #addToRun}.
+ * <p><b>Threads.</b> Guarded by the subscriber's lock, except for {@link #addToChunk}.
  */
 public final class PendingMessages {
 
@@ -53,7 +53,7 @@ public final class PendingMessages {
      * The messages after those of the buffer. They move there before the buffer is changed or
      * weighed.
      */
-    private volatile @Nullable IncomingRun run;
+    private volatile @Nullable IncomingChunk chunk;
 
     public PendingMessages(
             PubSubSettings settings,
@@ -71,7 +71,7 @@ public final class PendingMessages {
     }
 
     public boolean isEmpty() {
-        return run == null && buffered() == 0 && replayed() == 0;
+        return chunk == null && buffered() == 0 && replayed() == 0;
     }
 
     public boolean coalesces() {
@@ -84,12 +84,12 @@ public final class PendingMessages {
     }
 
     int live() {
-        return buffered() + inRun();
+        return buffered() + inChunk();
     }
 
-    /** Returns the number of messages in the open run. Without a lock, it is an estimate. */
-    public int inRun() {
-        IncomingRun open = run;
+    /** Returns the number of messages in the open chunk. Without a lock, it is an estimate. */
+    public int inChunk() {
+        IncomingChunk open = chunk;
         return open == null ? 0 : open.size();
     }
 
@@ -106,11 +106,11 @@ public final class PendingMessages {
 
     /** Returns all live messages. */
     SubscriberBuffer buffer() {
-        closeRun();
-        return bufferBeforeRun();
+        closeChunk();
+        return bufferBeforeChunk();
     }
 
-    private SubscriberBuffer bufferBeforeRun() {
+    private SubscriberBuffer bufferBeforeChunk() {
         if (buffer == null) {
             buffer = SubscriberBuffer.of(coalesceBy, bufferMemory);
         }
@@ -128,7 +128,7 @@ public final class PendingMessages {
      * @param away whether the limits of a durable name without a listener apply
      */
     public boolean hasRoom(UnifiedMessage message, boolean away) {
-        closeRun();
+        closeChunk();
         if (away) {
             int all = size();
             return all == 0
@@ -144,7 +144,7 @@ public final class PendingMessages {
 
     /** Returns the approximate heap size of the messages. */
     public long bytes() {
-        closeRun();
+        closeChunk();
         return (replay == null ? 0 : replay.bytes()) + (buffer == null ? 0 : buffer.bytes());
     }
 
@@ -154,34 +154,36 @@ public final class PendingMessages {
     }
 
     /**
-     * Adds a message as the first of a run; returns false if it must be stored or coalesced, or
+     * Adds a message as the first of a chunk; returns false if it must be stored or coalesced, or
      * does not fit.
      */
-    public boolean openRun(UnifiedMessage message) {
+    public boolean openChunk(UnifiedMessage message) {
         if (persistence != null || coalesces()) {
             return false;
         }
         SubscriberBuffer older = buffer();
-        run =
-                IncomingRun.open(
+        chunk =
+                IncomingChunk.open(
                         message,
                         settings.buffer() - older.size(),
                         settings.bufferBytes() - older.bytes());
-        return run != null;
+        return chunk != null;
     }
 
-    /** Adds a message to the open run, if it fits and the caller holds the sequencer lock. */
-    public boolean addToRun(UnifiedMessage message, Sequencer sequencer) {
-        IncomingRun open = run;
+    /** Adds a message to the open chunk, if it fits and the caller holds the sequencer lock. */
+    public boolean addToChunk(UnifiedMessage message, Sequencer sequencer) {
+        IncomingChunk open = chunk;
         return open != null && sequencer.isHeld() && open.add(message);
     }
 
-    /** Moves the open run to the buffer, so that the next publisher takes the subscriber's lock. */
-    public void closeRun() {
-        IncomingRun open = run;
+    /**
+     * Moves the open chunk to the buffer, so that the next publisher takes the subscriber's lock.
+     */
+    public void closeChunk() {
+        IncomingChunk open = chunk;
         if (open != null) {
-            run = null;
-            open.moveTo(bufferBeforeRun());
+            chunk = null;
+            open.moveTo(bufferBeforeChunk());
         }
     }
 
@@ -355,13 +357,13 @@ public final class PendingMessages {
     }
 
     public void fill(DeliveryBatch batch, long max) {
-        IncomingRun open = run;
+        IncomingChunk open = chunk;
         if (open == null || buffered() + replayed() > 0) {
-            batch.fill(replay(), bufferBeforeRun(), max);
+            batch.fill(replay(), bufferBeforeChunk(), max);
         } else if (max < DeliveryBatch.MAX_MESSAGES) {
             batch.fill(replay(), buffer(), max);
         } else {
-            run = null;
+            chunk = null;
             open.moveTo(batch);
         }
     }
@@ -425,7 +427,7 @@ public final class PendingMessages {
 
     /** Books all messages, and discards empty buffers to save memory. */
     public void trim() {
-        closeRun();
+        closeChunk();
         if (live() == 0) {
             buffer = null;
         }

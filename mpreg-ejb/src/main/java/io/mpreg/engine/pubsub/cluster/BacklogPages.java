@@ -7,8 +7,8 @@ import io.mpreg.engine.pubsub.backlog.Backlog;
 import io.mpreg.engine.pubsub.backlog.BacklogEntry;
 import io.mpreg.engine.pubsub.cluster.protocol.Assignment;
 import io.mpreg.engine.pubsub.cluster.protocol.BacklogQuery;
-import io.mpreg.engine.pubsub.cluster.protocol.RunReader;
-import io.mpreg.engine.pubsub.cluster.protocol.RunWriter;
+import io.mpreg.engine.pubsub.cluster.protocol.TopicBatchReader;
+import io.mpreg.engine.pubsub.cluster.protocol.TopicBatchWriter;
 import io.mpreg.engine.pubsub.cluster.protocol.TopicQuestions;
 import io.mpreg.engine.pubsub.spi.MessageWeight;
 import io.mpreg.engine.route.UnifiedMessage;
@@ -83,7 +83,7 @@ final class BacklogPages {
     }
 
     private byte[] page(List<BacklogEntry> entries, long end) {
-        RunWriter out = new RunWriter();
+        TopicBatchWriter out = new TopicBatchWriter();
         long origin = peers.self.incarnation();
         for (int i = entries.size() - 1; i >= 0; i--) {
             if (out.size() >= PAGE_BYTES) {
@@ -97,7 +97,7 @@ final class BacklogPages {
             }
             out.message(one.message(), one.sequence(), Assignment.NONE);
         }
-        return RunWriter.stamp(out.finish(), peers.clock.millis(), 0);
+        return TopicBatchWriter.stamp(out.finish(), peers.clock.millis(), 0);
     }
 
     /**
@@ -134,7 +134,7 @@ final class BacklogPages {
     }
 
     /** The pages of one member. */
-    private final class Fetch implements RunReader.Visitor {
+    private final class Fetch implements TopicBatchReader.Visitor {
         final TopicPeer peer;
         final List<RetainedMessage> found = new ArrayList<>();
         private final MemberQuestion<BacklogQuery, byte[]> question;
@@ -167,10 +167,10 @@ final class BacklogPages {
 
         private void read(byte[] page, long asked) {
             long now = peers.clock.millis();
-            RunReader run = new RunReader(page, 0, page.length, peers.names, now);
+            TopicBatchReader batch = new TopicBatchReader(page, 0, page.length, peers.names, now);
             origin = peer.member.incarnation();
             more = 0;
-            run.read(this, peer.clockOffset(asked, now, run.sentMillis()), Integer.MAX_VALUE);
+            batch.read(this, peer.clockOffset(asked, now, batch.sentMillis()), Integer.MAX_VALUE);
         }
 
         @Override

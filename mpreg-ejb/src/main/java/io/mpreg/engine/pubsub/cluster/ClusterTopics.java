@@ -51,7 +51,7 @@ public final class ClusterTopics implements ClusterRouting, OtherNodes, AutoClos
     private final WaitLeases waits;
     private final GroupRelay relay;
     private final Fanout fanout;
-    private final RunReceiver receiver;
+    private final TopicBatchReceiver receiver;
     private final BacklogPages pages;
     private final EarlyReplays early;
     private final ClusterExplainer explainer;
@@ -77,7 +77,7 @@ public final class ClusterTopics implements ClusterRouting, OtherNodes, AutoClos
         relay = new GroupRelay(peers);
         names = new MovingNames(peers, durables, registry, advertiser::subscriber);
         fanout = new Fanout(peers, local.backlog(), relay, names.persistent());
-        receiver = new RunReceiver(peers, local, relay, interests);
+        receiver = new TopicBatchReceiver(peers, local, relay, interests);
         pages = new BacklogPages(peers, local.backlog());
         early = new EarlyReplays(peers);
         explainer = new ClusterExplainer(peers, router, interests);

@@ -9,7 +9,7 @@ import io.mpreg.engine.gate.Permissions;
 import io.mpreg.engine.pubsub.backlog.Backlog;
 import io.mpreg.engine.pubsub.cluster.protocol.Assignment;
 import io.mpreg.engine.pubsub.cluster.protocol.Demand;
-import io.mpreg.engine.pubsub.cluster.protocol.RunWriter;
+import io.mpreg.engine.pubsub.cluster.protocol.TopicBatchWriter;
 import io.mpreg.engine.pubsub.deliver.ExchangeContext;
 import io.mpreg.engine.pubsub.deliver.StorageOutcomes;
 import io.mpreg.engine.pubsub.deliver.Subscriber;
@@ -103,7 +103,8 @@ final class Fanout implements Forwarder {
             if (stop.peer.link.isFull()) {
                 peers.lost.increment();
             } else {
-                stop.peer.link.send(event, RunWriter.NOT_RETAINED, stop.assignment(0, false));
+                stop.peer.link.send(
+                        event, TopicBatchWriter.NOT_RETAINED, stop.assignment(0, false));
             }
         }
         plan.deliverHere();
@@ -262,7 +263,7 @@ final class Fanout implements Forwarder {
         @Override
         public int deliver() {
             // Other nodes come first, because a local receiver may publish in turn.
-            send(backlog.isOff() ? RunWriter.NOT_RETAINED : backlog.end() - 1);
+            send(backlog.isOff() ? TopicBatchWriter.NOT_RETAINED : backlog.end() - 1);
             return stops.size() + deliverHere();
         }
 
@@ -273,7 +274,7 @@ final class Fanout implements Forwarder {
 
         @Override
         public void repeat() {
-            send(RunWriter.NOT_RETAINED);
+            send(TopicBatchWriter.NOT_RETAINED);
         }
 
         private void send(long sequence) {

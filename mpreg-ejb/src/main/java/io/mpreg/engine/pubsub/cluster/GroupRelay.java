@@ -2,7 +2,7 @@ package io.mpreg.engine.pubsub.cluster;
 
 import io.mpreg.engine.cluster.spi.Member;
 import io.mpreg.engine.pubsub.cluster.protocol.Assignment;
-import io.mpreg.engine.pubsub.cluster.protocol.RunWriter;
+import io.mpreg.engine.pubsub.cluster.protocol.TopicBatchWriter;
 import io.mpreg.engine.pubsub.deliver.ExchangeContext;
 import io.mpreg.engine.pubsub.deliver.OfferResult;
 import io.mpreg.engine.pubsub.deliver.SubscriberGroup;
@@ -91,7 +91,8 @@ final class GroupRelay {
         if (link.isFull()) {
             return false;
         }
-        link.send(message, RunWriter.NOT_RETAINED, Assignment.handover(group, handovers + 1));
+        link.send(
+                message, TopicBatchWriter.NOT_RETAINED, Assignment.handover(group, handovers + 1));
         peers.handedOver.increment();
         return true;
     }

@@ -6,7 +6,7 @@ import io.mpreg.concurrent.Futures;
 import io.mpreg.engine.cluster.spi.Member;
 import io.mpreg.engine.pubsub.cluster.protocol.NameClaim;
 import io.mpreg.engine.pubsub.cluster.protocol.NameDefinition;
-import io.mpreg.engine.pubsub.cluster.protocol.TopicFrames;
+import io.mpreg.engine.pubsub.cluster.protocol.TopicCodec;
 import io.mpreg.engine.pubsub.cluster.protocol.TopicQuestions;
 import io.mpreg.engine.pubsub.deliver.ListenerAdapter;
 import io.mpreg.engine.pubsub.deliver.Subscriber;
@@ -57,7 +57,7 @@ public final class MovingNames implements NameWatcher {
     private final TopicPeers peers;
     private final DurableNames names;
     private final Consumer<Subscriber> advertise;
-    private final NameOffers offers;
+    private final NameHandovers handovers;
     private final PersistentNames persistent;
     private final Map<String, NameClaim> claims = new ConcurrentHashMap<>();
     private final Map<String, Map<Member, NameClaim>> rivals = new ConcurrentHashMap<>();
@@ -75,7 +75,7 @@ public final class MovingNames implements NameWatcher {
         this.peers = peers;
         this.names = names;
         this.advertise = advertise;
-        this.offers = new NameOffers(peers, names, claims, name -> claim(name, false));
+        this.handovers = new NameHandovers(peers, names, claims, name -> claim(name, false));
         this.persistent = new PersistentNames(peers, registry, new CatalogCopies());
         names.watch(this);
         peers.cluster.catalog().watch(NameClaim.KIND, this::claimed);
@@ -130,7 +130,7 @@ public final class MovingNames implements NameWatcher {
     @Override
     public void changed(String name, NameWatcher.Change change) {
         if (change != NameWatcher.Change.DETACHED) {
-            offers.withdraw(name);
+            handovers.withdraw(name);
         }
         if (change == NameWatcher.Change.REMOVED) {
             claims.remove(name);
@@ -171,7 +171,7 @@ public final class MovingNames implements NameWatcher {
                     claims.put(name, claim);
                     peers.cluster
                             .catalog()
-                            .put(NameClaim.KIND, name, TopicFrames.body(claim::write));
+                            .put(NameClaim.KIND, name, TopicCodec.body(claim::write));
                     return subscriber;
                 });
     }
@@ -234,7 +234,8 @@ public final class MovingNames implements NameWatcher {
             return CompletableFuture.completedFuture(replayed);
         }
         target.pause(true);
-        return new NameFetch(peers, names, offers, name, target, others.keySet().iterator().next())
+        return new NameFetch(
+                        peers, names, handovers, name, target, others.keySet().iterator().next())
                 .run(claim, persistent)
                 .handleAsync(
                         (now, failure) ->
@@ -311,7 +312,7 @@ public final class MovingNames implements NameWatcher {
         String name = in.text();
         names.adopt(name, NameDefinition.read(DurableNames.plain(name), in));
         // The sender may still be taking this node's copy.
-        offers.withdraw(name);
+        handovers.withdraw(name);
         claim(name, true).ifPresent(advertise);
         return peers.cluster
                 .catalog()

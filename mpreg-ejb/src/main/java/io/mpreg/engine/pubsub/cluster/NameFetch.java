@@ -6,7 +6,7 @@ import io.mpreg.engine.cluster.spi.MemberQuestion;
 import io.mpreg.engine.pubsub.buffer.MovedMessages;
 import io.mpreg.engine.pubsub.buffer.PersistentMessages;
 import io.mpreg.engine.pubsub.cluster.protocol.NameClaim;
-import io.mpreg.engine.pubsub.cluster.protocol.RunReader;
+import io.mpreg.engine.pubsub.cluster.protocol.TopicBatchReader;
 import io.mpreg.engine.pubsub.cluster.protocol.TopicQuestions;
 import io.mpreg.engine.pubsub.deliver.Subscriber;
 import io.mpreg.engine.pubsub.durable.DurableNames;
@@ -25,7 +25,7 @@ final class NameFetch {
 
     private final TopicPeers peers;
     private final DurableNames names;
-    private final NameOffers ownOffers;
+    private final NameHandovers ownHandovers;
     private final String name;
     private final Subscriber target;
     private final @Nullable PersistentMessages persistence;
@@ -34,18 +34,18 @@ final class NameFetch {
     /** The messages that are fetched and stored, but not merged. */
     private final List<UnifiedMessage> fetched = new ArrayList<>();
 
-    private long offer;
+    private long handover;
 
     NameFetch(
             TopicPeers peers,
             DurableNames names,
-            NameOffers ownOffers,
+            NameHandovers ownHandovers,
             String name,
             Subscriber target,
             Member source) {
         this.peers = peers;
         this.names = names;
-        this.ownOffers = ownOffers;
+        this.ownHandovers = ownHandovers;
         this.name = name;
         this.target = target;
         this.persistence = target.persistence();
@@ -61,14 +61,14 @@ final class NameFetch {
                         known -> peers.questions.ask(source, TopicQuestions.CLAIM_NAME, request))
                 .thenCompose(
                         number -> {
-                            offer = number;
+                            handover = number;
                             return pages(0);
                         })
                 .thenCompose(stored -> peers.arrived(TopicQuestions.STEP_TIME))
                 .thenApplyAsync(
                         arrived ->
                                 names.with(name, this::merge)
-                                        .orElseThrow(() -> NameOffers.changed(name)),
+                                        .orElseThrow(() -> NameHandovers.changed(name)),
                         peers.workers)
                 .whenComplete((replayed, failure) -> discard())
                 .thenCompose(
@@ -78,7 +78,7 @@ final class NameFetch {
     private <A> CompletableFuture<A> ask(
             MemberQuestion<TopicQuestions.ListPosition, A> step, long position) {
         return peers.ask(
-                source, step, new TopicQuestions.ListPosition(name, offer, (int) position));
+                source, step, new TopicQuestions.ListPosition(name, handover, (int) position));
     }
 
     private CompletableFuture<Void> pages(long first) {
@@ -87,7 +87,7 @@ final class NameFetch {
 
     private CompletableFuture<Void> received(byte[] page) {
         long now = peers.clock.millis();
-        RunReader run = new RunReader(page, 0, page.length, peers.names, now);
+        TopicBatchReader run = new TopicBatchReader(page, 0, page.length, peers.names, now);
         long behind = now - run.sentMillis();
         int from = fetched.size();
         run.read(
@@ -116,9 +116,9 @@ final class NameFetch {
 
     private int merge(Subscriber present) {
         if (present != target || present.persistence() != persistence) {
-            throw NameOffers.changed(name);
+            throw NameHandovers.changed(name);
         }
-        ownOffers.withdraw(name);
+        ownHandovers.withdraw(name);
         int replayed = present.merge(fetched);
         fetched.clear();
         return replayed;

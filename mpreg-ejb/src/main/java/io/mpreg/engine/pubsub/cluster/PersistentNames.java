@@ -91,7 +91,7 @@ final class PersistentNames {
         this.copies = copies;
     }
 
-    /** Follows the registry, and offers it this node's names if it has never had them. */
+    /** Follows the registry, and introduces this node's names to it if it has never had them. */
     void start() {
         registry.watch(NameHolder.KIND, this::changed);
         if (registry.isFresh()) {
@@ -104,7 +104,7 @@ final class PersistentNames {
                                     Definition.provisional(
                                             Definition.idOf(peers.shared.ulids.next()),
                                             new NameHolder(terms, peers.self, 1).toBytes())));
-            registry.offer(NameHolder.KIND, found);
+            registry.introduce(NameHolder.KIND, found);
         }
         peers.cluster.onLost(member -> peers.workers.execute(this::reviewAll));
         registry.onCurrent(() -> peers.workers.execute(this::reviewAll));

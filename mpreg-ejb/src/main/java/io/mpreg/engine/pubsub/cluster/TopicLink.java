@@ -9,7 +9,7 @@ import io.mpreg.engine.cluster.spi.OutboxFrame;
 import io.mpreg.engine.cluster.spi.OutboxPolicy;
 import io.mpreg.engine.cluster.spi.SendResult;
 import io.mpreg.engine.pubsub.cluster.protocol.Assignment;
-import io.mpreg.engine.pubsub.cluster.protocol.RunWriter;
+import io.mpreg.engine.pubsub.cluster.protocol.TopicBatchWriter;
 import io.mpreg.engine.route.UnifiedMessage;
 import io.mpreg.engine.time.Timers;
 import java.time.Duration;
@@ -19,8 +19,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The ordered stream of records to one node. Records are gathered into runs, and at most a window
- * of them is on its way or unhandled. Beyond the window they wait here: first publishers are
+ * The ordered stream of records to one node. Records are gathered into batches, and at most a
+ * window of them is on its way or unhandled. Beyond the window they wait here: first publishers are
  * slowed, then refused.
  *
  * <p><b>Threads.</b> Safe for use by any number of threads. One thread at a time sends, outside the
@@ -30,7 +30,7 @@ final class TopicLink {
     /** The waiting bytes at which publications are refused. */
     static final long MAX_BYTES = 32 << 20;
 
-    private static final int RUN_BYTES = 60 << 10;
+    private static final int BATCH_BYTES = 60 << 10;
 
     /**
      * The cost of a message beyond its bytes, so that a window of small messages fits a
@@ -47,7 +47,9 @@ final class TopicLink {
     /** A flush this soon after the last one goes to a worker, so that more records can join it. */
     private static final long BUSY_NANOS = 50_000;
 
-    /** The number of messages from which a run is worth its own write, however busy the link is. */
+    /**
+     * The number of messages from which a batch is worth its own write, however busy the link is.
+     */
     private static final int FEW_MESSAGES = 32;
 
     /** The longest pause of a publisher, and the time after which a shut window is probed. */
@@ -55,12 +57,12 @@ final class TopicLink {
 
     private static final Duration DRAIN_TIME = Duration.ofSeconds(3);
 
-    private final class Run implements OutboxFrame {
+    private final class Batch implements OutboxFrame {
         final FrameType type;
         final byte[] bytes;
         final int messages;
 
-        Run(FrameType type, byte[] bytes, int messages) {
+        Batch(FrameType type, byte[] bytes, int messages) {
             this.type = type;
             this.bytes = bytes;
             this.messages = messages;
@@ -92,20 +94,20 @@ final class TopicLink {
     private final TopicPeers peers;
     private final Member to;
 
-    /** The runs within the window that wait for the lane. */
+    /** The batches within the window that wait for the lane. */
     private final MemberOutbox outbox;
 
     private final Runnable flush = this::flush;
     private final Runnable flushSoon = this::flushSoon;
     private volatile long flushedNanos;
 
-    // The finished runs that wait; written under the lock.
+    // The finished batches that wait; written under the lock.
     private volatile long waitingBytes;
     private volatile long waitingCost;
 
     // Guarded by this. Positions are sums of costs.
-    private final RunWriter writer = new RunWriter();
-    private final ArrayDeque<Run> waiting = new ArrayDeque<>();
+    private final TopicBatchWriter writer = new TopicBatchWriter();
+    private final ArrayDeque<Batch> waiting = new ArrayDeque<>();
     private int messages;
     private boolean stored;
     private boolean flushing;
@@ -147,7 +149,7 @@ final class TopicLink {
     }
 
     /** Sends a record other than a message. */
-    void send(Consumer<RunWriter> record) {
+    void send(Consumer<TopicBatchWriter> record) {
         boolean start;
         synchronized (this) {
             record.accept(writer);
@@ -160,8 +162,8 @@ final class TopicLink {
 
     /* Returns whether the caller must flush. */
     private boolean written() {
-        if (writer.size() >= RUN_BYTES || (long) messages * MESSAGE_COST >= CREDIT_STEP) {
-            finishRun();
+        if (writer.size() >= BATCH_BYTES || (long) messages * MESSAGE_COST >= CREDIT_STEP) {
+            finishBatch();
         }
         return claimFlush();
     }
@@ -176,25 +178,25 @@ final class TopicLink {
         return position - credited < WINDOW;
     }
 
-    private void finishRun() {
-        Run run =
-                new Run(
+    private void finishBatch() {
+        Batch batch =
+                new Batch(
                         stored ? FrameType.TOPIC_STORED_BATCH : FrameType.TOPIC_BATCH,
                         writer.finish(),
                         messages);
         messages = 0;
         stored = false;
-        waiting.add(run);
-        book(run, 1);
+        waiting.add(batch);
+        book(batch, 1);
     }
 
-    private synchronized void book(Run run, int sign) {
-        waitingBytes += (long) sign * run.bytes.length;
-        waitingCost += sign * run.cost();
+    private synchronized void book(Batch batch, int sign) {
+        waitingBytes += (long) sign * batch.bytes.length;
+        waitingCost += sign * batch.cost();
         if (sign > 0) {
-            peers.account.add(run.bytes.length);
+            peers.account.add(batch.bytes.length);
         } else {
-            peers.account.release(run.bytes.length);
+            peers.account.release(batch.bytes.length);
         }
     }
 
@@ -211,10 +213,10 @@ final class TopicLink {
     }
 
     private void flush() {
-        Run run = next();
-        for (long budget = WINDOW; run != null; run = next()) {
-            outbox.send(run);
-            budget -= Math.max(run.cost(), RUN_BYTES);
+        Batch batch = next();
+        for (long budget = WINDOW; batch != null; batch = next()) {
+            outbox.send(batch);
+            budget -= Math.max(batch.cost(), BATCH_BYTES);
             if (budget <= 0) {
                 // This thread has other work, and publishers could keep it here for good.
                 peers.workers.execute(flush);
@@ -225,23 +227,23 @@ final class TopicLink {
         wake();
     }
 
-    /* Takes the next run within the window, or ends the flush. */
-    private synchronized @Nullable Run next() {
+    /* Takes the next batch within the window, or ends the flush. */
+    private synchronized @Nullable Batch next() {
         if (isOpen() && waiting.isEmpty() && writer.size() > 0) {
-            finishRun();
+            finishBatch();
         }
-        Run run = isOpen() ? waiting.poll() : null;
-        if (run == null) {
+        Batch batch = isOpen() ? waiting.poll() : null;
+        if (batch == null) {
             flushing = false;
             probeLater();
             return null;
         }
-        book(run, -1);
-        position += run.cost();
+        book(batch, -1);
+        position += batch.cost();
         boolean asks = position - requested >= CREDIT_STEP;
         requested = asks ? position : requested;
-        RunWriter.stamp(run.bytes, peers.clock.millis(), asks ? position : 0);
-        return run;
+        TopicBatchWriter.stamp(batch.bytes, peers.clock.millis(), asks ? position : 0);
+        return batch;
     }
 
     /* Credit can be lost with a connection, so a window that stays shut asks again. */
@@ -265,7 +267,8 @@ final class TopicLink {
                     to,
                     Lane.MESSAGES,
                     FrameType.TOPIC_BATCH,
-                    RunWriter.stamp(new RunWriter().finish(), peers.clock.millis(), asked));
+                    TopicBatchWriter.stamp(
+                            new TopicBatchWriter().finish(), peers.clock.millis(), asked));
         }
     }
 
@@ -346,10 +349,10 @@ final class TopicLink {
     /** Counts the waiting messages as lost, and opens the window. */
     void reset() {
         synchronized (this) {
-            finishRun();
-            for (Run run : waiting) {
-                book(run, -1);
-                peers.lost.add(run.messages);
+            finishBatch();
+            for (Batch batch : waiting) {
+                book(batch, -1);
+                peers.lost.add(batch.messages);
             }
             waiting.clear();
             credited = position;

@@ -25,7 +25,7 @@ final class TopicPeer {
     /** The time that a publisher waits for a node that stores nothing. */
     private static final Duration HANDOVER_TIME = Duration.ofSeconds(2);
 
-    private static final int RUNS_PER_TURN = 16;
+    private static final int BATCHES_PER_TURN = 16;
 
     /** An awaited report, and whether the publication fails without it. */
     private record Expected(CompletableFuture<StorageReport> report, boolean required) {}
@@ -33,7 +33,7 @@ final class TopicPeer {
     final Member member;
     final TopicLink link;
 
-    /** Handles the node's runs in order; the sender's window bounds them. */
+    /** Handles the node's batches in order; the sender's window bounds them. */
     final SerialLoop inbound;
 
     /**
@@ -52,7 +52,7 @@ final class TopicPeer {
         this.peers = peers;
         this.member = member;
         this.link = new TopicLink(peers, member);
-        this.inbound = peers.workers.loop(RUNS_PER_TURN);
+        this.inbound = peers.workers.loop(BATCHES_PER_TURN);
     }
 
     /**
@@ -124,7 +124,7 @@ final class TopicPeer {
     }
 
     /**
-     * Returns a future that completes when the runs that have arrived are handled, or after a
+     * Returns a future that completes when the batches that have arrived are handled, or after a
      * timeout.
      */
     CompletableFuture<Void> handled() {

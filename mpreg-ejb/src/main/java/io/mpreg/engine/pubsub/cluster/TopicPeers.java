@@ -7,7 +7,7 @@ import io.mpreg.engine.cluster.spi.Member;
 import io.mpreg.engine.cluster.spi.MemberQuestion;
 import io.mpreg.engine.memory.MemoryAccount;
 import io.mpreg.engine.memory.MemoryBudget;
-import io.mpreg.engine.pubsub.cluster.protocol.RunReader;
+import io.mpreg.engine.pubsub.cluster.protocol.TopicBatchReader;
 import io.mpreg.engine.pubsub.cluster.protocol.TopicQuestions;
 import io.mpreg.engine.pubsub.deliver.ExchangeContext;
 import io.mpreg.engine.time.Clock;
@@ -33,7 +33,7 @@ final class TopicPeers {
     final Member self;
     final ExchangeContext shared;
     final Clock clock;
-    final RunReader.Names names;
+    final TopicBatchReader.Names names;
 
     /** The workers of the cluster. */
     final Scheduler workers;
@@ -68,7 +68,7 @@ final class TopicPeers {
         this.workers = cluster.workers();
         this.blocking = new Scheduler(shared.platform.workers(), shared.platform, shared::isClosed);
         this.clock = shared.platform.clock();
-        this.names = new RunReader.Names(shared.node.cluster());
+        this.names = new TopicBatchReader.Names(shared.node.cluster());
         this.account = memory.account("pubsub.cluster");
         this.maxBytes = memory.limit() / 4;
     }

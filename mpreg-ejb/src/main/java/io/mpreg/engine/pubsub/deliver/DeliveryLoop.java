@@ -122,8 +122,8 @@ final class DeliveryLoop implements CooperativeTask {
     }
 
     /** Opens a run with a message if the loop is busy. There are thus no more runs than threads. */
-    boolean openRun(UnifiedMessage message) {
-        return busy && lifecycle.listener() != null && pending.openRun(message);
+    boolean openChunk(UnifiedMessage message) {
+        return busy && lifecycle.listener() != null && pending.openChunk(message);
     }
 
     // ---- called without the lock

@@ -3,7 +3,7 @@ package io.mpreg.engine.pubsub.deliver;
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.topic.SlowConsumerPolicy;
-import io.mpreg.engine.pubsub.event.DropRun;
+import io.mpreg.engine.pubsub.event.DropChunk;
 import java.lang.System.Logger;
 import java.time.Duration;
 import java.util.Map;
@@ -28,7 +28,7 @@ final class Disconnection implements Runnable {
     }
 
     /** Returns the error that the subscriber receives. */
-    static MpregException failure(ExchangeContext shared, DropRun lost) {
+    static MpregException failure(ExchangeContext shared, DropChunk lost) {
         String topic = String.valueOf(lost.first().topic());
         return MpregException.of(
                 ErrorCode.LIMIT_REACHED,

@@ -18,11 +18,11 @@ final class Pacing {
     /** Pauses while waiting for a message; together shorter than waking a thread takes. */
     private static final int WAIT_PAUSES = 4;
 
-    /** Maximum number of pauses that let a run grow. */
+    /** Maximum number of pauses that let a chunk grow. */
     private static final int GATHER_PAUSES = 10;
 
-    /** A run of this length is taken at once, before it overflows into the buffer. */
-    private static final int LONG_RUN = DeliveryBatch.MAX_MESSAGES * 3 / 4;
+    /** A chunk of this length is taken at once, before it overflows into the buffer. */
+    private static final int LONG_CHUNK = DeliveryBatch.MAX_MESSAGES * 3 / 4;
 
     /** Messages that a pause must bring for another one to pay. */
     private static final int MIN_GROWTH = 4;
@@ -40,15 +40,15 @@ final class Pacing {
         return false;
     }
 
-    /** Spins while the open run is short and grows quickly. */
+    /** Spins while the open chunk is short and grows quickly. */
     static void gather(PendingMessages pending) {
-        int size = pending.inRun();
-        for (int pause = 0; pause < GATHER_PAUSES && size < LONG_RUN; pause++) {
+        int size = pending.inChunk();
+        for (int pause = 0; pause < GATHER_PAUSES && size < LONG_CHUNK; pause++) {
             for (int spin = 0; spin < SPINS; spin++) {
                 Thread.onSpinWait();
             }
             int before = size;
-            size = pending.inRun();
+            size = pending.inChunk();
             if (size - before < MIN_GROWTH) {
                 return;
             }

@@ -6,7 +6,7 @@ import io.mpreg.engine.pubsub.buffer.MovedMessages;
 import io.mpreg.engine.pubsub.buffer.PendingMessages;
 import io.mpreg.engine.pubsub.buffer.PersistentMessages;
 import io.mpreg.engine.pubsub.buffer.SlowConsumerRule;
-import io.mpreg.engine.pubsub.event.DropRun;
+import io.mpreg.engine.pubsub.event.DropChunk;
 import io.mpreg.engine.pubsub.event.PendingDrops;
 import io.mpreg.engine.pubsub.event.SubscriptionOwner;
 import io.mpreg.engine.pubsub.spi.DropReason;
@@ -173,7 +173,7 @@ public final class Subscriber implements RouteReceiver, PendingDrops.Source {
      * @param insist whether the slow-consumer policy applies if the buffer is full
      */
     OfferResult offer(UnifiedMessage message, boolean insist) {
-        if (pending.addToRun(message, shared.sequencer) || loop.addToBypass(message)) {
+        if (pending.addToChunk(message, shared.sequencer) || loop.addToBypass(message)) {
             return OfferResult.TAKEN;
         }
         boolean start = false;
@@ -191,7 +191,7 @@ public final class Subscriber implements RouteReceiver, PendingDrops.Source {
                 return OfferResult.TAKEN;
             } else if (loop.openBypass(message)) {
                 start = true;
-            } else if (loop.openRun(message)) {
+            } else if (loop.openChunk(message)) {
                 start = loop.schedule();
             } else if (pending.hasRoom(message, away)) {
                 report = coalesced(pending.add(message));
@@ -356,7 +356,7 @@ public final class Subscriber implements RouteReceiver, PendingDrops.Source {
 
     /** Disconnects the subscriber if its slow-consumer policy says so. */
     @Override
-    public void onDropped(DropRun lost) {
+    public void onDropped(DropChunk lost) {
         if (SlowConsumerRule.disconnects(terms().onSlow(), lost.reason())
                 && lifecycle.disconnect(() -> Disconnection.failure(shared, lost))) {
             new Disconnection(shared, () -> onDisconnect.accept(this)).run();

@@ -3,7 +3,7 @@ package io.mpreg.engine.pubsub.deliver;
 import io.mpreg.api.Guarantee;
 import io.mpreg.api.topic.GroupChoice;
 import io.mpreg.api.topic.SlowConsumerPolicy;
-import io.mpreg.engine.pubsub.event.DropRun;
+import io.mpreg.engine.pubsub.event.DropChunk;
 import io.mpreg.engine.pubsub.event.SubscriptionOwner;
 import io.mpreg.engine.pubsub.spi.DropReason;
 import io.mpreg.engine.pubsub.spi.PatternSet;
@@ -176,7 +176,7 @@ public final class SubscriberGroup implements RouteReceiver {
     /** Counts a message as dropped because all matching members have ended. */
     public static void dropUnclaimed(ExchangeContext shared, String name, UnifiedMessage message) {
         long now = shared.platform.clock().millis();
-        DropRun drop = new DropRun(name, DropReason.NO_MEMBER, 1, now, null);
+        DropChunk drop = new DropChunk(name, DropReason.NO_MEMBER, 1, now, null);
         drop.add(message);
         shared.events.dropped(drop, () -> SubscriptionOwner.NOBODY);
     }

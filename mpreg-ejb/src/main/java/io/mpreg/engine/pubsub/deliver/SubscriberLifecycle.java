@@ -140,7 +140,7 @@ public final class SubscriberLifecycle {
             }
             listener = null;
             enter(next);
-            pending.closeRun();
+            pending.closeChunk();
             if (waits) {
                 awaitQuiet();
             }
@@ -197,7 +197,7 @@ public final class SubscriberLifecycle {
     /* Also wakes blocked publishers. */
     private void end() {
         enter(Phase.ENDED);
-        pending.closeRun();
+        pending.closeChunk();
         lock.wake();
     }
 

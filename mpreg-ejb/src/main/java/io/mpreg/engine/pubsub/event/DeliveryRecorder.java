@@ -1,7 +1,7 @@
 package io.mpreg.engine.pubsub.event;
 
 import io.mpreg.api.MpregSystem;
-import io.mpreg.engine.monitor.EventRun;
+import io.mpreg.engine.monitor.EventChunk;
 import io.mpreg.engine.pubsub.spi.MessageBatch;
 import io.mpreg.engine.route.UnifiedMessage;
 import io.mpreg.engine.time.Clock;
@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Records each delivery in the monitor before its listener runs, and counts it. Deliveries to a
- * fast listener are recorded in runs.
+ * fast listener are recorded in chunks.
  *
  * <p><b>Threads.</b> Confined to the delivering thread.
  */
@@ -18,10 +18,10 @@ public final class DeliveryRecorder {
 
     static final String TYPE = "message.delivered";
 
-    private static final int MAX_RUN = 64;
+    private static final int MAX_CHUNK = 64;
 
-    /** Maximum duration of a run. */
-    private static final long RUN_MILLIS = 1;
+    /** Maximum duration of a chunk. */
+    private static final long CHUNK_MILLIS = 1;
 
     /** Deliveries between two readings of the clock. */
     private static final int CLOCK_INTERVAL = 8;
@@ -33,7 +33,7 @@ public final class DeliveryRecorder {
     private final Clock clock;
     private boolean byPattern;
 
-    private @Nullable EventRun run;
+    private @Nullable EventChunk chunk;
     private int length = 1;
     private int left;
     private int coming;
@@ -64,7 +64,7 @@ public final class DeliveryRecorder {
             events.countByPattern(message);
         }
         if (!watched) {
-            if (++unwatched == MAX_RUN) {
+            if (++unwatched == MAX_CHUNK) {
                 count();
             }
             return;
@@ -74,7 +74,7 @@ public final class DeliveryRecorder {
         }
         left--;
         coming--;
-        EventRun to = run;
+        EventChunk to = chunk;
         if (to == null) {
             events.monitor.record(events.delivered(message, now, replayed, details));
             unwatched++;
@@ -96,13 +96,14 @@ public final class DeliveryRecorder {
         now = watched ? clock.millis() : now;
         int next;
         for (int from = 0; watched && from < count; from = next) {
-            next = Math.min(count, from + MAX_RUN);
+            next = Math.min(count, from + MAX_CHUNK);
             long place =
                     batch.isReplayed(from)
                             ? -1
                             : events.monitor.reserve(MpregSystem.PUBSUB, next - from);
             if (place >= 0) {
-                EventRun shared = events.sharedRuns.run(batch, from, next - from, now, details);
+                EventChunk shared =
+                        events.sharedChunks.chunk(batch, from, next - from, now, details);
                 events.monitor.place(place, shared, now);
                 events.monitor.countAll(shared);
             } else {
@@ -121,16 +122,16 @@ public final class DeliveryRecorder {
 
     private boolean isSlow() {
         now = clock.millis();
-        return now - since > RUN_MILLIS;
+        return now - since > CHUNK_MILLIS;
     }
 
-    /* Size a run by the number of messages that the listener probably handles in RUN_MILLIS. */
+    /* Size a chunk by the number of messages that the listener probably handles in CHUNK_MILLIS. */
     private void next(Map<String, String> details) {
         count();
         now = clock.millis();
         // Idle time before the first message says nothing about the listener's speed.
         if (!first || length == 1) {
-            length = now - since > RUN_MILLIS ? 1 : Math.min(MAX_RUN, 2 * length);
+            length = now - since > CHUNK_MILLIS ? 1 : Math.min(MAX_CHUNK, 2 * length);
         }
         first = false;
         begin(Math.min(length, Math.max(1, coming)), details);
@@ -141,15 +142,15 @@ public final class DeliveryRecorder {
         left = messages;
         long place = events.monitor.reserve(MpregSystem.PUBSUB, messages);
         if (place >= 0) {
-            EventRun begun = new EventRun(TYPE, MpregSystem.PUBSUB, details, messages);
+            EventChunk begun = new EventChunk(TYPE, MpregSystem.PUBSUB, details, messages);
             events.monitor.place(place, begun, now);
-            run = begun;
+            chunk = begun;
         }
     }
 
     /** Ends the batch and counts its deliveries. */
     public void end() {
-        if (length > 1 && run != null && isSlow()) {
+        if (length > 1 && chunk != null && isSlow()) {
             length = 1;
         }
         count();
@@ -158,11 +159,11 @@ public final class DeliveryRecorder {
 
     private void count() {
         int all = unwatched;
-        EventRun noted = run;
+        EventChunk noted = chunk;
         if (noted != null) {
             events.monitor.countAll(noted);
             all += noted.size();
-            run = null;
+            chunk = null;
         }
         if (all > 0) {
             events.delivered.add(all);

@@ -30,7 +30,7 @@ public final class DropLedger {
 
     // Guarded by lock.
     private final Map<DropReason, Long> counts = new EnumMap<>(DropReason.class);
-    private final ArrayDeque<DropRun> last = new ArrayDeque<>();
+    private final ArrayDeque<DropChunk> last = new ArrayDeque<>();
     private int remembered;
     private long all;
 
@@ -44,11 +44,11 @@ public final class DropLedger {
     }
 
     /**
-     * Records a non-empty run of drops and returns the total so far.
+     * Records a non-empty chunk of drops and returns the total so far.
      *
      * @param owner supplies the subscription's owner for the log
      */
-    long add(DropRun drops, Supplier<SubscriptionOwner> owner) {
+    long add(DropChunk drops, Supplier<SubscriptionOwner> owner) {
         long sum;
         synchronized (lock) {
             counts.merge(drops.reason(), (long) drops.size(), Long::sum);
@@ -85,7 +85,7 @@ public final class DropLedger {
     public List<Drop> last() {
         List<Drop> drops = new ArrayList<>();
         synchronized (lock) {
-            last.forEach(run -> run.into(drops));
+            last.forEach(chunk -> chunk.into(drops));
         }
         drops.sort(Comparator.comparingLong(Drop::millis));
         return List.copyOf(drops.subList(Math.max(0, drops.size() - capacity), drops.size()));

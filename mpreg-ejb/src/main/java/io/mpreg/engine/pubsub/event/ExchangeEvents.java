@@ -4,7 +4,7 @@ import io.mpreg.api.Headers;
 import io.mpreg.api.MpregSystem;
 import io.mpreg.engine.metric.MetricSink;
 import io.mpreg.engine.monitor.Event;
-import io.mpreg.engine.monitor.EventRun;
+import io.mpreg.engine.monitor.EventChunk;
 import io.mpreg.engine.monitor.Monitor;
 import io.mpreg.engine.pubsub.backlog.SequencedCounter;
 import io.mpreg.engine.pubsub.spi.MessageBatch;
@@ -31,7 +31,7 @@ public final class ExchangeEvents {
     private static final long NANOS_PER_MILLI = 1_000_000;
     public final DropLedger drops;
     public final DropSweep sweep;
-    final SharedDeliveryRuns sharedRuns = new SharedDeliveryRuns();
+    final SharedDeliveryChunks sharedChunks = new SharedDeliveryChunks();
     public final SubscriptionEvents controlEvents;
     public final SequencedCounter published = new SequencedCounter();
 
@@ -68,12 +68,12 @@ public final class ExchangeEvents {
     }
 
     /**
-     * Reports a non-empty run of drops to the ledger and the monitor, and raises a rate-limited
+     * Reports a non-empty chunk of drops to the ledger and the monitor, and raises a rate-limited
      * alert.
      *
      * @param owner supplies the subscription's owner
      */
-    public void dropped(DropRun drops, Supplier<SubscriptionOwner> owner) {
+    public void dropped(DropChunk drops, Supplier<SubscriptionOwner> owner) {
         long all = this.drops.add(drops, owner);
         for (PatternCounts counts : patterns) {
             counts.dropped(drops);
@@ -81,7 +81,7 @@ public final class ExchangeEvents {
         if (drops.reason().isSlowness() && alerts.allows()) {
             controlEvents.slow(drops, all, owner.get());
         }
-        EventRun events = drops.events();
+        EventChunk events = drops.events();
         long place = monitor.reserve(MpregSystem.PUBSUB, events.capacity());
         if (place >= 0) {
             monitor.place(place, events, drops.millis());

@@ -34,7 +34,7 @@ final class PatternCounts {
         }
     }
 
-    void dropped(DropRun drops) {
+    void dropped(DropChunk drops) {
         long matching =
                 IntStream.range(0, drops.size())
                         .filter(

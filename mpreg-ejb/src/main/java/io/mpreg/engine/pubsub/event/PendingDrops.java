@@ -8,26 +8,26 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The unreported drops of one subscription. A subscriber that never reads drops every message, so
- * reports are batched. The first drop is reported immediately, and later ones when a run is full or
- * at the next {@link DropSweep}.
+ * reports are batched. The first drop is reported immediately, and later ones when a chunk is full
+ * or at the next {@link DropSweep}.
  *
  * <p><b>Threads.</b> Drops are added under the subscriber's lock, and reported outside both that
  * lock and the sequencer lock.
  */
 public final class PendingDrops implements Runnable {
 
-    private static final int MAX_RUN = 64;
+    private static final int MAX_CHUNK = 64;
 
-    /** Runs that may wait for a requested report before another thread is asked to report. */
-    private static final int MAX_UNREPORTED_RUNS = 16;
+    /** Chunks that may wait for a requested report before another thread is asked to report. */
+    private static final int MAX_UNREPORTED_CHUNKS = 16;
 
     private final ExchangeEvents events;
     private final Source subscriber;
     private final Object lock;
 
     // Guarded by the lock.
-    private List<DropRun> runs = new ArrayList<>(1);
-    private @Nullable DropRun last;
+    private List<DropChunk> chunks = new ArrayList<>(1);
+    private @Nullable DropChunk last;
     private int length = 1;
     private boolean reportRequested;
     private boolean swept;
@@ -47,25 +47,25 @@ public final class PendingDrops implements Runnable {
      */
     public boolean add(UnifiedMessage message, DropReason reason) {
         droppedSinceSweep = true;
-        DropRun to = last;
-        if (to == null || runs.isEmpty() || to.isFull() || !to.isOf(subscriber.id(), reason)) {
+        DropChunk to = last;
+        if (to == null || chunks.isEmpty() || to.isFull() || !to.isOf(subscriber.id(), reason)) {
             to = begin(reason, to);
         }
         to.add(message);
-        boolean due = !swept || to.size() == MAX_RUN || reason == DropReason.DISCONNECTED;
+        boolean due = !swept || to.size() == MAX_CHUNK || reason == DropReason.DISCONNECTED;
         swept = true;
-        boolean report = reportRequested ? runs.size() > MAX_UNREPORTED_RUNS : due;
+        boolean report = reportRequested ? chunks.size() > MAX_UNREPORTED_CHUNKS : due;
         reportRequested |= report;
         return report;
     }
 
-    private DropRun begin(DropReason reason, @Nullable DropRun before) {
+    private DropChunk begin(DropReason reason, @Nullable DropChunk before) {
         if (before != null) {
-            length = before.isFull() ? Math.min(MAX_RUN, 2 * before.size()) : before.size();
+            length = before.isFull() ? Math.min(MAX_CHUNK, 2 * before.size()) : before.size();
         }
         long now = events.clock.millis();
-        DropRun begun = new DropRun(subscriber.id(), reason, length, now, before);
-        runs.add(begun);
+        DropChunk begun = new DropChunk(subscriber.id(), reason, length, now, before);
+        chunks.add(begun);
         last = begun;
         return begun;
     }
@@ -73,7 +73,7 @@ public final class PendingDrops implements Runnable {
     /** Reports the recorded drops. */
     @Override
     public void run() {
-        List<DropRun> taken;
+        List<DropChunk> taken;
         synchronized (lock) {
             taken = take();
         }
@@ -87,7 +87,7 @@ public final class PendingDrops implements Runnable {
      * @return whether any message was dropped since the last sweep
      */
     boolean sweep() {
-        List<DropRun> taken;
+        List<DropChunk> taken;
         boolean some;
         synchronized (lock) {
             taken = take();
@@ -99,17 +99,17 @@ public final class PendingDrops implements Runnable {
         return some;
     }
 
-    private List<DropRun> take() {
+    private List<DropChunk> take() {
         reportRequested = false;
-        List<DropRun> taken = runs;
-        runs = new ArrayList<>(1);
+        List<DropChunk> taken = chunks;
+        chunks = new ArrayList<>(1);
         return taken;
     }
 
-    private void report(List<DropRun> taken) {
-        for (DropRun run : taken) {
-            events.dropped(run, subscriber::owner);
-            subscriber.onDropped(run);
+    private void report(List<DropChunk> taken) {
+        for (DropChunk chunk : taken) {
+            events.dropped(chunk, subscriber::owner);
+            subscriber.onDropped(chunk);
         }
     }
 
@@ -126,6 +126,6 @@ public final class PendingDrops implements Runnable {
         PendingDrops drops();
 
         /** Reacts to drops that have been reported. Called without the subscriber's lock. */
-        void onDropped(DropRun run);
+        void onDropped(DropChunk chunk);
     }
 }

@@ -1,7 +1,7 @@
 package io.mpreg.engine.pubsub.event;
 
 import io.mpreg.api.MpregSystem;
-import io.mpreg.engine.monitor.EventRun;
+import io.mpreg.engine.monitor.EventChunk;
 import io.mpreg.engine.monitor.Monitor;
 import io.mpreg.engine.route.UnifiedMessage;
 import java.util.Map;
@@ -9,21 +9,21 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Records publications in the monitor, without counting them. Consecutive publications with no
- * other event in between share one run.
+ * other event in between share one chunk.
  *
  * <p><b>Threads.</b> Guarded by the sequencer lock.
  */
 public final class PublicationRecorder {
 
-    private static final int MAX_RUN = 64;
+    private static final int MAX_CHUNK = 64;
 
-    /** Event positions that may be reserved after a run that is still being filled. */
+    /** Event positions that may be reserved after a chunk that is still being filled. */
     private static final int MAX_DISTANCE = 512;
 
     private static final String TYPE = "message.published";
 
     private final Monitor monitor;
-    private @Nullable EventRun run;
+    private @Nullable EventChunk chunk;
     private long end;
     private long begunAt;
     private int length = 1;
@@ -43,7 +43,7 @@ public final class PublicationRecorder {
         }
         Object correlation = ExchangeEvents.correlation(message);
         boolean alone = fresh && correlation == message.id();
-        EventRun to = run;
+        EventChunk to = chunk;
         if (to == null || to.size() == to.capacity() || !fits(alone, now)) {
             to = next(now, alone);
         }
@@ -55,12 +55,12 @@ public final class PublicationRecorder {
     }
 
     /*
-     * A run can take an event only while no later position is reserved; otherwise an effect
+     * A chunk can take an event only while no later position is reserved; otherwise an effect
      * might precede its cause. A message with a new id and no correlation has no earlier events,
      * so any position will do.
      */
     private boolean fits(boolean alone, long now) {
-        // The events of a run share its reading of the hybrid clock.
+        // The events of a chunk share its reading of the hybrid clock.
         if (now - begunAt > 1) {
             return false;
         }
@@ -68,24 +68,24 @@ public final class PublicationRecorder {
         return since == 0 || (alone && since < MAX_DISTANCE);
     }
 
-    /* A run that ended early sets the length of the next one. */
-    private @Nullable EventRun next(long now, boolean alone) {
-        EventRun last = run;
+    /* A chunk that ended early sets the length of the next one. */
+    private @Nullable EventChunk next(long now, boolean alone) {
+        EventChunk last = chunk;
         if (last != null) {
             boolean outgrown = last.size() == last.capacity() && fits(alone, now);
-            length = outgrown ? Math.min(MAX_RUN, 2 * length) : last.size();
+            length = outgrown ? Math.min(MAX_CHUNK, 2 * length) : last.size();
         }
-        run = null;
+        chunk = null;
         long place = monitor.reserve(MpregSystem.PUBSUB, length);
         if (place >= 0) {
-            EventRun begun = new EventRun(TYPE, MpregSystem.PUBSUB, Map.of(), length);
+            EventChunk begun = new EventChunk(TYPE, MpregSystem.PUBSUB, Map.of(), length);
             monitor.place(place, begun, now);
-            run = begun;
+            chunk = begun;
             begunAt = now;
             end = place + length;
         } else {
             length = 1;
         }
-        return run;
+        return chunk;
     }
 }

@@ -74,7 +74,7 @@ public final class SubscriptionEvents {
     }
 
     /** Raises the alert that a slow subscriber loses messages. */
-    void slow(DropRun drops, long dropped, SubscriptionOwner owner) {
+    void slow(DropChunk drops, long dropped, SubscriptionOwner owner) {
         Event first = drops.first();
         TopicName topic = first.topic();
         if (topic != null

@@ -31,7 +31,7 @@ import io.mpreg.engine.route.Provenance;
 import io.mpreg.engine.route.Target;
 import io.mpreg.engine.route.UnifiedMessage;
 import io.mpreg.engine.time.Deadlines;
-import io.mpreg.engine.time.UlidRun;
+import io.mpreg.engine.time.UlidSequence;
 import io.mpreg.engine.topic.TopicName;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -62,7 +62,7 @@ public final class Publisher {
     private final DeduplicationWindow deduplication;
 
     /** Guarded by the sequencer lock. */
-    private final UlidRun ids;
+    private final UlidSequence ids;
 
     /** The timestamp of the current burst; guarded by the sequencer lock. */
     private long burstMillis = NO_BURST;
@@ -87,7 +87,7 @@ public final class Publisher {
         this.backlog = backlog;
         this.memoryPressure = memoryPressure;
         this.publications = new PublicationRecorder(shared.monitor);
-        this.ids = new UlidRun(shared.ulids);
+        this.ids = new UlidSequence(shared.ulids);
         this.deduplication =
                 new DeduplicationWindow(
                         shared.settings.dedupeWindow(), shared.platform.clock(), memory);

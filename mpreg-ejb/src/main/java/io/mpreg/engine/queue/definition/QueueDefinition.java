@@ -4,7 +4,7 @@ import io.mpreg.api.queue.QueueBinding;
 import io.mpreg.api.queue.QueueSettings;
 import io.mpreg.engine.queue.live.QueueArguments;
 import io.mpreg.engine.queue.spi.StoredQueue;
-import io.mpreg.engine.queue.store.RecordForms;
+import io.mpreg.engine.queue.store.RecordFormats;
 import io.mpreg.wire.bin.BinaryReader;
 import io.mpreg.wire.bin.BinaryWriter;
 import java.util.Collection;
@@ -130,7 +130,7 @@ public record QueueDefinition(
     public byte[] toBytes() {
         return BinaryWriter.record(
                 out -> {
-                    out.sized(RecordForms.bytes(toStored(0)))
+                    out.sized(RecordFormats.bytes(toStored(0)))
                             .number(settings.replicas())
                             .octet(homeKind())
                             .text(home.id());
@@ -147,7 +147,7 @@ public record QueueDefinition(
 
     public static QueueDefinition of(byte[] bytes) {
         BinaryReader in = BinaryReader.record(bytes);
-        StoredQueue queue = RecordForms.queue(in.sized()).withReplicas((int) in.number());
+        StoredQueue queue = RecordFormats.queue(in.sized()).withReplicas((int) in.number());
         int homeKind = in.octet();
         return new QueueDefinition(
                 queue.name(),

@@ -218,21 +218,21 @@ public final class QueueDefinitions {
     }
 
     /** Imports queues that this node has found at a home. */
-    public void offer(QueueHome home, Collection<StoredQueue> found) {
-        offer(home, found, false);
+    public void introduce(QueueHome home, Collection<StoredQueue> found) {
+        introduce(home, found, false);
     }
 
     /** Imports the queues in the log of a replica, which may be behind its group. */
-    public void offerTentatively(String group, Collection<StoredQueue> found) {
-        offer(QueueHome.group(group), found, true);
+    public void introduceTentatively(String group, Collection<StoredQueue> found) {
+        introduce(QueueHome.group(group), found, true);
     }
 
-    private void offer(QueueHome home, Collection<StoredQueue> found, boolean tentative) {
+    private void introduce(QueueHome home, Collection<StoredQueue> found, boolean tentative) {
         Map<String, Definition> all = new LinkedHashMap<>();
         for (StoredQueue queue : found) {
             byte[] value = QueueDefinition.of(home, queue).asTentative(tentative).toBytes();
             all.put(queue.name(), Definition.provisional(home.idOf(queue), value));
         }
-        registry.offer(kind, all);
+        registry.introduce(kind, all);
     }
 }

@@ -8,7 +8,7 @@ import io.mpreg.api.queue.QueueBinding;
 import io.mpreg.engine.event.EventSource;
 import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.monitor.Event;
-import io.mpreg.engine.monitor.EventRun;
+import io.mpreg.engine.monitor.EventChunk;
 import io.mpreg.engine.monitor.Monitor;
 import io.mpreg.engine.monitor.Spans;
 import io.mpreg.engine.queue.spi.DeadLetterCause;
@@ -41,7 +41,7 @@ public final class QueueEvents {
 
     private static final String ENQUEUED = "queue.enqueued";
 
-    private static final int MAX_RUN = 64;
+    private static final int MAX_CHUNK = 64;
 
     private final QueueContext shared;
     private final Monitor monitor;
@@ -131,13 +131,15 @@ public final class QueueEvents {
         }
     }
 
-    /** Reports messages that were stored together. Similar neighbours are recorded as one run. */
+    /** Reports messages that were stored together. Similar neighbours are recorded as one chunk. */
     void enqueued(QueueTopics topics, List<PendingSend> sends) {
         int to;
         for (int from = 0; from < sends.size(); from = to) {
-            to = endOfRun(sends, from);
+            to = endOfChunk(sends, from);
             boolean recorded =
-                    to - from > 1 && !topics.parking && recordRun(topics, sends.subList(from, to));
+                    to - from > 1
+                            && !topics.parking
+                            && recordChunk(topics, sends.subList(from, to));
             for (int i = from; i < to; i++) {
                 if (recorded) {
                     publishEnqueued(topics, sends.get(i).message);
@@ -148,29 +150,29 @@ public final class QueueEvents {
         }
     }
 
-    private int endOfRun(List<PendingSend> sends, int from) {
-        int limit = Math.min(sends.size(), from + MAX_RUN);
+    private int endOfChunk(List<PendingSend> sends, int from) {
+        int limit = Math.min(sends.size(), from + MAX_CHUNK);
         int to = from + 1;
-        while (to < limit && fitOneRun(sends.get(from).message, sends.get(to).message)) {
+        while (to < limit && fitOneChunk(sends.get(from).message, sends.get(to).message)) {
             to++;
         }
         return to;
     }
 
-    private boolean fitOneRun(StoredMessage first, StoredMessage other) {
+    private boolean fitOneChunk(StoredMessage first, StoredMessage other) {
         return isForwarded(first) == isForwarded(other)
                 && first.content().topic().isEmpty() == other.content().topic().isEmpty();
     }
 
-    /** Returns false if the monitor takes no run, for example because it samples. */
-    private boolean recordRun(QueueTopics topics, List<PendingSend> sends) {
+    /** Returns false if the monitor takes no chunk, for example because it samples. */
+    private boolean recordChunk(QueueTopics topics, List<PendingSend> sends) {
         long place = monitor.reserve(MpregSystem.QUEUE, sends.size());
         if (place < 0) {
             return false;
         }
         long millis = shared.millis();
-        EventRun run =
-                new EventRun(
+        EventChunk chunk =
+                new EventChunk(
                         ENQUEUED,
                         MpregSystem.QUEUE,
                         topics.details(isForwarded(sends.get(0).message)),
@@ -178,9 +180,9 @@ public final class QueueEvents {
         for (PendingSend send : sends) {
             Ulid id = send.message.head().id();
             MessageContent content = send.message.content();
-            run.add(id, correlation(content, id), topic(content), millis, 0);
+            chunk.add(id, correlation(content, id), topic(content), millis, 0);
         }
-        monitor.place(place, run, millis);
+        monitor.place(place, chunk, millis);
         operations.add(sends.size());
         return true;
     }

@@ -8,7 +8,7 @@ import io.mpreg.engine.queue.spi.QueueStore;
 import io.mpreg.engine.queue.spi.StoredCopies;
 import io.mpreg.engine.queue.spi.StoredMark;
 import io.mpreg.engine.queue.spi.StoredMessage;
-import io.mpreg.engine.queue.store.RecordForms;
+import io.mpreg.engine.queue.store.RecordFormats;
 import io.mpreg.wire.bin.BinaryWriter;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -88,7 +88,7 @@ final class CommandBatch {
         if (group == QueueStore.ALL) {
             out.octet(FINISH).number(ref);
         } else {
-            progress(ref, RecordForms.bytes(StoredCopies.FRESH.finished(group)));
+            progress(ref, RecordFormats.bytes(StoredCopies.FRESH.finished(group)));
         }
     }
 
@@ -97,7 +97,7 @@ final class CommandBatch {
     }
 
     void mark(StoredMark mark) {
-        out.octet(MARK).sized(RecordForms.bytes(mark));
+        out.octet(MARK).sized(RecordFormats.bytes(mark));
     }
 
     void notifies(QueueStore.Progress progress) {

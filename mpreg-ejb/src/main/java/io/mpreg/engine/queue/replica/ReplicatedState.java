@@ -7,7 +7,7 @@ import io.mpreg.engine.memory.RecentMap;
 import io.mpreg.engine.queue.spi.StoredCopies;
 import io.mpreg.engine.queue.spi.StoredMark;
 import io.mpreg.engine.queue.spi.StoredQueue;
-import io.mpreg.engine.queue.store.RecordForms;
+import io.mpreg.engine.queue.store.RecordFormats;
 import io.mpreg.wire.bin.BinaryReader;
 import io.mpreg.wire.bin.BinaryWriter;
 import java.util.ArrayDeque;
@@ -79,7 +79,7 @@ final class ReplicatedState {
         int ordinal = 0;
         for (int code = in.octet(); code != CommandBatch.END; code = in.octet()) {
             switch (code) {
-                case CommandBatch.DEFINE -> define(RecordForms.queue(in.sized()));
+                case CommandBatch.DEFINE -> define(RecordFormats.queue(in.sized()));
                 case CommandBatch.DROP -> drop((int) in.number());
                 case CommandBatch.ORIGIN -> origin = origin(in.text());
                 case CommandBatch.PUT, CommandBatch.REPEAT -> {
@@ -95,8 +95,9 @@ final class ReplicatedState {
                     ordinal++;
                 }
                 case CommandBatch.FINISH -> finish(in.number());
-                case CommandBatch.PROGRESS -> progress(in.number(), RecordForms.copies(in.sized()));
-                case CommandBatch.MARK -> mark(RecordForms.mark(in.sized()));
+                case CommandBatch.PROGRESS ->
+                        progress(in.number(), RecordFormats.copies(in.sized()));
+                case CommandBatch.MARK -> mark(RecordFormats.mark(in.sized()));
                 default -> throw UnknownFormat.of("command", code);
             }
         }
@@ -169,16 +170,16 @@ final class ReplicatedState {
                             out.octet(VERSION);
                             out.list(
                                     queues.values(),
-                                    (queue, to) -> to.sized(RecordForms.bytes(queue)));
+                                    (queue, to) -> to.sized(RecordFormats.bytes(queue)));
                             messages.writeQueues(out.number(highestNumber).number(time));
                             out.list(
                                     copies.entrySet(),
                                     (one, to) ->
                                             to.number(one.getKey())
-                                                    .sized(RecordForms.bytes(one.getValue())));
+                                                    .sized(RecordFormats.bytes(one.getValue())));
                             out.list(
                                     currentMarks(),
-                                    (mark, to) -> to.sized(RecordForms.bytes(mark)));
+                                    (mark, to) -> to.sized(RecordFormats.bytes(mark)));
                             out.list(
                                     origins.entrySet(),
                                     (one, to) -> one.getValue().write(to.text(one.getKey())));
@@ -192,16 +193,16 @@ final class ReplicatedState {
             throw UnknownFormat.of("snapshot version", version);
         }
         ReplicatedState state = new ReplicatedState();
-        in.list(BinaryReader::sized).forEach(queue -> state.define(RecordForms.queue(queue)));
+        in.list(BinaryReader::sized).forEach(queue -> state.define(RecordFormats.queue(queue)));
         state.highestNumber = (int) in.number();
         state.time = in.number();
         for (long ref : image.refs()) {
             state.messages.add(ref, (int) in.number());
         }
         for (long i = in.number(); i > 0; i--) {
-            state.copies.put(in.number(), RecordForms.copies(in.sized()));
+            state.copies.put(in.number(), RecordFormats.copies(in.sized()));
         }
-        in.list(BinaryReader::sized).forEach(mark -> state.mark(RecordForms.mark(mark)));
+        in.list(BinaryReader::sized).forEach(mark -> state.mark(RecordFormats.mark(mark)));
         for (long i = in.number(); i > 0; i--) {
             state.origins.put(in.text(), RecentSends.read(in));
         }

@@ -9,7 +9,6 @@ import io.mpreg.engine.consensus.spi.Attachment;
 import io.mpreg.engine.consensus.spi.EntryContent;
 import io.mpreg.engine.consensus.spi.Leadership;
 import io.mpreg.engine.consensus.spi.ReplicaIdentity;
-import io.mpreg.engine.journal.recovery.Recovery;
 import io.mpreg.engine.queue.live.QueueContext;
 import io.mpreg.engine.queue.live.WriteResult;
 import io.mpreg.engine.queue.spi.DeadLetterCause;
@@ -20,7 +19,7 @@ import io.mpreg.engine.queue.spi.StoredCopies;
 import io.mpreg.engine.queue.spi.StoredMark;
 import io.mpreg.engine.queue.spi.StoredMessage;
 import io.mpreg.engine.queue.spi.StoredQueue;
-import io.mpreg.engine.queue.store.RecordForms;
+import io.mpreg.engine.queue.store.RecordFormats;
 import io.mpreg.engine.time.Deadlines;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -107,7 +106,7 @@ final class ReplicatedStore implements QueueStore {
             if (summary == null) {
                 throw gone(ref);
             }
-            RecordForms.SizedHead message = RecordForms.head(summary, offset);
+            RecordFormats.SizedHead message = RecordFormats.head(summary, offset);
             recovery.message(
                     ref,
                     message.head(),
@@ -133,7 +132,7 @@ final class ReplicatedStore implements QueueStore {
 
     /** Stores a definition without waiting. */
     CompletableFuture<?> define(StoredQueue queue) {
-        byte[] bytes = RecordForms.bytes(queue);
+        byte[] bytes = RecordFormats.bytes(queue);
         checkSize("the definition of the queue", bytes.length, commandBytes);
         WriteResult outcome = new WriteResult();
         write(true, outcome, batch -> batch.define(bytes));
@@ -161,11 +160,11 @@ final class ReplicatedStore implements QueueStore {
     }
 
     private Attachment attachment(StoredMessage message) {
-        byte[] header = RecordForms.header(message, offset);
+        byte[] header = RecordFormats.header(message, offset);
         Attachment attachment =
                 new Attachment(
                         header,
-                        RecordForms.headLength(header),
+                        RecordFormats.headLength(header),
                         message.content().payload().bytes());
         checkSize("the message", attachment.size(), leadership.maxBytes());
         return attachment;
@@ -259,7 +258,7 @@ final class ReplicatedStore implements QueueStore {
         if (found == null) {
             throw gone(ref);
         }
-        return RecordForms.content(found.header(), found.body());
+        return RecordFormats.content(found.header(), found.body());
     }
 
     private synchronized MpregException gone(long ref) {
@@ -279,7 +278,7 @@ final class ReplicatedStore implements QueueStore {
         @Nullable Attachment[] found = leadership.read(Arrays.copyOf(refs, count));
         for (int i = 0; i < count; i++) {
             Attachment one = found[i];
-            into[i] = one == null ? null : RecordForms.content(one.header(), one.body());
+            into[i] = one == null ? null : RecordFormats.content(one.header(), one.body());
         }
     }
 
@@ -321,7 +320,7 @@ final class ReplicatedStore implements QueueStore {
                                     shortened(cause.lastError()),
                                     cause.diedAt()));
         }
-        byte[] bytes = RecordForms.bytes(added);
+        byte[] bytes = RecordFormats.bytes(added);
         write(false, progress, batch -> batch.progress(ref, bytes));
     }
 

@@ -5,7 +5,6 @@ import io.mpreg.api.MpregException;
 import io.mpreg.api.MpregStorageException;
 import io.mpreg.api.queue.Durability;
 import io.mpreg.engine.journal.Journal;
-import io.mpreg.engine.journal.recovery.Recovery;
 import io.mpreg.engine.journal.spi.AppendListener;
 import io.mpreg.engine.journal.spi.JournalRecord;
 import io.mpreg.engine.journal.spi.JournalSettings;

@@ -268,12 +268,12 @@ public final class RegistryCopy {
      * Adds definitions from the node's own stores to the provisional ones, merged with those of
      * their keys.
      */
-    public synchronized void offer(DefinitionKind kind, Map<String, Definition> found) {
+    public synchronized void introduce(DefinitionKind kind, Map<String, Definition> found) {
         Map<DefinitionKey, Optional<Provisional>> changes = new LinkedHashMap<>();
         found.forEach(
-                (name, offered) -> {
+                (name, introduced) -> {
                     DefinitionKey key = new DefinitionKey(kind.name(), name);
-                    merged(key, offered)
+                    merged(key, introduced)
                             .map(next -> Provisional.of(base(key), next))
                             .ifPresent(next -> changes.put(key, Optional.of(next)));
                 });

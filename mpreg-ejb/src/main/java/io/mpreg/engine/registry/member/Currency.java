@@ -55,7 +55,7 @@ public final class Currency implements Standing {
     private volatile boolean everCurrent;
 
     // Used by the loop.
-    private long settledRun;
+    private long settledIncarnation;
     private long currentAt;
     private boolean wasCurrent;
     private String warned = "";
@@ -68,7 +68,7 @@ public final class Currency implements Standing {
         this.held = new HeldRequests(context.workers);
         this.startedAt = context.now();
         this.currentAt = startedAt;
-        this.settledRun = context.run();
+        this.settledIncarnation = context.incarnation();
     }
 
     /** Returns whether the node is current in fact, whatever its policy lets it do. */
@@ -173,7 +173,7 @@ public final class Currency implements Standing {
         if (found.isEmpty()) {
             everCurrent = true;
             currentAt = now;
-            settledRun = context.lineage().orElseThrow().run();
+            settledIncarnation = context.lineage().orElseThrow().incarnation();
         }
         alone =
                 follower.chosen().isEmpty()
@@ -223,7 +223,9 @@ public final class Currency implements Standing {
             return "it imports " + context.copy.provisional() + " definitions into the registry";
         }
         List<String> importing =
-                mine.run() == settledRun ? List.of() : neighbours.importingInto(mine);
+                mine.incarnation() == settledIncarnation
+                        ? List.of()
+                        : neighbours.importingInto(mine);
         return importing.isEmpty()
                 ? ""
                 : "it waits until the nodes " + importing + " have imported their definitions";

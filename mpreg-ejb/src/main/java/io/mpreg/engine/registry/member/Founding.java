@@ -55,7 +55,8 @@ final class Founding {
     }
 
     /**
-     * Notes what the node's stores have offered. Its former cluster may have left more on any node.
+     * Notes what the node's stores have introduced. Its former cluster may have left more on any
+     * node.
      */
     void start() {
         bringsData |= context.lineage().isEmpty() && context.copy.provisional() > 0;
@@ -176,7 +177,7 @@ final class Founding {
                         mine.founded(),
                         mine.epoch() + 1,
                         context.nextId(),
-                        mine.run(),
+                        mine.incarnation(),
                         index));
     }
 

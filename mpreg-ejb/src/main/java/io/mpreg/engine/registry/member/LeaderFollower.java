@@ -154,7 +154,7 @@ final class LeaderFollower {
         leaseEnd = Math.min(leaseEnd, now + stage.leaseMs);
         Renewal renewal =
                 new Renewal(
-                        context.run(),
+                        context.incarnation(),
                         context.copy.agreed().index(),
                         context.copy.storedIndex(),
                         stage.leaseMs,
@@ -192,12 +192,13 @@ final class LeaderFollower {
         Optional<Lineage> mine = context.lineage();
         if (delta == null
                 || !delta.whole().or(() -> mine).equals(Optional.of(from.lineage))
-                || renewal.run() != mine.map(Lineage::run).orElse(0L)
+                || renewal.incarnation() != mine.map(Lineage::incarnation).orElse(0L)
                 || renewal.index() != context.copy.agreed().index()) {
             synced = false;
             resumeAt = context.now() + Scheduler.POLL.toMillis();
             context.workers.after(Scheduler.POLL, context::wake);
-        } else if (from.lineage.run() == renewal.run() && delta.index() < renewal.index()) {
+        } else if (from.lineage.incarnation() == renewal.incarnation()
+                && delta.index() < renewal.index()) {
             synced = false;
             founding.recoverFromOlder(from.member.node());
         } else {

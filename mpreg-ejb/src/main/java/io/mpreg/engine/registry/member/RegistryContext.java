@@ -81,8 +81,8 @@ public final class RegistryContext {
     }
 
     /** Returns the number that tells the copy's lineage from all others, or 0 if it has none. */
-    long run() {
-        return lineage().map(Lineage::run).orElse(0L);
+    long incarnation() {
+        return lineage().map(Lineage::incarnation).orElse(0L);
     }
 
     /** Returns whether a group holds the voters of the copy's lineage. */

@@ -70,7 +70,7 @@ public final class RegistryMember {
     }
 
     /**
-     * Starts the loop, after the node's stores have offered their definitions and before the
+     * Starts the loop, after the node's stores have introduced their definitions and before the
      * cluster starts.
      */
     public void start() {
@@ -196,7 +196,7 @@ public final class RegistryMember {
         return context.ask(
                 leader,
                 RegistryQuestions.PROPOSE,
-                new RegistryQuestions.Change(context.run(), proposal));
+                new RegistryQuestions.Change(context.incarnation(), proposal));
     }
 
     /**

@@ -41,7 +41,7 @@ public interface Registry {
      * Imports definitions that this node has found in its own stores. They apply here at once,
      * unless they are deleted.
      */
-    void offer(DefinitionKind kind, Map<String, Definition> found);
+    void introduce(DefinitionKind kind, Map<String, Definition> found);
 
     /** Returns whether this node has never been part of a registry, or has run alone since. */
     boolean isFresh();

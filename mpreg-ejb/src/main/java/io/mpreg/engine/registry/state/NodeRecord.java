@@ -7,7 +7,7 @@ import io.mpreg.wire.bin.BinaryWriter;
 /**
  * A node that the cluster knows. Only the leader changes it.
  *
- * @param incarnation the run of the node that has last asked for a lease
+ * @param incarnation the start of the node that has last asked for a lease
  * @param stopping true if that run has announced its stop
  */
 public record NodeRecord(long incarnation, boolean stopping, boolean voter, Lease lease) {

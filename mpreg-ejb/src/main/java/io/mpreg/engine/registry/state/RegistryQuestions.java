@@ -11,8 +11,8 @@ import java.util.Map;
 
 /** The questions between the nodes of a registry. All but the last go to the leader. */
 public final class RegistryQuestions {
-    /** A proposal for one incarnation of the registry, which {@link Lineage#run} names. */
-    public record Change(long run, Proposal proposal) {}
+    /** A proposal for one incarnation of the registry, which {@link Lineage#incarnation} names. */
+    public record Change(long incarnation, Proposal proposal) {}
 
     public static final MemberQuestion<Renewal, Delta> RENEW =
             of(
@@ -25,7 +25,8 @@ public final class RegistryQuestions {
             of(
                             FrameType.REGISTRY_PROPOSE,
                             BodyCodec.<Change>binary(
-                                    (change, out) -> change.proposal.write(out.number(change.run)),
+                                    (change, out) ->
+                                            change.proposal.write(out.number(change.incarnation)),
                                     in -> new Change(in.number(), Proposal.read(in))),
                             BodyCodec.of(Proposal.Outcome.class))
                     .within(Duration.ofMillis(2 * Renewal.LEASE_MS));

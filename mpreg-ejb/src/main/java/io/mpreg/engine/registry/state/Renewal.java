@@ -4,7 +4,7 @@ package io.mpreg.engine.registry.state;
  * A node's request for the leader's changes and a lease. It also confirms the changes that the node
  * has.
  *
- * @param run the run of the registry that the node's copy is of; 0 for none
+ * @param incarnation the incarnation of the registry that the node's copy is of; 0 for none
  * @param index the index that the node has applied
  * @param stored the index that it has on its disk
  * @param leaseMs the length of the lease, counted from the request. The node gives up any that
@@ -13,7 +13,12 @@ package io.mpreg.engine.registry.state;
  * @param stopping true if the node is about to stop
  */
 public record Renewal(
-        long run, long index, long stored, long leaseMs, boolean patient, boolean stopping) {
+        long incarnation,
+        long index,
+        long stored,
+        long leaseMs,
+        boolean patient,
+        boolean stopping) {
     /**
      * The longest lease. It is shorter than the default time after which a silent member is
      * excluded.

@@ -94,16 +94,17 @@ public final class RegistryLeader {
         this.recent = new RecentChanges(state.index());
     }
 
-    /** Returns the run of the registry that this node leads. */
-    private long run() {
-        return state.lineage().orElseThrow().run();
+    /** Returns the incarnation of the registry that this node leads. */
+    private long incarnation() {
+        return state.lineage().orElseThrow().incarnation();
     }
 
     /** Answers a request for a lease with the changes that the node lacks. */
     public synchronized CompletableFuture<Delta> renew(Member from, Renewal renewal) {
         checkLeading();
         long now = now();
-        boolean follows = renewal.run() == run() && renewal.index() <= state.index();
+        boolean follows =
+                renewal.incarnation() == incarnation() && renewal.index() <= state.index();
         Optional<Leases.Holder> before = leases.of(from.node());
         leases.requested(from, renewal, follows, now);
         Duration patience = Duration.ofMillis(renewal.patient() ? renewal.leaseMs() / 4 : 0);
@@ -146,21 +147,24 @@ public final class RegistryLeader {
             asked.remove(node);
             request.reply.completeExceptionally(deposed());
         } else if (recorded
-                && (renewal.run() != run()
+                && (renewal.incarnation() != incarnation()
                         || renewal.index() != state.index()
                         || now() >= request.until)) {
             asked.remove(node);
             Delta delta =
-                    recent.between(renewal.run() == run() ? renewal.index() : -1, state.index())
+                    recent.between(
+                                    renewal.incarnation() == incarnation() ? renewal.index() : -1,
+                                    state.index())
                             .orElseGet(state::whole);
             request.reply.complete(delta);
         }
     }
 
-    /** Logs a proposal for a run of the registry. */
-    public synchronized CompletableFuture<Proposal.Outcome> propose(long run, Proposal proposal) {
+    /** Logs a proposal for an incarnation of the registry. */
+    public synchronized CompletableFuture<Proposal.Outcome> propose(
+            long incarnation, Proposal proposal) {
         checkLeading();
-        if (run != run()) {
+        if (incarnation != incarnation()) {
             throw deposed();
         }
         int size = proposal.size();

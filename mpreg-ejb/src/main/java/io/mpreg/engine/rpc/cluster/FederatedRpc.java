@@ -12,7 +12,7 @@ import io.mpreg.engine.route.Reach;
 import io.mpreg.engine.rpc.graph.CommandPlan;
 import io.mpreg.engine.rpc.provider.Attempt;
 import io.mpreg.engine.rpc.provider.AttemptEnd;
-import io.mpreg.engine.rpc.provider.FunctionOffer;
+import io.mpreg.engine.rpc.provider.FunctionDescriptor;
 import io.mpreg.engine.rpc.provider.Invocation;
 import io.mpreg.engine.rpc.provider.Provider;
 import io.mpreg.engine.rpc.provider.ProviderSelector;
@@ -70,14 +70,18 @@ public final class FederatedRpc implements ForeignCalls {
                 .filter(
                         provider ->
                                 provider.reach().cluster().isEmpty()
-                                        && names.test(provider.offer().name())
+                                        && names.test(provider.descriptor().name())
                                         && providers.suspension(provider).isEmpty())
                 .map(
                         provider ->
                                 new Signature(
-                                        provider.offer().name(),
+                                        provider.descriptor().name(),
                                         new String(
-                                                new FunctionEntry(provider.offer(), "", false, "")
+                                                new FunctionEntry(
+                                                                provider.descriptor(),
+                                                                "",
+                                                                false,
+                                                                "")
                                                         .write(),
                                                 StandardCharsets.UTF_8)))
                 .distinct()
@@ -89,7 +93,7 @@ public final class FederatedRpc implements ForeignCalls {
     public Runnable provide(String name, Signature function, Reach reach, Carrier carrier) {
         FunctionSpec far =
                 FunctionEntry.read(function.details().getBytes(StandardCharsets.UTF_8))
-                        .offer()
+                        .descriptor()
                         .spec();
         FunctionSpec spec =
                 new FunctionSpec(
@@ -103,7 +107,7 @@ public final class FederatedRpc implements ForeignCalls {
                         far.description(),
                         far.parameters(),
                         far.result());
-        Provider provider = new ForeignProvider(host, FunctionOffer.of(spec), reach, carrier);
+        Provider provider = new ForeignProvider(host, FunctionDescriptor.of(spec), reach, carrier);
         providers.list(provider);
         return () -> providers.unlist(provider);
     }
@@ -111,8 +115,8 @@ public final class FederatedRpc implements ForeignCalls {
     @Override
     public Runnable serve(ClientContext caller, String function, Payload call, Outcome outcome) {
         caller.permissions().authorize(Action.CALL, function);
-        CallFrames.Invoke frame =
-                CallFrames.Invoke.read(
+        AttemptCodec.Invoke frame =
+                AttemptCodec.Invoke.read(
                         BinaryReader.record(call.bytes(), 0, call.size()),
                         host.platform().clock().nanos());
         Invocation sent = frame.invocation();
@@ -214,7 +218,7 @@ public final class FederatedRpc implements ForeignCalls {
                             : Optional.empty();
             if (next.isEmpty()) {
                 end(otherwise);
-            } else if (!answerFromCache(next.get().offer())) {
+            } else if (!answerFromCache(next.get().descriptor())) {
                 tried.add(next.get());
                 Attempt attempt = new Attempt(whole.invocation(), this);
                 whole.onCancel(attempt::cancel);
@@ -222,12 +226,12 @@ public final class FederatedRpc implements ForeignCalls {
             }
         }
 
-        private boolean answerFromCache(FunctionOffer offer) {
-            Optional<Cacheability> rules = offer.spec().cacheable();
+        private boolean answerFromCache(FunctionDescriptor descriptor) {
+            Optional<Cacheability> rules = descriptor.spec().cacheable();
             if (rules.isEmpty() || !whole.invocation().acceptsCached() || !tried.isEmpty()) {
                 return false;
             }
-            ResultCache.Key key = offer.cacheKey(whole.invocation());
+            ResultCache.Key key = descriptor.cacheKey(whole.invocation());
             Optional<Payload> cached = cache.find(key);
             cached.ifPresentOrElse(
                     value -> end(new AttemptEnd.Returned(value)),
@@ -243,7 +247,7 @@ public final class FederatedRpc implements ForeignCalls {
 
         @Override
         public void progressed(double percent, String step) {
-            outcome.progressed(new CallFrames.Progress(0, percent, step).write().toBytes());
+            outcome.progressed(new AttemptCodec.Progress(0, percent, step).write().toBytes());
         }
 
         @Override
@@ -252,7 +256,7 @@ public final class FederatedRpc implements ForeignCalls {
             if (place != null && end instanceof AttemptEnd.Returned returned) {
                 place.keep(returned.value());
             }
-            if (end.allowsFailOver(tried.get(tried.size() - 1).offer().spec().idempotent())) {
+            if (end.allowsFailOver(tried.get(tried.size() - 1).descriptor().spec().idempotent())) {
                 attempt(end);
             } else {
                 end(end);
@@ -262,7 +266,7 @@ public final class FederatedRpc implements ForeignCalls {
         private void end(AttemptEnd end) {
             finish();
             String node = tried.isEmpty() ? host.node().node() : tried.get(tried.size() - 1).node();
-            outcome.ended(new CallFrames.End(0, 0, end, null, node).write().toBytes());
+            outcome.ended(new AttemptCodec.End(0, 0, end, null, node).write().toBytes());
         }
 
         void finish() {

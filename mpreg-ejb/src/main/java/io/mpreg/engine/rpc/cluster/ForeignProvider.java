@@ -5,7 +5,7 @@ import io.mpreg.api.Payload;
 import io.mpreg.engine.route.Reach;
 import io.mpreg.engine.rpc.provider.Attempt;
 import io.mpreg.engine.rpc.provider.AttemptEnd;
-import io.mpreg.engine.rpc.provider.FunctionOffer;
+import io.mpreg.engine.rpc.provider.FunctionDescriptor;
 import io.mpreg.engine.rpc.provider.Invocation;
 import io.mpreg.engine.rpc.provider.Provider;
 import io.mpreg.engine.rpc.provider.ProviderHealth;
@@ -26,16 +26,20 @@ import java.util.stream.Collectors;
 final class ForeignProvider implements Provider {
 
     private final String id;
-    private final FunctionOffer offer;
+    private final FunctionDescriptor descriptor;
     private final Reach reach;
     private final ForeignCalls.Carrier carrier;
     private final Clock clock;
     private final ProviderHealth health;
     private final AtomicInteger open = new AtomicInteger();
 
-    ForeignProvider(RpcHost host, FunctionOffer offer, Reach reach, ForeignCalls.Carrier carrier) {
+    ForeignProvider(
+            RpcHost host,
+            FunctionDescriptor descriptor,
+            Reach reach,
+            ForeignCalls.Carrier carrier) {
         this.id = host.ulids().next().toString();
-        this.offer = offer;
+        this.descriptor = descriptor;
         this.reach = reach;
         this.carrier = carrier;
         this.clock = host.platform().clock();
@@ -48,14 +52,14 @@ final class ForeignProvider implements Provider {
         // In place of a provider's id, the frame has the version and the resources that were
         // chosen.
         String wanted =
-                offer.spec().version()
-                        + offer.spec().resources().stream()
+                descriptor.spec().version()
+                        + descriptor.spec().resources().stream()
                                 .map(resource -> '\n' + resource)
                                 .collect(Collectors.joining());
         Payload frame =
                 new Payload(
                         "",
-                        new CallFrames.Invoke(0, wanted, invocation)
+                        new AttemptCodec.Invoke(0, wanted, invocation)
                                 .write(clock.nanos())
                                 .toBytes());
         Call call = new Call(attempt);
@@ -88,14 +92,14 @@ final class ForeignProvider implements Provider {
 
         @Override
         public void progressed(byte[] progress) {
-            CallFrames.Progress frame = CallFrames.Progress.read(BinaryReader.record(progress));
+            AttemptCodec.Progress frame = AttemptCodec.Progress.read(BinaryReader.record(progress));
             attempt.progress(frame.percent(), frame.step());
         }
 
         @Override
         public void ended(byte[] result) {
             close();
-            CallFrames.End frame = CallFrames.End.read(BinaryReader.record(result));
+            AttemptCodec.End frame = AttemptCodec.End.read(BinaryReader.record(result));
             if (!frame.node().isEmpty()) {
                 attempt.ranOn(reach.cluster() + "/" + frame.node());
             }
@@ -125,8 +129,8 @@ final class ForeignProvider implements Provider {
     }
 
     @Override
-    public FunctionOffer offer() {
-        return offer;
+    public FunctionDescriptor descriptor() {
+        return descriptor;
     }
 
     @Override

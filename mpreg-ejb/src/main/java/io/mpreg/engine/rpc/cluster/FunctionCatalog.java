@@ -3,7 +3,7 @@ package io.mpreg.engine.rpc.cluster;
 import io.mpreg.engine.cluster.Cluster;
 import io.mpreg.engine.cluster.spi.Member;
 import io.mpreg.engine.gate.Permissions;
-import io.mpreg.engine.rpc.provider.FunctionOffer;
+import io.mpreg.engine.rpc.provider.FunctionDescriptor;
 import io.mpreg.engine.rpc.provider.Provider;
 import io.mpreg.engine.rpc.provider.Providers;
 import io.mpreg.engine.rpc.spi.RpcHost;
@@ -78,31 +78,32 @@ public final class FunctionCatalog {
      * @throws io.mpreg.api.MpregException as {@link Providers#add}, for the providers of any node
      */
     public synchronized void add(Provider provider, Permissions by, Runnable standingChanged) {
-        FunctionOffer offer = provider.offer();
-        Optional<Listed> holder = serving(byName, offer.name()).findFirst();
-        boolean mayShare = by.mayShareFunction(offer.name());
+        FunctionDescriptor descriptor = provider.descriptor();
+        Optional<Listed> holder = serving(byName, descriptor.name()).findFirst();
+        boolean mayShare = by.mayShareFunction(descriptor.name());
         if (holder.isPresent()
                 && !mayShare
-                && serving(byName, offer.name()).noneMatch(other -> by.owns(other.entry.owner()))) {
-            throw Providers.notOwner(offer.name(), by);
+                && serving(byName, descriptor.name())
+                        .noneMatch(other -> by.owns(other.entry.owner()))) {
+            throw Providers.notOwner(descriptor.name(), by);
         }
         holder.ifPresent(
                 other ->
                         Providers.checkPair(
-                                other.entry.offer().functionId(),
-                                offer.name(),
-                                offer.functionId(),
+                                other.entry.descriptor().functionId(),
+                                descriptor.name(),
+                                descriptor.functionId(),
                                 "name",
                                 "id"));
         if (holder.isEmpty()) {
-            serving(byFunctionId, offer.functionId())
+            serving(byFunctionId, descriptor.functionId())
                     .findFirst()
                     .ifPresent(
                             other ->
                                     Providers.checkPair(
-                                            other.entry.offer().name(),
-                                            offer.functionId(),
-                                            offer.name(),
+                                            other.entry.descriptor().name(),
+                                            descriptor.functionId(),
+                                            descriptor.name(),
                                             "id",
                                             "name"));
         }
@@ -129,12 +130,12 @@ public final class FunctionCatalog {
     }
 
     private static String key(Provider provider) {
-        return provider.offer().name() + " " + provider.id();
+        return provider.descriptor().name() + " " + provider.id();
     }
 
     private void announce(Provider provider, boolean mayShare, Runnable standingChanged) {
         String claim =
-                serving(byName, provider.offer().name())
+                serving(byName, provider.descriptor().name())
                         .findFirst()
                         .map(holder -> holder.entry.claim())
                         .orElseGet(
@@ -143,7 +144,7 @@ public final class FunctionCatalog {
                                                 + " "
                                                 + cluster.self().node());
         FunctionEntry entry =
-                new FunctionEntry(provider.offer(), provider.ownerName(), mayShare, claim);
+                new FunctionEntry(provider.descriptor(), provider.ownerName(), mayShare, claim);
         index(new Listed(key(provider), provider, entry, standingChanged));
         cluster.catalog().put(KIND, key(provider), entry.write());
     }
@@ -161,17 +162,18 @@ public final class FunctionCatalog {
             index(new Listed(key, provider, entry, () -> {}));
             providers.list(provider);
         }
-        appeared.accept(entry.offer().name());
+        appeared.accept(entry.descriptor().name());
     }
 
     private void index(Listed listed) {
-        FunctionOffer offer = listed.entry.offer();
+        FunctionDescriptor descriptor = listed.entry.descriptor();
         byKey.put(listed.key, listed);
         byFunctionId
-                .computeIfAbsent(offer.functionId(), id -> new TreeSet<>(Listed.OLDEST_FIRST))
+                .computeIfAbsent(descriptor.functionId(), id -> new TreeSet<>(Listed.OLDEST_FIRST))
                 .add(listed);
         SortedSet<Listed> all =
-                byName.computeIfAbsent(offer.name(), name -> new TreeSet<>(Listed.OLDEST_FIRST));
+                byName.computeIfAbsent(
+                        descriptor.name(), name -> new TreeSet<>(Listed.OLDEST_FIRST));
         Listed before = all.isEmpty() ? listed : all.first();
         all.add(listed);
         judge(listed, all.first());
@@ -183,15 +185,16 @@ public final class FunctionCatalog {
         if (listed == null) {
             return;
         }
-        FunctionOffer offer = listed.entry.offer();
+        FunctionDescriptor descriptor = listed.entry.descriptor();
         providers.unlist(listed.provider);
         byFunctionId.computeIfPresent(
-                offer.functionId(), (id, all) -> all.remove(listed) && all.isEmpty() ? null : all);
-        SortedSet<Listed> all = Objects.requireNonNull(byName.get(offer.name()));
+                descriptor.functionId(),
+                (id, all) -> all.remove(listed) && all.isEmpty() ? null : all);
+        SortedSet<Listed> all = Objects.requireNonNull(byName.get(descriptor.name()));
         Listed before = all.first();
         all.remove(listed);
         if (all.isEmpty()) {
-            byName.remove(offer.name());
+            byName.remove(descriptor.name());
         } else {
             judgeAgain(all, before);
         }
@@ -211,7 +214,7 @@ public final class FunctionCatalog {
                             LOG.log(
                                     System.Logger.Level.WARNING,
                                     "MPREG-1409: function {0} gets no calls on this node: on node {1}, {2}. Unregister one of them",
-                                    LogText.of(listed.entry.offer().name()),
+                                    LogText.of(listed.entry.descriptor().name()),
                                     holder.provider.node(),
                                     LogText.of(reason)));
             host.platform().workers().execute(listed.standingChanged);

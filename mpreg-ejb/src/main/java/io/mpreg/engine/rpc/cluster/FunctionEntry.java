@@ -1,7 +1,7 @@
 package io.mpreg.engine.rpc.cluster;
 
 import io.mpreg.api.rpc.FunctionSpec;
-import io.mpreg.engine.rpc.provider.FunctionOffer;
+import io.mpreg.engine.rpc.provider.FunctionDescriptor;
 import io.mpreg.wire.form.Form;
 import java.util.List;
 import java.util.Optional;
@@ -14,8 +14,8 @@ import java.util.Optional;
  * @param mayShare whether the owner may provide the functions of other owners
  * @param claim the first registration of the name that its node knew; an older claim sorts first
  */
-record FunctionEntry(FunctionOffer offer, String owner, boolean mayShare, String claim) {
-    private static final Form<FunctionOffer> FUNCTION =
+record FunctionEntry(FunctionDescriptor descriptor, String owner, boolean mayShare, String claim) {
+    private static final Form<FunctionDescriptor> FUNCTION =
             Form.builder(FunctionSpec.class)
                     .rename("name", "function")
                     .required("name", "version")
@@ -25,11 +25,11 @@ record FunctionEntry(FunctionOffer offer, String owner, boolean mayShare, String
                     .constant("publishTo", Optional.empty())
                     .build()
                     .convert(
-                            FunctionOffer::of,
-                            offer -> offer.spec().functionId(offer.functionId()));
+                            FunctionDescriptor::of,
+                            descriptor -> descriptor.spec().functionId(descriptor.functionId()));
 
     private static final Form<FunctionEntry> FORM =
-            Form.builder(FunctionEntry.class).inline("offer", FUNCTION).build();
+            Form.builder(FunctionEntry.class).inline("descriptor", FUNCTION).build();
 
     byte[] write() {
         return FORM.toBytes(this);
@@ -44,12 +44,12 @@ record FunctionEntry(FunctionOffer offer, String owner, boolean mayShare, String
      * of the name.
      */
     Optional<String> conflictWith(FunctionEntry holder) {
-        if (!offer.functionId().equals(holder.offer.functionId())) {
+        if (!descriptor.functionId().equals(holder.descriptor.functionId())) {
             return Optional.of(
                     "the name was registered earlier with the id '"
-                            + holder.offer.functionId()
+                            + holder.descriptor.functionId()
                             + "', not '"
-                            + offer.functionId()
+                            + descriptor.functionId()
                             + "'");
         }
         return mayShare

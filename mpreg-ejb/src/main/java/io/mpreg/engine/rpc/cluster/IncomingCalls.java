@@ -80,8 +80,8 @@ final class IncomingCalls {
     }
 
     private void invoked(Member from, byte[] bytes, int offset, int length) {
-        CallFrames.Invoke frame =
-                CallFrames.Invoke.read(
+        AttemptCodec.Invoke frame =
+                AttemptCodec.Invoke.read(
                         BinaryReader.record(bytes, offset, length),
                         host.platform().clock().nanos());
         Key key = new Key(from, frame.number());
@@ -126,7 +126,7 @@ final class IncomingCalls {
         outboxes.to(key.caller())
                 .send(
                         FrameType.CALL_END,
-                        new CallFrames.End(key.number(), 0, end).write().toBytes());
+                        new AttemptCodec.End(key.number(), 0, end).write().toBytes());
     }
 
     /* The caller's node records the rest of the call. */
@@ -216,9 +216,9 @@ final class IncomingCalls {
          * the function.
          */
         void start() {
-            Optional<Cacheability> rules = provider.offer().spec().cacheable();
+            Optional<Cacheability> rules = provider.descriptor().spec().cacheable();
             if (rules.isPresent() && attempt.invocation().acceptsCached()) {
-                ResultCache.Key entry = provider.offer().cacheKey(attempt.invocation());
+                ResultCache.Key entry = provider.descriptor().cacheKey(attempt.invocation());
                 Optional<Payload> cached = cache.find(entry);
                 if (cached.isPresent()) {
                     attempt.end(new AttemptEnd.Returned(cached.get()));
@@ -239,7 +239,7 @@ final class IncomingCalls {
                     key.caller(),
                     Lane.CALLS,
                     FrameType.CALL_PROGRESS,
-                    new CallFrames.Progress(key.number(), percent, step).write().toBytes());
+                    new AttemptCodec.Progress(key.number(), percent, step).write().toBytes());
         }
 
         @Override
@@ -262,7 +262,7 @@ final class IncomingCalls {
             return cluster.sendGathered(
                     to,
                     FrameType.CALL_END,
-                    new CallFrames.End(
+                    new AttemptCodec.End(
                                     key.number(),
                                     provider.outstanding(),
                                     Objects.requireNonNull(result),

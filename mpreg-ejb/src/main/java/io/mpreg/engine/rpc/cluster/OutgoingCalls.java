@@ -56,7 +56,7 @@ final class OutgoingCalls {
     }
 
     private void ended(Member from, byte[] bytes, int offset, int length) {
-        CallFrames.End frame = CallFrames.End.read(BinaryReader.record(bytes, offset, length));
+        AttemptCodec.End frame = AttemptCodec.End.read(BinaryReader.record(bytes, offset, length));
         Call call = open.get(frame.number());
         if (call != null && call.isAt(from) && call.close()) {
             call.provider.reported(frame.load());
@@ -68,8 +68,8 @@ final class OutgoingCalls {
     }
 
     private void progressed(Member from, byte[] bytes, int offset, int length) {
-        CallFrames.Progress frame =
-                CallFrames.Progress.read(BinaryReader.record(bytes, offset, length));
+        AttemptCodec.Progress frame =
+                AttemptCodec.Progress.read(BinaryReader.record(bytes, offset, length));
         Call call = open.get(frame.number());
         if (call != null && call.isAt(from)) {
             call.attempt.progress(frame.percent(), frame.step());
@@ -102,7 +102,7 @@ final class OutgoingCalls {
             return cluster.sendGathered(
                     to,
                     FrameType.CALL_INVOKE,
-                    new CallFrames.Invoke(number, provider.id(), attempt.invocation())
+                    new AttemptCodec.Invoke(number, provider.id(), attempt.invocation())
                             .write(clock.nanos()));
         }
 
@@ -154,7 +154,9 @@ final class OutgoingCalls {
                     .send(
                             to ->
                                     cluster.sendGathered(
-                                            to, FrameType.CALL_CANCEL, CallFrames.cancel(number)));
+                                            to,
+                                            FrameType.CALL_CANCEL,
+                                            AttemptCodec.cancel(number)));
         }
 
         void lose(boolean started) {
@@ -164,7 +166,7 @@ final class OutgoingCalls {
                             "node '"
                                     + provider.node()
                                     + "', which provides '"
-                                    + provider.offer().name()
+                                    + provider.descriptor().name()
                                     + (started
                                             ? "', was lost during the call; the function may have run"
                                             : "', was lost before the call left; the function has not run"),

@@ -3,7 +3,7 @@ package io.mpreg.engine.rpc.cluster;
 import io.mpreg.engine.cluster.spi.Member;
 import io.mpreg.engine.route.Reach;
 import io.mpreg.engine.rpc.provider.Attempt;
-import io.mpreg.engine.rpc.provider.FunctionOffer;
+import io.mpreg.engine.rpc.provider.FunctionDescriptor;
 import io.mpreg.engine.rpc.provider.Provider;
 import io.mpreg.engine.rpc.provider.ProviderHealth;
 import io.mpreg.engine.rpc.spi.RpcHost;
@@ -83,8 +83,8 @@ final class RemoteProvider implements Provider {
     }
 
     @Override
-    public FunctionOffer offer() {
-        return entry.offer();
+    public FunctionDescriptor descriptor() {
+        return entry.descriptor();
     }
 
     @Override

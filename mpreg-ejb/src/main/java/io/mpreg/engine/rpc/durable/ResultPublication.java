@@ -9,7 +9,7 @@ import io.mpreg.api.topic.PublishReceipt;
 import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.gate.PrincipalHeader;
 import io.mpreg.engine.route.UnifiedMessage;
-import io.mpreg.engine.rpc.provider.FunctionOffer;
+import io.mpreg.engine.rpc.provider.FunctionDescriptor;
 import java.util.concurrent.CompletionStage;
 
 /**
@@ -26,13 +26,17 @@ public record ResultPublication(
 
     /** Creates the publication for the call that a message triggers. */
     public static ResultPublication of(
-            FunctionOffer offer, String topic, UnifiedMessage message, Caller by, Headers headers) {
+            FunctionDescriptor descriptor,
+            String topic,
+            UnifiedMessage message,
+            Caller by,
+            Headers headers) {
         return new ResultPublication(
                 topic,
                 message.guarantee() == Guarantee.EXACTLY_ONCE
                         ? Guarantee.EXACTLY_ONCE
                         : Guarantee.AT_LEAST_ONCE,
-                derived(message.id(), offer.name()),
+                derived(message.id(), descriptor.name()),
                 by,
                 headers);
     }

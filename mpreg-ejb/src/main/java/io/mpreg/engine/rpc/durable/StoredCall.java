@@ -15,7 +15,7 @@ import io.mpreg.wire.form.Form;
 import io.mpreg.wire.json.Json;
 import io.mpreg.wire.json.JsonException;
 import io.mpreg.wire.rpc.CallReader;
-import io.mpreg.wire.rpc.RequestForm;
+import io.mpreg.wire.rpc.CallWriter;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -53,7 +53,7 @@ record StoredCall(
             long now,
             Optional<ResultPublication> publication) {
         Map<String, @Nullable Object> object =
-                new RequestForm(by.codec())
+                new CallWriter(by.codec())
                         .of(
                                 request.requestId(identity.requestId())
                                         .correlationId(identity.correlationId())
@@ -76,7 +76,7 @@ record StoredCall(
             object =
                     Fields.of(
                             payload.isJson()
-                                    ? Json.message(payload.bytes(), RequestForm.ARGUMENTS)
+                                    ? Json.message(payload.bytes(), CallWriter.ARGUMENTS)
                                     : null);
         } catch (JsonException e) {
             throw MpregException.of(

@@ -138,7 +138,7 @@ final class FunctionContext implements RpcContext, RelayedCall {
 
     @Override
     public String version() {
-        return provider.offer().spec().version();
+        return provider.descriptor().spec().version();
     }
 
     @Override
@@ -199,7 +199,7 @@ final class FunctionContext implements RpcContext, RelayedCall {
 
     @Override
     public Headers headers() {
-        return CallScope.seenBy(provider.offer().spec(), invocation.headers());
+        return CallScope.seenBy(provider.descriptor().spec(), invocation.headers());
     }
 
     @Override

@@ -204,7 +204,7 @@ final class FunctionRun implements Runnable {
 
     private AttemptEnd unsendable(RuntimeException e) {
         return new AttemptEnd.Raised(
-                "the result of '" + provider.offer().name() + "' cannot be sent: " + text(e));
+                "the result of '" + provider.descriptor().name() + "' cannot be sent: " + text(e));
     }
 
     private AttemptEnd failure(Throwable thrown) {

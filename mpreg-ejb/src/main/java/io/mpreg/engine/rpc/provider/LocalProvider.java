@@ -22,7 +22,7 @@ final class LocalProvider implements Provider {
             new AttemptEnd.Lost("the provider was unregistered", false);
 
     private final String id;
-    private final FunctionOffer offer;
+    private final FunctionDescriptor descriptor;
     private final NodeInfo node;
     final ClientContext owner;
     final FunctionHandler handler;
@@ -36,20 +36,20 @@ final class LocalProvider implements Provider {
     private volatile boolean closed;
 
     LocalProvider(
-            FunctionOffer offer,
+            FunctionDescriptor descriptor,
             ClientContext owner,
             FunctionHandler handler,
             RpcHost host,
             Gatherer<FunctionRun.Successors> successors) {
         this.id = "fn-" + host.ulids().next();
-        this.offer = offer;
+        this.descriptor = descriptor;
         this.owner = owner;
         this.handler = handler;
         this.node = host.node();
         this.monitor = host.monitor();
         this.clock = host.platform().clock();
         RpcSettings settings = host.settings();
-        int own = offer.spec().concurrency();
+        int own = descriptor.spec().concurrency();
         this.bulkhead =
                 new Bulkhead<>(own == 0 ? settings.concurrency() : own, settings.maxWaiting());
         this.window =
@@ -57,7 +57,7 @@ final class LocalProvider implements Provider {
                         clock, settings.keyWindow(), settings.keyTime(), host.idempotencyMemory());
         this.health = new ProviderHealth(clock);
         this.successors = successors;
-        this.failures = new FunctionFailureLog(offer.name(), clock);
+        this.failures = new FunctionFailureLog(descriptor.name(), clock);
     }
 
     @Override
@@ -66,8 +66,8 @@ final class LocalProvider implements Provider {
     }
 
     @Override
-    public FunctionOffer offer() {
-        return offer;
+    public FunctionDescriptor descriptor() {
+        return descriptor;
     }
 
     @Override
@@ -124,7 +124,7 @@ final class LocalProvider implements Provider {
                     run.notStarted(
                             new AttemptEnd.Refused(
                                     "function '"
-                                            + offer.name()
+                                            + descriptor.name()
                                             + "' is at its capacity: "
                                             + bulkhead.concurrency()
                                             + " invocations run and "

@@ -15,7 +15,7 @@ public interface Provider extends Interest {
         return InterestKind.PROVIDER;
     }
 
-    FunctionOffer offer();
+    FunctionDescriptor descriptor();
 
     /** Returns the owner, as {@code Caller.owner()} names it; empty for none. */
     String ownerName();

@@ -73,7 +73,7 @@ public final class ProviderSelector {
         if (byCluster != 0) {
             return byCluster;
         }
-        int byVersion = one.offer().version().compareTo(other.offer().version());
+        int byVersion = one.descriptor().version().compareTo(other.descriptor().version());
         if (byVersion != 0) {
             return byVersion;
         }
@@ -112,24 +112,24 @@ public final class ProviderSelector {
 
     /** Returns the reason why a provider does not fit; empty if it fits. */
     private Optional<String> mismatch(CommandPlan.Requirements required, Provider provider) {
-        FunctionOffer offer = provider.offer();
+        FunctionDescriptor descriptor = provider.descriptor();
         if (required.functionId().isPresent()
-                && !required.functionId().get().equals(offer.functionId())) {
+                && !required.functionId().get().equals(descriptor.functionId())) {
             return Optional.of(
                     "its id is '"
-                            + offer.functionId()
+                            + descriptor.functionId()
                             + "', not '"
                             + required.functionId().get()
                             + "'");
         }
-        if (!required.versions().admits(offer.version())) {
+        if (!required.versions().admits(descriptor.version())) {
             return Optional.of(
                     "its version "
-                            + offer.spec().version()
+                            + descriptor.spec().version()
                             + " is not "
                             + required.versions().text());
         }
-        Set<String> held = offer.spec().resources();
+        Set<String> held = descriptor.spec().resources();
         if (!held.containsAll(required.resources())) {
             List<String> lacking =
                     required.resources().stream()
@@ -178,7 +178,7 @@ public final class ProviderSelector {
                             return new RpcPlan.Candidate(
                                     provider.id(),
                                     provider.node(),
-                                    provider.offer().spec().version(),
+                                    provider.descriptor().spec().version(),
                                     mismatch.isEmpty(),
                                     mismatch.orElse(
                                             "fits; "
@@ -210,7 +210,7 @@ public final class ProviderSelector {
 
     private List<String> similar(String function) {
         return providers.all().stream()
-                .map(provider -> provider.offer().name())
+                .map(provider -> provider.descriptor().name())
                 .distinct()
                 .filter(name -> NameSimilarity.near(function, name))
                 .sorted(

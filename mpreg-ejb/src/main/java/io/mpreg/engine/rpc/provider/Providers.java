@@ -47,8 +47,11 @@ public final class Providers {
      * Creates a provider that runs a handler on its owner's executor; {@link #add} registers it.
      */
     public Provider createLocal(
-            FunctionOffer offer, ClientContext owner, FunctionHandler handler, RpcHost host) {
-        return new LocalProvider(offer, owner, handler, host, successors);
+            FunctionDescriptor descriptor,
+            ClientContext owner,
+            FunctionHandler handler,
+            RpcHost host) {
+        return new LocalProvider(descriptor, owner, handler, host, successors);
     }
 
     /**
@@ -58,20 +61,22 @@ public final class Providers {
      *     is registered with another id, or its id with another name
      */
     public void add(Provider provider, Permissions by) {
-        FunctionOffer offer = provider.offer();
+        FunctionDescriptor descriptor = provider.descriptor();
         synchronized (this) {
-            checkOwner(offer.name(), by);
+            checkOwner(descriptor.name(), by);
 
-            checkPair(idsByName, offer.name(), offer.functionId(), "name", "id");
-            checkPair(namesById, offer.functionId(), offer.name(), "id", "name");
-            idsByName.computeIfAbsent(offer.name(), name -> new Pairing(offer.functionId()))
+            checkPair(idsByName, descriptor.name(), descriptor.functionId(), "name", "id");
+            checkPair(namesById, descriptor.functionId(), descriptor.name(), "id", "name");
+            idsByName.computeIfAbsent(
+                            descriptor.name(), name -> new Pairing(descriptor.functionId()))
                     .count++;
-            namesById.computeIfAbsent(offer.functionId(), id -> new Pairing(offer.name())).count++;
+            namesById.computeIfAbsent(descriptor.functionId(), id -> new Pairing(descriptor.name()))
+                    .count++;
             byId.put(provider.id(), provider);
-            owners.computeIfAbsent(offer.name(), name -> new HashMap<>())
+            owners.computeIfAbsent(descriptor.name(), name -> new HashMap<>())
                     .merge(provider.ownerName(), 1, Integer::sum);
         }
-        router.add(offer.pattern(), provider);
+        router.add(descriptor.pattern(), provider);
     }
 
     private void checkOwner(String function, Permissions by) {
@@ -93,7 +98,7 @@ public final class Providers {
 
     private void disown(Provider provider) {
         owners.computeIfPresent(
-                provider.offer().name(),
+                provider.descriptor().name(),
                 (name, counts) -> {
                     counts.computeIfPresent(
                             provider.ownerName(), (owner, count) -> count == 1 ? null : count - 1);
@@ -132,16 +137,16 @@ public final class Providers {
 
     /** Unregisters a provider; returns false if it was not registered. */
     public boolean remove(Provider provider) {
-        FunctionOffer offer = provider.offer();
-        router.remove(offer.pattern(), provider);
+        FunctionDescriptor descriptor = provider.descriptor();
+        router.remove(descriptor.pattern(), provider);
         synchronized (this) {
             if (!byId.remove(provider.id(), provider)) {
                 return false;
             }
 
             disown(provider);
-            unpair(idsByName, offer.name());
-            unpair(namesById, offer.functionId());
+            unpair(idsByName, descriptor.name());
+            unpair(namesById, descriptor.functionId());
             return true;
         }
     }
@@ -156,12 +161,12 @@ public final class Providers {
     /** Registers a provider that the catalog of a cluster has admitted. */
     public void list(Provider provider) {
         byId.put(provider.id(), provider);
-        router.add(provider.offer().pattern(), provider);
+        router.add(provider.descriptor().pattern(), provider);
     }
 
     /** Reverts {@link #list}. */
     public void unlist(Provider provider) {
-        router.remove(provider.offer().pattern(), provider);
+        router.remove(provider.descriptor().pattern(), provider);
         byId.remove(provider.id(), provider);
         suspensions.remove(provider);
     }
@@ -205,14 +210,14 @@ public final class Providers {
         return List.copyOf(byId.values());
     }
 
-    /** Lists the callable functions, merging providers with identical offers. */
+    /** Lists the callable functions, merging providers with identical descriptors. */
     public List<FunctionInfo> functions() {
         Map<FunctionInfo, List<Provider>> alike =
                 byId.values().stream()
                         .filter(provider -> suspension(provider).isEmpty())
                         .collect(
                                 Collectors.groupingBy(
-                                        provider -> provider.offer().info(List.of()),
+                                        provider -> provider.descriptor().info(List.of()),
                                         LinkedHashMap::new,
                                         Collectors.toList()));
         return alike.values().stream()
@@ -225,7 +230,7 @@ public final class Providers {
 
     private static FunctionInfo describe(List<Provider> alike) {
         List<String> nodes = alike.stream().map(Provider::node).distinct().sorted().toList();
-        return alike.get(0).offer().info(nodes);
+        return alike.get(0).descriptor().info(nodes);
     }
 
     private static final class Pairing {

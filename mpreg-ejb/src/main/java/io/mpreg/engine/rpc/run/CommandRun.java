@@ -216,7 +216,7 @@ final class CommandRun implements Attempt.Listener {
         } else {
             last.health().answered();
         }
-        if (end.allowsFailOver(last.offer().spec().idempotent())) {
+        if (end.allowsFailOver(last.descriptor().spec().idempotent())) {
             // The next provider may offer another version, which has another cache key.
             releaseReservation();
             tryNextProvider(invocation, end.outcome());
@@ -335,12 +335,12 @@ final class CommandRun implements Attempt.Listener {
      * Ends the command with a cached result, or else reserves the cache entry and returns false.
      */
     private boolean endFromCache(Provider next, Invocation invocation) {
-        Optional<Cacheability> rules = next.offer().spec().cacheable();
+        Optional<Cacheability> rules = next.descriptor().spec().cacheable();
         if (rules.isEmpty()) {
             return false;
         }
         ResultCache cache = services.resultCache();
-        ResultCache.Key key = next.offer().cacheKey(invocation);
+        ResultCache.Key key = next.descriptor().cacheKey(invocation);
         Optional<Payload> cached = cache.find(key);
         if (cached.isEmpty()) {
             reservation = cache.reserve(key, rules.get()).orElse(null);

@@ -8,7 +8,7 @@ import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.rpc.graph.Graph;
 import io.mpreg.engine.topic.TopicName;
 import io.mpreg.wire.json.RawJson;
-import io.mpreg.wire.rpc.RequestForm;
+import io.mpreg.wire.rpc.CallWriter;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -41,7 +41,7 @@ record ProgressTerms(@Nullable String topic, @Nullable RawJson metadata) {
         RawJson metadata =
                 options.metadata().isEmpty()
                         ? null
-                        : new RequestForm(caller.codec()).metadata(options);
+                        : new CallWriter(caller.codec()).metadata(options);
         if (metadata != null && metadata.utf8().length > MAX_METADATA_BYTES) {
             throw MpregRequestException.field(
                     "progress.metadata",

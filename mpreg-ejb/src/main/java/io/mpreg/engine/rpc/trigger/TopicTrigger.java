@@ -18,8 +18,8 @@ import io.mpreg.engine.pubsub.spi.MessageWeight;
 import io.mpreg.engine.pubsub.spi.StoringListener;
 import io.mpreg.engine.route.UnifiedMessage;
 import io.mpreg.engine.rpc.durable.ResultPublication;
+import io.mpreg.engine.rpc.provider.FunctionDescriptor;
 import io.mpreg.engine.rpc.provider.FunctionFailureLog;
-import io.mpreg.engine.rpc.provider.FunctionOffer;
 import io.mpreg.engine.rpc.run.OpenRequest;
 import io.mpreg.engine.rpc.spi.RpcHost;
 import io.mpreg.engine.topic.TopicName;
@@ -64,7 +64,7 @@ final class TopicTrigger implements StoringListener {
 
     private final TopicTriggers triggers;
     private final RpcHost host;
-    private final FunctionOffer offer;
+    private final FunctionDescriptor descriptor;
     private final Caller provider;
     private final TopicClient topics;
     private final int maxRunning;
@@ -88,24 +88,28 @@ final class TopicTrigger implements StoringListener {
      * @param provider the function's provider
      * @param topics publishes on behalf of the provider
      */
-    TopicTrigger(TopicTriggers triggers, FunctionOffer offer, Caller provider, TopicClient topics) {
+    TopicTrigger(
+            TopicTriggers triggers,
+            FunctionDescriptor descriptor,
+            Caller provider,
+            TopicClient topics) {
         this.triggers = triggers;
         this.host = triggers.host;
-        this.offer = offer;
+        this.descriptor = descriptor;
         this.provider = provider;
         this.topics = topics;
-        this.circles = triggers.guard(offer.name());
+        this.circles = triggers.guard(descriptor.name());
         // Control events are published under the locks of other systems.
         this.prompt =
-                offer.spec().topics().stream()
+                descriptor.spec().topics().stream()
                         .noneMatch(pattern -> pattern.startsWith(TopicName.CONTROL_PREFIX));
-        int own = offer.spec().concurrency();
+        int own = descriptor.spec().concurrency();
         this.maxRunning = own == 0 ? host.settings().concurrency() : own;
-        this.lost = new FunctionFailureLog(offer.name(), host.platform().clock());
+        this.lost = new FunctionFailureLog(descriptor.name(), host.platform().clock());
     }
 
-    FunctionOffer offer() {
-        return offer;
+    FunctionDescriptor descriptor() {
+        return descriptor;
     }
 
     /** Takes ownership of the subscription. */
@@ -235,7 +239,7 @@ final class TopicTrigger implements StoringListener {
     }
 
     private void publish(UnifiedMessage message, RpcResult result) {
-        Optional<String> topic = offer.spec().publishTo();
+        Optional<String> topic = descriptor.spec().publishTo();
         CommandOutcome outcome = result.outcomes().get(COMMAND);
         if (topic.isEmpty() || outcome == null || outcome.value().isEmpty()) {
             return;
@@ -311,12 +315,13 @@ final class TopicTrigger implements StoringListener {
                             "messages from functions wait for room among the stored calls (mpreg.rpc.durable-calls); try again later"));
         }
         Optional<ResultPublication> publication =
-                offer.spec()
+                descriptor
+                        .spec()
                         .publishTo()
                         .map(
                                 topic ->
                                         ResultPublication.of(
-                                                offer,
+                                                descriptor,
                                                 topic,
                                                 message,
                                                 provider,
@@ -359,7 +364,7 @@ final class TopicTrigger implements StoringListener {
 
     /** Derives the request id from the message id, so that a redelivery causes no second call. */
     private String id(UnifiedMessage message) {
-        UUID function = UUID.nameUUIDFromBytes(offer.name().getBytes(StandardCharsets.UTF_8));
+        UUID function = UUID.nameUUIDFromBytes(descriptor.name().getBytes(StandardCharsets.UTF_8));
         return message.id() + "-" + function;
     }
 
@@ -367,7 +372,7 @@ final class TopicTrigger implements StoringListener {
 
     private RpcRequest request(UnifiedMessage message) {
         RpcRequest request =
-                RpcRequest.of(Command.of(COMMAND, offer.name(), message.payload()))
+                RpcRequest.of(Command.of(COMMAND, descriptor.name(), message.payload()))
                         .correlationId(correlationId(message))
                         .headers(circles.headers(message))
                         .priority(message.priority());
@@ -377,7 +382,7 @@ final class TopicTrigger implements StoringListener {
     }
 
     private Headers resultHeaders(UnifiedMessage message) {
-        return CallScope.seenBy(offer.spec(), circles.headers(message));
+        return CallScope.seenBy(descriptor.spec(), circles.headers(message));
     }
 
     private static String correlationId(UnifiedMessage message) {

@@ -14,7 +14,7 @@ import io.mpreg.engine.route.Interest;
 import io.mpreg.engine.route.InterestKind;
 import io.mpreg.engine.rpc.durable.KeptCalls;
 import io.mpreg.engine.rpc.durable.ResultPublication;
-import io.mpreg.engine.rpc.provider.FunctionOffer;
+import io.mpreg.engine.rpc.provider.FunctionDescriptor;
 import io.mpreg.engine.rpc.run.OpenRequests;
 import io.mpreg.engine.rpc.spi.RpcHost;
 import io.mpreg.engine.rpc.spi.TriggerTopics;
@@ -143,19 +143,19 @@ public final class TopicTriggers {
      * @param owner the function's provider
      * @return an action that closes the trigger
      */
-    public Runnable open(FunctionOffer offer, ClientContext owner) {
-        List<String> patterns = offer.spec().topics();
+    public Runnable open(FunctionDescriptor descriptor, ClientContext owner) {
+        List<String> patterns = descriptor.spec().topics();
         if (patterns.isEmpty()) {
             return () -> {};
         }
         if (!topics.enabled()) {
-            return excluded(offer);
+            return excluded(descriptor);
         }
         TopicClient client = client(owner.caller());
-        TopicTrigger trigger = new TopicTrigger(this, offer, owner.caller(), client);
+        TopicTrigger trigger = new TopicTrigger(this, descriptor, owner.caller(), client);
         SubscriptionSpec spec =
                 SubscriptionSpec.of(patterns.toArray(String[]::new))
-                        .group(name(offer), GroupChoice.LEAST_LOADED)
+                        .group(name(descriptor), GroupChoice.LEAST_LOADED)
                         .onSlow(SlowConsumerPolicy.DROP_OLDEST);
         try {
             trigger.subscribed(client.<Payload>subscribe(spec, Payload.class, trigger));
@@ -164,8 +164,8 @@ public final class TopicTriggers {
         }
         Absent before;
         synchronized (this) {
-            triggers.computeIfAbsent(offer.name(), name -> new HashSet<>()).add(trigger);
-            before = absent.remove(offer.name());
+            triggers.computeIfAbsent(descriptor.name(), name -> new HashSet<>()).add(trigger);
+            before = absent.remove(descriptor.name());
         }
         if (before != null) {
             before.close();
@@ -177,13 +177,14 @@ public final class TopicTriggers {
      * Registers a disabled interest, so that route explanations show why the function is not
      * called.
      */
-    private Runnable excluded(FunctionOffer offer) {
+    private Runnable excluded(FunctionDescriptor descriptor) {
         LOG.log(
                 Level.WARNING,
                 "function {0} is not called by its topics: mpreg.router.topic-rpc is off",
-                offer.name());
-        List<TopicPattern> patterns = offer.spec().topics().stream().map(TopicPattern::of).toList();
-        Excluded interest = new Excluded(name(offer));
+                descriptor.name());
+        List<TopicPattern> patterns =
+                descriptor.spec().topics().stream().map(TopicPattern::of).toList();
+        Excluded interest = new Excluded(name(descriptor));
         patterns.forEach(pattern -> host.router().add(pattern, interest));
         return () -> patterns.forEach(pattern -> host.router().remove(pattern, interest));
     }
@@ -214,7 +215,7 @@ public final class TopicTriggers {
     }
 
     private void close(TopicTrigger trigger) {
-        String function = trigger.offer().name();
+        String function = trigger.descriptor().name();
         boolean last;
         synchronized (this) {
             Set<TopicTrigger> all = triggers.getOrDefault(function, new HashSet<>());
@@ -239,9 +240,9 @@ public final class TopicTriggers {
 
     private void over(TopicTrigger trigger) {
         synchronized (this) {
-            Absent gone = absent.get(trigger.offer().name());
+            Absent gone = absent.get(trigger.descriptor().name());
             if (gone != null && gone.trigger() == trigger) {
-                absent.remove(trigger.offer().name());
+                absent.remove(trigger.descriptor().name());
                 gone.end().cancel();
             }
         }
@@ -249,8 +250,8 @@ public final class TopicTriggers {
     }
 
     /** Returns the group name, which route explanations show. */
-    private static String name(FunctionOffer offer) {
-        String name = offer.name();
+    private static String name(FunctionDescriptor descriptor) {
+        String name = descriptor.name();
         return Permissions.FUNCTION_GROUP
                 + (name.length() <= MAX_NAME_LENGTH
                         ? name

@@ -7,7 +7,7 @@ import io.mpreg.api.rpc.RpcResult;
 import io.mpreg.engine.transport.Outgoing;
 import io.mpreg.engine.transport.SizeEstimate;
 import io.mpreg.wire.bin.BinaryWriter;
-import io.mpreg.wire.bin.CallForm;
+import io.mpreg.wire.bin.CallCodec;
 import io.mpreg.wire.form.Operation;
 import io.mpreg.wire.json.JsonWriter;
 import java.util.Arrays;
@@ -207,7 +207,7 @@ public final class PendingReply implements Outgoing {
     @Override
     public void write(BinaryWriter out) {
         if (reply instanceof CallResult called) {
-            CallForm.result(out, called.number(), called.result(), called.outcome());
+            CallCodec.result(out, called.number(), called.result(), called.outcome());
         } else {
             out.json(this::write);
         }

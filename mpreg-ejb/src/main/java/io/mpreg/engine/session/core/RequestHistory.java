@@ -11,18 +11,18 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The last requests of a session. The oldest make room, and a run of equal requests takes one
+ * The last requests of a session. The oldest make room, and a series of equal requests takes one
  * place.
  *
  * <p><b>Threads.</b> Thread-safe.
  */
 final class RequestHistory {
 
-    private record Run(
+    private record Entry(
             String op, int count, long started, long ended, @Nullable ErrorCode failure) {}
 
     private final int capacity;
-    private final ArrayDeque<Run> runs = new ArrayDeque<>(0);
+    private final ArrayDeque<Entry> entries = new ArrayDeque<>(0);
 
     RequestHistory(int capacity) {
         this.capacity = capacity;
@@ -31,35 +31,35 @@ final class RequestHistory {
     /** Adds requests with their monotonic times. The failure is null on success. */
     void add(String op, int count, long started, long ended, @Nullable ErrorCode failure) {
         if (capacity > 0 && count > 0) {
-            Run run = new Run(Fields.shortened(op), count, started, ended, failure);
-            synchronized (runs) {
-                if (runs.size() == capacity) {
-                    runs.removeLast();
+            Entry entry = new Entry(Fields.shortened(op), count, started, ended, failure);
+            synchronized (entries) {
+                if (entries.size() == capacity) {
+                    entries.removeLast();
                 }
-                runs.addFirst(run);
+                entries.addFirst(entry);
             }
         }
     }
 
     /** Returns the requests, newest first. */
     List<RecentRequest> read(Clock clock) {
-        List<Run> copy;
-        synchronized (runs) {
-            copy = List.copyOf(runs);
+        List<Entry> copy;
+        synchronized (entries) {
+            copy = List.copyOf(entries);
         }
         Instant zero = Instant.ofEpochMilli(clock.millis()).minusNanos(clock.nanos());
         return copy.stream()
-                .flatMap(run -> Collections.nCopies(run.count(), request(run, zero)).stream())
+                .flatMap(entry -> Collections.nCopies(entry.count(), request(entry, zero)).stream())
                 .limit(capacity)
                 .toList();
     }
 
-    private static RecentRequest request(Run run, Instant zero) {
-        ErrorCode failure = run.failure();
+    private static RecentRequest request(Entry entry, Instant zero) {
+        ErrorCode failure = entry.failure();
         return new RecentRequest(
-                run.op(),
-                zero.plusNanos(run.started()),
-                (run.ended() - run.started()) / 1e6,
+                entry.op(),
+                zero.plusNanos(entry.started()),
+                (entry.ended() - entry.started()) / 1e6,
                 failure == null ? RecentRequest.OK : failure.id());
     }
 }

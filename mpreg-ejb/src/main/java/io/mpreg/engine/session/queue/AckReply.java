@@ -2,7 +2,7 @@ package io.mpreg.engine.session.queue;
 
 import io.mpreg.engine.transport.Outgoing;
 import io.mpreg.wire.bin.BinaryWriter;
-import io.mpreg.wire.bin.QueueForm;
+import io.mpreg.wire.bin.QueueCodec;
 import io.mpreg.wire.json.JsonWriter;
 
 /**
@@ -31,6 +31,6 @@ record AckReply(long number, long count) implements Outgoing {
 
     @Override
     public void write(BinaryWriter out) {
-        QueueForm.acked(out, number, count);
+        QueueCodec.acked(out, number, count);
     }
 }

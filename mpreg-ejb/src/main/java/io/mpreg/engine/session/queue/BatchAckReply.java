@@ -2,7 +2,7 @@ package io.mpreg.engine.session.queue;
 
 import io.mpreg.engine.transport.Outgoing;
 import io.mpreg.wire.bin.BinaryWriter;
-import io.mpreg.wire.bin.QueueForm;
+import io.mpreg.wire.bin.QueueCodec;
 import io.mpreg.wire.json.JsonWriter;
 import java.util.BitSet;
 
@@ -33,6 +33,6 @@ record BatchAckReply(long number, int count, BitSet failed) implements Outgoing 
 
     @Override
     public void write(BinaryWriter out) {
-        QueueForm.allAcked(out, number, failed);
+        QueueCodec.allAcked(out, number, failed);
     }
 }

@@ -12,7 +12,7 @@ import io.mpreg.engine.transport.Outgoing;
 import io.mpreg.engine.transport.SizeEstimate;
 import io.mpreg.wire.Payloads;
 import io.mpreg.wire.bin.BinaryWriter;
-import io.mpreg.wire.bin.QueueForm;
+import io.mpreg.wire.bin.QueueCodec;
 import io.mpreg.wire.json.JsonWriter;
 import io.mpreg.wire.text.LogText;
 import java.lang.System.Logger;
@@ -303,9 +303,9 @@ final class ConsumerFeed implements DeliverySink<NodeDelivery> {
         @Override
         public void write(BinaryWriter out) {
             written = true;
-            QueueForm.delivery(
+            QueueCodec.delivery(
                     out,
-                    new QueueForm.Pushed(
+                    new QueueCodec.Pushed(
                             feed.id,
                             delivery.queue(),
                             handle,

@@ -14,7 +14,7 @@ import io.mpreg.engine.session.core.SessionCore;
 import io.mpreg.engine.session.core.WireValues;
 import io.mpreg.engine.session.spi.SessionClient;
 import io.mpreg.wire.Fields;
-import io.mpreg.wire.bin.QueueForm;
+import io.mpreg.wire.bin.QueueCodec;
 import io.mpreg.wire.queue.MessageForms;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -78,7 +78,7 @@ public final class SendOperations {
     }
 
     /** Handles a compact send. */
-    public static void send(SessionCore session, long number, QueueForm.Addressed addressed) {
+    public static void send(SessionCore session, long number, QueueCodec.Addressed addressed) {
         long started = session.host().platform().clock().nanos();
         session.runInOrder(
                 () ->

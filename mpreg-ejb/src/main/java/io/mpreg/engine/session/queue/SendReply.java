@@ -3,7 +3,7 @@ package io.mpreg.engine.session.queue;
 import io.mpreg.api.queue.SendReceipt;
 import io.mpreg.engine.transport.Outgoing;
 import io.mpreg.wire.bin.BinaryWriter;
-import io.mpreg.wire.bin.QueueForm;
+import io.mpreg.wire.bin.QueueCodec;
 import io.mpreg.wire.json.JsonWriter;
 
 /**
@@ -35,6 +35,6 @@ record SendReply(long number, SendReceipt receipt) implements Outgoing {
 
     @Override
     public void write(BinaryWriter out) {
-        QueueForm.sent(out, number, receipt);
+        QueueCodec.sent(out, number, receipt);
     }
 }

@@ -20,7 +20,7 @@ import io.mpreg.engine.session.core.OperationRows;
 import io.mpreg.engine.session.core.PendingReply;
 import io.mpreg.engine.session.core.WireValues;
 import io.mpreg.wire.Fields;
-import io.mpreg.wire.bin.CallForm;
+import io.mpreg.wire.bin.CallCodec;
 import io.mpreg.wire.json.Json;
 import io.mpreg.wire.json.JsonException;
 import io.mpreg.wire.rpc.CallReader;
@@ -61,7 +61,7 @@ public final class CallOperations {
     }
 
     /** Handles a compact call. */
-    public static void call(RpcClient rpc, long number, CallForm.Call call, PendingReply answer) {
+    public static void call(RpcClient rpc, long number, CallCodec.Call call, PendingReply answer) {
         check("args", call.args());
         check("kwargs", call.kwargs().values());
         if (call.timeout().isPresent() && call.timeout().get().isZero()) {

@@ -17,7 +17,7 @@ import io.mpreg.engine.session.core.SessionCore;
 import io.mpreg.engine.transport.CorrelationTracker;
 import io.mpreg.engine.transport.CorrelationTracker.Outcome;
 import io.mpreg.wire.Fields;
-import io.mpreg.wire.bin.InvokeForm;
+import io.mpreg.wire.bin.InvokeCodec;
 import io.mpreg.wire.json.Json;
 import io.mpreg.wire.json.JsonException;
 import io.mpreg.wire.rpc.RpcForms;
@@ -113,7 +113,7 @@ public final class ProviderOperations {
     }
 
     /** Handles a compact return, which gets no reply. */
-    public void returned(InvokeForm.Returned returned) {
+    public void returned(InvokeCodec.Returned returned) {
         RemoteInvocation invocation = running.get(returned.number());
         if (invocation == null) {
             return;

@@ -14,7 +14,7 @@ import io.mpreg.engine.transport.SizeEstimate;
 import io.mpreg.wire.Fields;
 import io.mpreg.wire.bin.BinaryWriter;
 import io.mpreg.wire.bin.Feature;
-import io.mpreg.wire.bin.InvokeForm;
+import io.mpreg.wire.bin.InvokeCodec;
 import io.mpreg.wire.json.JsonWriter;
 import io.mpreg.wire.rpc.RpcForms;
 import java.util.ArrayList;
@@ -181,9 +181,9 @@ final class RemoteInvocation implements Outgoing {
         }
         Map<String, Payload> named = kwargs.isEmpty() ? Map.of() : new LinkedHashMap<>();
         kwargs.forEach((name, arg) -> named.put(name, arg.payload()));
-        InvokeForm.invoke(
+        InvokeCodec.invoke(
                 out,
-                new InvokeForm.Invoked(
+                new InvokeCodec.Invoked(
                         number,
                         provider,
                         context.function(),

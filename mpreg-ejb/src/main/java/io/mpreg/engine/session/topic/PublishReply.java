@@ -3,7 +3,7 @@ package io.mpreg.engine.session.topic;
 import io.mpreg.api.topic.PublishReceipt;
 import io.mpreg.engine.transport.Outgoing;
 import io.mpreg.wire.bin.BinaryWriter;
-import io.mpreg.wire.bin.PublishForm;
+import io.mpreg.wire.bin.PublishCodec;
 import io.mpreg.wire.json.JsonWriter;
 
 /**
@@ -39,9 +39,9 @@ record PublishReply(long number, PublishReceipt receipt, int count) implements O
     @Override
     public void write(BinaryWriter out) {
         if (count == 1) {
-            PublishForm.published(out, number, receipt);
+            PublishCodec.published(out, number, receipt);
         } else {
-            PublishForm.published(out, number, receipt, count);
+            PublishCodec.published(out, number, receipt, count);
         }
     }
 }

@@ -5,8 +5,8 @@ import java.util.BitSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Allocates ids, or runs of adjacent ids, in chunks. All runs in a chunk have the same length. Low
- * ids come first, so that the last chunks become free. Id 0 is never allocated.
+ * Allocates ids, or ranges of adjacent ids, in chunks. All ranges in a chunk have the same length.
+ * Low ids come first, so that the last chunks become free. Id 0 is never allocated.
  *
  * <p>A chunk's number modulo the number of kinds gives the kind of its ids.
  *
@@ -14,15 +14,15 @@ import org.jspecify.annotations.Nullable;
  */
 final class IdSpace {
 
-    /** The longest run of ids; the encoding in {@link Tree} allows 8 at most. */
-    static final int MAX_RUN = 4;
+    /** The longest range of ids; the encoding in {@link Tree} allows 8 at most. */
+    static final int MAX_RANGE = 4;
 
     /** A bitmap of allocated ids per chunk; null if the chunk does not exist. */
     private long[] @Nullable [] taken = new long[4][];
 
     private int[] counts = new int[4];
 
-    /** Chunks with free ids, by kind and run length. */
+    /** Chunks with free ids, by kind and range length. */
     private final BitSet[][] open;
 
     /** Existing chunks by kind, indexed by chunk number divided by the number of kinds. */
@@ -45,7 +45,7 @@ final class IdSpace {
         this.chunkBits = chunkBits;
         this.chunkSize = 1 << chunkBits;
         this.existing = new BitSet[kinds];
-        this.open = new BitSet[kinds][MAX_RUN + 1];
+        this.open = new BitSet[kinds][MAX_RANGE + 1];
         for (int kind = 0; kind < kinds; kind++) {
             existing[kind] = new BitSet();
             Arrays.setAll(open[kind], i -> new BitSet());
@@ -54,13 +54,13 @@ final class IdSpace {
         size = 0;
     }
 
-    /** Returns the chunk for the next run of this length and kind; it may not exist yet. */
+    /** Returns the chunk for the next range of this length and kind; it may not exist yet. */
     int next(int several, int kind) {
         int turn = open[kind][several].nextSetBit(0);
         return (turn >= 0 ? turn : existing[kind].nextClearBit(0)) * kinds + kind;
     }
 
-    /** Allocates a run and returns its first id. */
+    /** Allocates a range and returns its first id. */
     int take(int several, int kind) {
         int chunk = next(several, kind);
         if (!exists(chunk)) {
@@ -84,7 +84,7 @@ final class IdSpace {
         return chunk << chunkBits | at;
     }
 
-    /** Frees a run and returns whether its chunk was dropped. */
+    /** Frees a range and returns whether its chunk was dropped. */
     boolean give(int id, int several) {
         int chunk = id >>> chunkBits;
         long[] bits = bits(chunk);

@@ -64,7 +64,7 @@ final class NodeSlab {
     /** The maximum number of segments in a tail. */
     static final int MAX_TAIL = 5;
 
-    static final int MAX_GROUP = IdSpace.MAX_RUN;
+    static final int MAX_GROUP = IdSpace.MAX_RANGE;
 
     /** Head flag of a leaf whose tail contains '#'. */
     static final int HASHED = 1 << 27;

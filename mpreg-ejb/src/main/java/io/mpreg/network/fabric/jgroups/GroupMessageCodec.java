@@ -1,6 +1,6 @@
 package io.mpreg.network.fabric.jgroups;
 
-import io.mpreg.network.fabric.mesh.MeshFrames;
+import io.mpreg.network.fabric.mesh.MeshCodec;
 import java.io.DataInput;
 import java.io.IOException;
 import java.net.ProtocolException;
@@ -38,7 +38,7 @@ final class GroupMessageCodec {
 
     static byte[] encode(Message message) throws IOException {
         ByteArrayDataOutputStream out = new ByteArrayDataOutputStream(USUAL_HEAD, true);
-        out.writeByte(MeshFrames.MESSAGE);
+        out.writeByte(MeshCodec.MESSAGE);
         out.writeBoolean(message.getDest() == null);
         out.writeShort(message.getFlags(false));
         for (Header header : ((BaseMessage) message).headers()) {

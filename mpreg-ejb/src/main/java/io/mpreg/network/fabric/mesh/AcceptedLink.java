@@ -58,7 +58,7 @@ final class AcceptedLink implements FrameReceiver {
     @Override
     public void frame(byte[] frame) {
         if (answered || closed.get()) {
-            if (frame.length > 0 && frame[0] == MeshFrames.GOODBYE) {
+            if (frame.length > 0 && frame[0] == MeshCodec.GOODBYE) {
                 onGoodbye.run();
             }
             return;

@@ -117,24 +117,24 @@ final class DialledLink {
         MeshPeer sender = peer;
         if (identity == null) {
             shakeHands(handshake, kind, Arrays.copyOfRange(array, from, to));
-        } else if (kind == MeshFrames.PEERS) {
-            events.learnt(MeshFrames.readPeers(Arrays.copyOfRange(array, from, to)));
+        } else if (kind == MeshCodec.PEERS) {
+            events.learnt(MeshCodec.readPeers(Arrays.copyOfRange(array, from, to)));
             introduced = true;
         } else if (sender != null && !closed) {
             sender.heard();
-            if (kind == MeshFrames.MESSAGE) {
+            if (kind == MeshCodec.MESSAGE) {
                 events.message(sender.identity().member(), array, from + 1, to);
-            } else if (kind == MeshFrames.GOODBYE) {
+            } else if (kind == MeshCodec.GOODBYE) {
                 events.goodbye(sender);
             }
             if (context.platform().clock().nanos() - lastWrite > KEEPALIVE) {
-                write(new byte[] {MeshFrames.KEEPALIVE});
+                write(new byte[] {MeshCodec.KEEPALIVE});
             }
         }
     }
 
     private void shakeHands(MeshHandshake handshake, byte kind, byte[] frame) throws IOException {
-        if (kind == MeshFrames.REFUSAL) {
+        if (kind == MeshCodec.REFUSAL) {
             throw PeerRefusedException.read(frame);
         }
         if (!handshake.isChallenged()) {
@@ -163,7 +163,7 @@ final class DialledLink {
                         () -> {
                             try {
                                 Objects.requireNonNull(socket)
-                                        .write(new byte[] {MeshFrames.GOODBYE});
+                                        .write(new byte[] {MeshCodec.GOODBYE});
                             } catch (IOException e) {
                                 close();
                             }

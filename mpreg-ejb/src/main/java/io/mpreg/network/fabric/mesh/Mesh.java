@@ -120,7 +120,7 @@ public final class Mesh {
         List<URI> urls = new ArrayList<>(List.of(context.self().url()));
         peers.all().forEach(other -> urls.add(other.identity().url()));
         link.writer().send(answer);
-        link.writer().send(MeshFrames.peers(urls));
+        link.writer().send(MeshCodec.peers(urls));
         if (peer == null) {
             return;
         }
@@ -139,7 +139,7 @@ public final class Mesh {
     }
 
     /**
-     * Sends a frame that begins with {@link MeshFrames#MESSAGE}, without blocking. A peer that this
+     * Sends a frame that begins with {@link MeshCodec#MESSAGE}, without blocking. A peer that this
      * node cannot hear gets none, so that both sides exclude each other.
      */
     public void send(Member to, byte[] frame) {
@@ -202,7 +202,7 @@ public final class Mesh {
             if (peer.isSilentAfterTick(limit)) {
                 dropSilent(peer);
             } else if (peer.isUnusedAfterTick(limit / 2)) {
-                context.threads().execute(() -> peer.send(new byte[] {MeshFrames.KEEPALIVE}));
+                context.threads().execute(() -> peer.send(new byte[] {MeshCodec.KEEPALIVE}));
             }
         }
         if (active && now % SEARCH_TICKS == 0) {

@@ -55,8 +55,8 @@ final class MeshHandshake {
         byte[] nonce = new byte[NONCE_BYTES];
         RANDOM.nextBytes(nonce);
         ownChallenge =
-                MeshFrames.of(
-                        MeshFrames.CHALLENGE,
+                MeshCodec.of(
+                        MeshCodec.CHALLENGE,
                         out -> {
                             out.writeShort(VERSION);
                             out.writeShort(OLDEST);
@@ -73,7 +73,7 @@ final class MeshHandshake {
     }
 
     void readChallenge(byte[] frame) throws IOException {
-        DataInput in = MeshFrames.open(MeshFrames.CHALLENGE, frame);
+        DataInput in = MeshCodec.open(MeshCodec.CHALLENGE, frame);
         int version = in.readUnsignedShort();
         int oldest = in.readUnsignedShort();
         if (version < OLDEST) {
@@ -97,8 +97,8 @@ final class MeshHandshake {
 
     byte[] identity(String dialled) {
         byte[] claim =
-                MeshFrames.of(
-                        MeshFrames.IDENTITY,
+                MeshCodec.of(
+                        MeshCodec.IDENTITY,
                         out -> {
                             out.writeUTF(self.cluster());
                             out.writeUTF(self.member().node());
@@ -107,15 +107,15 @@ final class MeshHandshake {
                             out.writeLong(clock.nanos() - self.started());
                             out.writeUTF(dialled);
                         });
-        return MeshFrames.of(
-                MeshFrames.IDENTITY,
+        return MeshCodec.of(
+                MeshCodec.IDENTITY,
                 out -> {
-                    MeshFrames.writeBlock(out, claim);
+                    MeshCodec.writeBlock(out, claim);
                     out.writeByte(proofs.size());
                     for (MembershipProof proof : proofs) {
                         out.writeUTF(proof.key());
                         try {
-                            MeshFrames.writeBlock(out, proof.prove(transcript(dials, claim)));
+                            MeshCodec.writeBlock(out, proof.prove(transcript(dials, claim)));
                         } catch (GeneralSecurityException e) {
                             throw new IOException(proof.key() + " cannot be used", e);
                         }
@@ -125,10 +125,10 @@ final class MeshHandshake {
 
     Proven readIdentity(byte[] frame) throws IOException {
         long now = clock.nanos();
-        DataInput outer = MeshFrames.open(MeshFrames.IDENTITY, frame);
-        byte[] claim = MeshFrames.readBlock(outer);
+        DataInput outer = MeshCodec.open(MeshCodec.IDENTITY, frame);
+        byte[] claim = MeshCodec.readBlock(outer);
         verify(transcript(!dials, claim), outer);
-        DataInput in = MeshFrames.open(MeshFrames.IDENTITY, claim);
+        DataInput in = MeshCodec.open(MeshCodec.IDENTITY, claim);
         PeerIdentity peer =
                 new PeerIdentity(
                         in.readUTF(),
@@ -156,7 +156,7 @@ final class MeshHandshake {
     private void verify(byte[] transcript, DataInput in) throws IOException {
         Map<String, byte[]> shown = new HashMap<>();
         for (int left = in.readUnsignedByte(); left > 0; left--) {
-            shown.put(in.readUTF(), MeshFrames.readBlock(in));
+            shown.put(in.readUTF(), MeshCodec.readBlock(in));
         }
         for (MembershipProof proof : proofs) {
             byte[] bytes = shown.get(proof.key());
@@ -174,12 +174,12 @@ final class MeshHandshake {
 
     private byte[] transcript(boolean ofDialler, byte[] claim) {
         byte[] other = Objects.requireNonNull(otherChallenge);
-        return MeshFrames.of(
-                MeshFrames.IDENTITY,
+        return MeshCodec.of(
+                MeshCodec.IDENTITY,
                 out -> {
                     out.writeUTF(ofDialler ? "mpreg fabric dialler" : "mpreg fabric acceptor");
-                    MeshFrames.writeBlock(out, dials ? ownChallenge : other);
-                    MeshFrames.writeBlock(out, dials ? other : ownChallenge);
+                    MeshCodec.writeBlock(out, dials ? ownChallenge : other);
+                    MeshCodec.writeBlock(out, dials ? other : ownChallenge);
                     out.write(claim);
                 });
     }

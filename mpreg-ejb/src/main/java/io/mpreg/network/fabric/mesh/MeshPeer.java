@@ -80,7 +80,7 @@ final class MeshPeer {
      */
     void goodbye() {
         DialledLink reading = inbound;
-        if (reading != null && !(isLinked() && send(new byte[] {MeshFrames.GOODBYE}))) {
+        if (reading != null && !(isLinked() && send(new byte[] {MeshCodec.GOODBYE}))) {
             reading.goodbye();
         }
     }

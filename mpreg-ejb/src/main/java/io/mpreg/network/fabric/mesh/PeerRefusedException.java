@@ -63,8 +63,8 @@ final class PeerRefusedException extends IOException {
     }
 
     byte[] toFrame() {
-        return MeshFrames.of(
-                MeshFrames.REFUSAL,
+        return MeshCodec.of(
+                MeshCodec.REFUSAL,
                 out -> {
                     out.writeUTF(reason());
                     out.writeBoolean(mayPass);
@@ -72,7 +72,7 @@ final class PeerRefusedException extends IOException {
     }
 
     static PeerRefusedException read(byte[] frame) throws IOException {
-        DataInput in = MeshFrames.open(MeshFrames.REFUSAL, frame);
+        DataInput in = MeshCodec.open(MeshCodec.REFUSAL, frame);
         String reason = in.readUTF();
         return BY_OLDER_RELEASE.matcher(reason).lookingAt()
                 ? olderRelease()

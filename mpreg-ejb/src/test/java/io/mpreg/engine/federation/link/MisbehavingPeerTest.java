@@ -11,8 +11,8 @@ import io.mpreg.api.federation.FederationKind;
 import io.mpreg.api.federation.LinkStatus;
 import io.mpreg.engine.federation.FederationFixture;
 import io.mpreg.engine.federation.protocol.Envelope;
+import io.mpreg.engine.federation.protocol.FederationCodec;
 import io.mpreg.engine.federation.protocol.FederationMessage;
-import io.mpreg.engine.federation.protocol.Records;
 import io.mpreg.engine.federation.spi.LinkListener;
 import io.mpreg.engine.federation.spi.NeighbourSettings;
 import io.mpreg.engine.topic.TopicPattern;
@@ -57,7 +57,7 @@ class MisbehavingPeerTest extends FederationFixture {
                                         BinaryReader in =
                                                 new BinaryReader(frame, 0, frame.length, null);
                                         for (int type = in.next(); type >= 0; type = in.next()) {
-                                            if (type == LinkFrames.GOODBYE) {
+                                            if (type == LinkProtocol.GOODBYE) {
                                                 goodbyes.add(in.text() + " " + in.text());
                                             }
                                         }
@@ -71,7 +71,7 @@ class MisbehavingPeerTest extends FederationFixture {
         write(
                 socket,
                 new BinaryWriter()
-                        .begin(LinkFrames.HELLO)
+                        .begin(LinkProtocol.HELLO)
                         .number(version)
                         .number(9)
                         .text(cluster)
@@ -98,7 +98,7 @@ class MisbehavingPeerTest extends FederationFixture {
                         List.of(),
                         Headers.of(" MPREG.roles", "mpreg-admin"),
                         Payload.json("7"),
-                        Records.EMPTY);
+                        FederationCodec.EMPTY);
         byte[] body = message.toBytes();
         return new Envelope(
                         Envelope.Type.MESSAGE,
@@ -108,7 +108,7 @@ class MisbehavingPeerTest extends FederationFixture {
                         false,
                         body,
                         message)
-                .writeHead(new BinaryWriter().begin(LinkFrames.ENVELOPE))
+                .writeHead(new BinaryWriter().begin(LinkProtocol.ENVELOPE))
                 .number(body.length)
                 .rest(body);
     }
@@ -124,7 +124,7 @@ class MisbehavingPeerTest extends FederationFixture {
         write(a, publication("x.closed", List.of(), "a", "b"));
         write(a, publication("mpreg.open", List.of(), "a", "b"));
         write(a, new BinaryWriter().begin(250).text("a later record"));
-        write(a, new BinaryWriter().begin(LinkFrames.CLOCK).number(Long.MAX_VALUE));
+        write(a, new BinaryWriter().begin(LinkProtocol.CLOCK).number(Long.MAX_VALUE));
         assertThat(got).isEmpty();
         write(a, publication("x.open", List.of(), "a", "b"));
 
@@ -155,8 +155,8 @@ class MisbehavingPeerTest extends FederationFixture {
 
     @Test
     void aMalformedRecordEndsTheConnectionWithAProtocolError() {
-        write(connect(1, "a"), new BinaryWriter().begin(LinkFrames.ENVELOPE).octet(99));
-        write(connect(1, "a"), new BinaryWriter().begin(LinkFrames.PATHS).octet(99));
+        write(connect(1, "a"), new BinaryWriter().begin(LinkProtocol.ENVELOPE).octet(99));
+        write(connect(1, "a"), new BinaryWriter().begin(LinkProtocol.PATHS).octet(99));
         write(connect(1, "a"), publication("x.open", List.of(), "a"));
 
         assertThat(goodbyes).hasSize(3).allMatch(reason -> reason.startsWith("MPREG-4001"));

@@ -3,7 +3,6 @@ package io.mpreg.engine.queue.cluster;
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.queue.Durability;
-import io.mpreg.engine.journal.recovery.Recovery;
 import io.mpreg.engine.queue.spi.MessageContent;
 import io.mpreg.engine.queue.spi.QueueStore;
 import io.mpreg.engine.queue.spi.QueueStore.Progress;
@@ -11,7 +10,7 @@ import io.mpreg.engine.queue.spi.StoredCopies;
 import io.mpreg.engine.queue.spi.StoredMark;
 import io.mpreg.engine.queue.spi.StoredMessage;
 import io.mpreg.engine.queue.spi.StoredQueue;
-import io.mpreg.engine.queue.store.RecordForms;
+import io.mpreg.engine.queue.store.RecordFormats;
 import io.mpreg.engine.time.Timers;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -64,7 +63,7 @@ public final class HeapQueueDisk {
 
         @Override
         public void recover(Recovery recovery) {
-            queues.values().forEach(bytes -> recovery.queue(RecordForms.queue(bytes)));
+            queues.values().forEach(bytes -> recovery.queue(RecordFormats.queue(bytes)));
             marks.forEach(recovery::mark);
             // As in the journal, a write that has outlasted its queue is void.
             messages.values().removeIf(message -> !queues.containsKey(message.head().queue()));
@@ -79,7 +78,7 @@ public final class HeapQueueDisk {
 
         @Override
         public void save(StoredQueue queue) {
-            queues.put(queue.number(), RecordForms.bytes(queue));
+            queues.put(queue.number(), RecordFormats.bytes(queue));
         }
 
         @Override

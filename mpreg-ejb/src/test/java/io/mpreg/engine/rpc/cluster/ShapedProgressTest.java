@@ -154,10 +154,10 @@ class ShapedProgressTest extends ClusterFixture {
                 new Measurement(
                         1, 2, Optional.of(new CommandOutcome.Usage(1.5, OptionalLong.of(0))));
         byte[] frame =
-                new CallFrames.End(1, 0, new AttemptEnd.Returned(Payload.NULL), taken)
+                new AttemptCodec.End(1, 0, new AttemptEnd.Returned(Payload.NULL), taken)
                         .write()
                         .toBytes();
-        assertThat(CallFrames.End.read(BinaryReader.record(frame, 0, frame.length)).measurement())
+        assertThat(AttemptCodec.End.read(BinaryReader.record(frame, 0, frame.length)).measurement())
                 .isEqualTo(taken);
     }
 }

@@ -140,7 +140,7 @@ class MeshTest {
     void nothingPassesBeforeTheProof() throws IOException {
         for (byte[] frame :
                 new byte[][] {
-                    {}, {MeshFrames.MESSAGE, 0}, {MeshFrames.GOODBYE}, {MeshFrames.CHALLENGE}
+                    {}, {MeshCodec.MESSAGE, 0}, {MeshCodec.GOODBYE}, {MeshCodec.CHALLENGE}
                 }) {
             Call call = new Call();
             call.node.frame(frame);
@@ -155,7 +155,7 @@ class MeshTest {
     void aProvenCallerMaySayGoodbye() throws IOException {
         Call call = new Call();
         call.join();
-        call.node.frame(new byte[] {MeshFrames.GOODBYE});
+        call.node.frame(new byte[] {MeshCodec.GOODBYE});
         assertThat(left).containsExactly(caller.member());
     }
 
@@ -173,7 +173,7 @@ class MeshTest {
         Call call = new Call();
         call.node.frame(challenge(4, 3));
         byte[] claim =
-                MeshFrames.of(
+                MeshCodec.of(
                         (byte) 4,
                         out -> {
                             out.writeUTF("c");
@@ -189,26 +189,26 @@ class MeshTest {
                         .proofs()
                         .get(0)
                         .prove(
-                                MeshFrames.of(
+                                MeshCodec.of(
                                         (byte) 4,
                                         out -> {
                                             out.writeUTF("mpreg fabric dialler");
-                                            MeshFrames.writeBlock(out, challenge(4, 3));
-                                            MeshFrames.writeBlock(out, call.answers.get(0));
+                                            MeshCodec.writeBlock(out, challenge(4, 3));
+                                            MeshCodec.writeBlock(out, call.answers.get(0));
                                             out.write(claim);
                                         }));
         call.node.frame(
-                MeshFrames.of(
+                MeshCodec.of(
                         (byte) 4,
                         out -> {
-                            MeshFrames.writeBlock(out, claim);
+                            MeshCodec.writeBlock(out, claim);
                             out.writeByte(1);
                             out.writeUTF("mpreg.cluster.secret-file");
-                            MeshFrames.writeBlock(out, proof);
+                            MeshCodec.writeBlock(out, proof);
                             out.writeLong(0);
                         }));
         call.node.frame(new byte[] {99});
-        assertThat(MeshFrames.readPeers(call.answers.get(2))).contains(caller.url());
+        assertThat(MeshCodec.readPeers(call.answers.get(2))).contains(caller.url());
         assertThat(call.closed).isZero();
     }
 

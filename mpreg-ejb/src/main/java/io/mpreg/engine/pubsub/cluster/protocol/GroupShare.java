@@ -24,10 +24,10 @@ public record GroupShare(
     /** A share with the number of its members: the value of a catalog entry. */
     public record Counted(GroupShare share, int members) {
         public byte[] toBytes() {
-            return TopicFrames.body(
+            return TopicCodec.body(
                     out -> {
                         out.text(share.group).text(share.choice.name()).text(share.keyHeader);
-                        TopicFrames.writePatterns(out, share.patterns.patterns());
+                        TopicCodec.writePatterns(out, share.patterns.patterns());
                         out.headers(new Headers(share.filter)).number(members);
                     });
         }
@@ -37,9 +37,9 @@ public record GroupShare(
             return new Counted(
                     new GroupShare(
                             in.text(),
-                            TopicFrames.readConstant(in, GroupChoice.ROUND_ROBIN),
+                            TopicCodec.readConstant(in, GroupChoice.ROUND_ROBIN),
                             in.text(),
-                            new PatternSet(TopicFrames.readPatterns(in)),
+                            new PatternSet(TopicCodec.readPatterns(in)),
                             in.headers().values()),
                     (int) in.number());
         }

@@ -13,9 +13,9 @@ public final class NameDefinition {
 
     /** Returns the body of a request for adoption, which begins with the name. */
     public static byte[] write(String name, SubscriptionTerms terms, boolean persistent) {
-        return TopicFrames.body(
+        return TopicCodec.body(
                 out -> {
-                    TopicFrames.writePatterns(out.text(name), terms.patterns().patterns());
+                    TopicCodec.writePatterns(out.text(name), terms.patterns().patterns());
                     out.headers(new Headers(terms.filter()))
                             .flag(persistent)
                             .text(terms.onSlow().name())
@@ -29,7 +29,7 @@ public final class NameDefinition {
                 .durable(durable)
                 .filter(in.headers().values())
                 .persistent(in.flag())
-                .onSlow(TopicFrames.readConstant(in, SlowConsumerPolicy.DROP_OLDEST))
+                .onSlow(TopicCodec.readConstant(in, SlowConsumerPolicy.DROP_OLDEST))
                 .keyHeader(in.text());
     }
 }

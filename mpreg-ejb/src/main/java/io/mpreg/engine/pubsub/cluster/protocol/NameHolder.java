@@ -17,7 +17,7 @@ public record NameHolder(byte[] terms, Member member, long catalogVersion) {
     public static final DefinitionKind KIND = DefinitionKind.of("durable name");
 
     public byte[] toBytes() {
-        return TopicFrames.body(
+        return TopicCodec.body(
                 out ->
                         out.sized(terms)
                                 .text(member.node())
@@ -37,6 +37,6 @@ public record NameHolder(byte[] terms, Member member, long catalogVersion) {
     public PatternSet patterns() {
         BinaryReader in = BinaryReader.record(terms);
         in.text();
-        return new PatternSet(TopicFrames.readPatterns(in));
+        return new PatternSet(TopicCodec.readPatterns(in));
     }
 }

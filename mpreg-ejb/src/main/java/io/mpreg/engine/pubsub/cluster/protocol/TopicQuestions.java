@@ -13,7 +13,10 @@ import io.mpreg.wire.form.Nothing;
 import java.time.Duration;
 import java.util.List;
 
-/** The questions of pub/sub between nodes. An answer in bytes is a batch of a {@link RunWriter}. */
+/**
+ * The questions of pub/sub between nodes. An answer in bytes is a batch of a {@link
+ * TopicBatchWriter}.
+ */
 public final class TopicQuestions {
     /** The time that a node has for one step of a transfer. */
     public static final Duration STEP_TIME = Duration.ofSeconds(5);

@@ -11,16 +11,16 @@ import java.util.List;
  */
 public record WaitList(boolean complete, List<TopicPattern> added, List<TopicPattern> removed) {
     public byte[] toBytes() {
-        return TopicFrames.body(
+        return TopicCodec.body(
                 out -> {
                     out.flag(complete);
-                    TopicFrames.writePatterns(out, added);
-                    TopicFrames.writePatterns(out, removed);
+                    TopicCodec.writePatterns(out, added);
+                    TopicCodec.writePatterns(out, removed);
                 });
     }
 
     public static WaitList of(byte[] body) {
         BinaryReader in = BinaryReader.record(body);
-        return new WaitList(in.flag(), TopicFrames.readPatterns(in), TopicFrames.readPatterns(in));
+        return new WaitList(in.flag(), TopicCodec.readPatterns(in), TopicCodec.readPatterns(in));
     }
 }

@@ -1,6 +1,6 @@
 /**
  * The bytes of pub/sub between nodes. Only the enclosing package uses them. Start at {@link
- * io.mpreg.engine.pubsub.cluster.protocol.TopicFrames}.
+ * io.mpreg.engine.pubsub.cluster.protocol.TopicCodec}.
  */
 @NullMarked
 package io.mpreg.engine.pubsub.cluster.protocol;

@@ -8,7 +8,7 @@ import io.mpreg.engine.queue.cluster.consume.AttachmentLifecycle.Event;
 import io.mpreg.engine.queue.cluster.consume.AttachmentLifecycle.State;
 import io.mpreg.engine.queue.cluster.directory.OwnerContext;
 import io.mpreg.engine.queue.cluster.directory.QueueLocation;
-import io.mpreg.engine.queue.cluster.protocol.OwnerFrames;
+import io.mpreg.engine.queue.cluster.protocol.OwnerCodec;
 import io.mpreg.engine.queue.live.LiveQueue;
 import io.mpreg.engine.queue.live.QueueArguments;
 import io.mpreg.engine.queue.spi.client.ConsumerEnd;
@@ -190,7 +190,7 @@ public final class RoamingConsumer implements NodeConsumer {
             return;
         }
         life.fire(Event.LOSE);
-        MpregException failure = OwnerFrames.failureOf(at.ended());
+        MpregException failure = OwnerCodec.failureOf(at.ended());
         if (failure == null) {
             at.end(ConsumerEnd.LOST);
             wake();

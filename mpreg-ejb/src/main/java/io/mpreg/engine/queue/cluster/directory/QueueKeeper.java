@@ -96,17 +96,17 @@ public final class QueueKeeper {
         this.workers = Stream.generate(context.workers()::loop).limit(THREADS).toList();
     }
 
-    /** Offers the stored queues that the registry lacks, and follows the directory. */
+    /** Introduces the stored queues that the registry lacks, and follows the directory. */
     public void start() {
         boolean fresh = registry.isFresh();
-        definitions.offer(
+        definitions.introduce(
                 context.here(),
                 context.host().own().all().stream()
                         .filter(queue -> !queue.name().startsWith(TopicName.CONTROL_PREFIX))
                         .filter(queue -> fresh || !isKnown(new HeldQueue(context.here(), queue)))
                         .map(LiveQueue::definition)
                         .toList());
-        context.host().replication().restored().forEach(definitions::offerTentatively);
+        context.host().replication().restored().forEach(definitions::introduceTentatively);
         directory.watch(this::check);
         registry.onCurrent(() -> context.workers().execute(this::checkAll));
         registry.keepLapseWhile(() -> !surveyed.get() || looking.get() > 0 || !salvaging.isEmpty());
@@ -231,7 +231,7 @@ public final class QueueKeeper {
     private void keepOpen(HeldQueue held, @Nullable KnownQueue known) {
         String name = held.queue().name();
         if (known == null || !known.ids().contains(held.id())) {
-            definitions.offer(held.home(), List.of(held.queue().definition()));
+            definitions.introduce(held.home(), List.of(held.queue().definition()));
         } else if (held.home().equals(known.home())) {
             conform(held.queue(), known);
         } else if (!arriving.contains(name)) {

@@ -7,7 +7,7 @@ import io.mpreg.engine.cluster.spi.Member;
 import io.mpreg.engine.queue.cluster.directory.OwnerContext;
 import io.mpreg.engine.queue.cluster.directory.QueueDirectory;
 import io.mpreg.engine.queue.cluster.directory.QueueKeeper;
-import io.mpreg.engine.queue.cluster.protocol.OwnerFrames;
+import io.mpreg.engine.queue.cluster.protocol.OwnerCodec;
 import io.mpreg.engine.queue.host.HeldQueue;
 import io.mpreg.engine.queue.live.LiveQueue;
 import io.mpreg.engine.time.SerialLoop;
@@ -214,7 +214,7 @@ public final class QueueMoves {
 
         CompletableFuture<Nothing> answer =
                 context.cluster().questions().ask(to, QueueArrivals.TRANSFER, batch);
-        MpregException unsent = OwnerFrames.failureOf(answer);
+        MpregException unsent = OwnerCodec.failureOf(answer);
         boolean full =
                 unsent != null
                         && unsent.code() == ErrorCode.LIMIT_REACHED

@@ -1,12 +1,12 @@
 package io.mpreg.engine.queue.cluster.move;
 
 import io.mpreg.api.Ulid;
-import io.mpreg.engine.queue.cluster.protocol.OwnerFrames;
+import io.mpreg.engine.queue.cluster.protocol.OwnerCodec;
 import io.mpreg.engine.queue.spi.StoredCopies;
 import io.mpreg.engine.queue.spi.StoredMark;
 import io.mpreg.engine.queue.spi.StoredMessage;
 import io.mpreg.engine.queue.spi.StoredQueue;
-import io.mpreg.engine.queue.store.RecordForms;
+import io.mpreg.engine.queue.store.RecordFormats;
 import io.mpreg.engine.time.Deadlines;
 import io.mpreg.wire.bin.BinaryReader;
 import io.mpreg.wire.bin.BinaryWriter;
@@ -42,12 +42,15 @@ record TransferBatch(
                 out -> {
                     out.number(millis).number(messages.size());
                     for (Moved one : messages) {
-                        OwnerFrames.putMessage(out, one.message);
-                        out.sized(RecordForms.bytes(one.copies));
+                        OwnerCodec.putMessage(out, one.message);
+                        out.sized(RecordFormats.bytes(one.copies));
                     }
                     out.number(marks.size());
-                    marks.forEach(mark -> out.sized(RecordForms.bytes(mark)));
-                    out.sized(RecordForms.bytes(definition)).flag(handOver).flag(first).flag(last);
+                    marks.forEach(mark -> out.sized(RecordFormats.bytes(mark)));
+                    out.sized(RecordFormats.bytes(definition))
+                            .flag(handOver)
+                            .flag(first)
+                            .flag(last);
                 });
     }
 
@@ -56,11 +59,12 @@ record TransferBatch(
         long ahead = in.number() - millis;
         List<Moved> messages = new ArrayList<>();
         for (long i = in.number(); i > 0; i--) {
-            messages.add(new Moved(OwnerFrames.message(in, ahead), RecordForms.copies(in.sized())));
+            messages.add(
+                    new Moved(OwnerCodec.message(in, ahead), RecordFormats.copies(in.sized())));
         }
         List<StoredMark> marks = new ArrayList<>();
         for (long i = in.number(); i > 0; i--) {
-            StoredMark mark = RecordForms.mark(in.sized());
+            StoredMark mark = RecordFormats.mark(in.sized());
             marks.add(
                     new StoredMark(
                             mark.queue(),
@@ -69,6 +73,6 @@ record TransferBatch(
                             Deadlines.after(mark.until(), -ahead)));
         }
         return new TransferBatch(
-                RecordForms.queue(in.sized()), in.flag(), in.flag(), in.flag(), messages, marks);
+                RecordFormats.queue(in.sized()), in.flag(), in.flag(), in.flag(), messages, marks);
     }
 }

@@ -28,7 +28,7 @@ final class OpenSend {
         this.bytes = OVERHEAD + send.content().size();
     }
 
-    SendRun.Item item() {
-        return new SendRun.Item(send, uncertain);
+    SendBatch.Item item() {
+        return new SendBatch.Item(send, uncertain);
     }
 }

@@ -36,7 +36,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Forwards the messages of one parking queue in order, one run at a time. A message leaves the
+ * Forwards the messages of one parking queue in order, one batch at a time. A message leaves the
  * store only after its owner has confirmed it.
  *
  * <p><b>Threads.</b> Thread-safe; one loop forwards.
@@ -137,7 +137,7 @@ final class ParkedMessages {
         this.loop = context.workers().loop();
         this.step = loop.step(this::step);
         this.usedAt = context.now();
-        this.uncertain = Math.min(size(), SendRun.MAX_ITEMS);
+        this.uncertain = Math.min(size(), SendBatch.MAX_ITEMS);
         lastParked.set(size());
     }
 
@@ -187,7 +187,7 @@ final class ParkedMessages {
         return stalledBy == null
                 && parking.directory.locate(target).owner() != null
                 && lastParked.get() - forwarded.get()
-                        <= (long) SendLine.MAX_RUNS * SendRun.MAX_ITEMS;
+                        <= (long) SendLine.MAX_BATCHES * SendBatch.MAX_ITEMS;
     }
 
     void checkRoom() {
@@ -271,27 +271,27 @@ final class ParkedMessages {
 
     private void forward() {
         Member owner = parking.directory.locate(target).owner();
-        List<SendRun.Item> items = oldest(stalledBy != null ? 1 : SendRun.MAX_ITEMS);
+        List<SendBatch.Item> items = oldest(stalledBy != null ? 1 : SendBatch.MAX_ITEMS);
         if (owner == null || items.isEmpty()) {
             fire(Event.NOT_TAKEN);
         } else {
             after(
-                    parking.carrier.send(owner, new SendRun(target, 0, 0, true, items)),
+                    parking.carrier.send(owner, new SendBatch(target, 0, 0, true, items)),
                     outcomes -> answered(items.get(0).send(), outcomes));
         }
     }
 
-    private List<SendRun.Item> oldest(int limit) {
-        List<SendRun.Item> items = new ArrayList<>();
+    private List<SendBatch.Item> oldest(int limit) {
+        List<SendBatch.Item> items = new ArrayList<>();
         long bytes = 0;
         for (Copy copy : queue.call(held -> QueueContents.oldest(held, limit))) {
             MessageContent content =
                     Objects.requireNonNullElseGet(copy.cached(), () -> queue.read(copy.ref()));
-            SendRun.Item item =
-                    SendRun.Item.read(BinaryReader.record(content.payload().bytes()), 0);
-            items.add(new SendRun.Item(item.send(), item.repeat() || items.size() < uncertain));
+            SendBatch.Item item =
+                    SendBatch.Item.read(BinaryReader.record(content.payload().bytes()), 0);
+            items.add(new SendBatch.Item(item.send(), item.repeat() || items.size() < uncertain));
             bytes += copy.size();
-            if (bytes >= SendRun.FULL_BYTES) {
+            if (bytes >= SendBatch.FULL_BYTES) {
                 break;
             }
         }
@@ -325,7 +325,7 @@ final class ParkedMessages {
                         oldest.content(),
                         "queue '" + target + "' has refused it: " + refusal.getMessage());
         after(
-                parking.park(QueueEngineSettings.UNROUTABLE, new SendRun.Item(dead, false)),
+                parking.park(QueueEngineSettings.UNROUTABLE, new SendBatch.Item(dead, false)),
                 stored -> fire(Event.CONFIRMED, 1, null));
     }
 

@@ -71,10 +71,10 @@ public final class Parking implements ParkedSends {
 
     /** Returns a send in the form in which a parking queue stores it. */
     public static QueueSend wrap(QueueSend send) {
-        return wrap(new SendRun.Item(send, false));
+        return wrap(new SendBatch.Item(send, false));
     }
 
-    private static QueueSend wrap(SendRun.Item item) {
+    private static QueueSend wrap(SendBatch.Item item) {
         MessageContent content = item.send().content();
         Headers headers =
                 content.headers()
@@ -183,7 +183,7 @@ public final class Parking implements ParkedSends {
         return parked;
     }
 
-    CompletableFuture<SendReceipt> park(String target, SendRun.Item item) {
+    CompletableFuture<SendReceipt> park(String target, SendBatch.Item item) {
         try {
             return pin(target).add(wrap(item));
         } catch (MpregException e) {

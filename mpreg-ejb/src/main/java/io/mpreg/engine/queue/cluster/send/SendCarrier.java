@@ -18,9 +18,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Carries runs to the owner of their queue, which may be this node, and their outcomes back.
+ * Carries batches to the owner of their queue, which may be this node, and their outcomes back.
  *
- * <p><b>Threads.</b> Thread-safe. The runs of each member are written in order, on a worker.
+ * <p><b>Threads.</b> Thread-safe. The batches of each member are written in order, on a worker.
  */
 final class SendCarrier {
     private static final Duration ANSWER = Duration.ofSeconds(25);
@@ -36,28 +36,28 @@ final class SendCarrier {
         context.cluster().onLost(senders::remove);
     }
 
-    /** Sends a run. The result has an outcome for each send, and never fails. */
-    CompletableFuture<List<SendOutcome>> send(Member owner, SendRun run) {
+    /** Sends a batch. The result has an outcome for each send, and never fails. */
+    CompletableFuture<List<SendOutcome>> send(Member owner, SendBatch batch) {
         if (context.isSelf(owner)) {
-            return write(owner, run);
+            return write(owner, batch);
         }
         return context.cluster()
                 .ask(
                         owner,
                         Lane.MESSAGES,
                         FrameType.QUEUE_SENDS,
-                        run.toBytes(context.shared().millis()),
+                        batch.toBytes(context.shared().millis()),
                         ANSWER)
                 .thenApply(
                         reply -> {
                             BinaryReader in = BinaryReader.record(reply);
-                            return run.items().stream()
+                            return batch.items().stream()
                                     .map(item -> SendOutcome.read(in, item.send()))
                                     .toList();
                         })
                 .exceptionally(
                         failure ->
-                                run.all(
+                                batch.all(
                                         ErrorCodec.typed(failure).code() == ErrorCode.LIMIT_REACHED
                                                 ? SendOutcome.NOT_TAKEN
                                                 : SendOutcome.UNKNOWN));
@@ -75,7 +75,7 @@ final class SendCarrier {
         // The store's thread must not write the reply to a socket.
         return CompletableFuture.completedFuture(request)
                 .thenComposeAsync(
-                        bytes -> write(from, SendRun.of(bytes, millis)),
+                        bytes -> write(from, SendBatch.of(bytes, millis)),
                         senders.computeIfAbsent(from, key -> context.workers().loop()))
                 .whenComplete((outcomes, failure) -> context.memory().release(size))
                 .thenApplyAsync(
@@ -84,15 +84,15 @@ final class SendCarrier {
                         context.workers());
     }
 
-    private CompletableFuture<List<SendOutcome>> write(Member from, SendRun run) {
-        LiveQueue queue = directory.pin(run.queue());
+    private CompletableFuture<List<SendOutcome>> write(Member from, SendBatch batch) {
+        LiveQueue queue = directory.pin(batch.queue());
         if (queue == null) {
-            return CompletableFuture.completedFuture(run.all(SendOutcome.NOT_TAKEN));
+            return CompletableFuture.completedFuture(batch.all(SendOutcome.NOT_TAKEN));
         }
         return queue.unpinAfter(
                 () ->
                         intakes.computeIfAbsent(queue, key -> new ConcurrentHashMap<>())
                                 .computeIfAbsent(from.node(), node -> new SendIntake(queue, node))
-                                .write(run));
+                                .write(batch));
     }
 }

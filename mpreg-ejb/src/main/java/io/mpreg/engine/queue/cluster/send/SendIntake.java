@@ -14,14 +14,14 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * The runs of one node into one queue, at its owner. It refuses runs after a gap, and recognises
- * repeats unless the queue's replicas do.
+ * The batches of one node into one queue, at its owner. It refuses batches after a gap, and
+ * recognises repeats unless the queue's replicas do.
  *
- * <p><b>Threads.</b> Thread-safe; the runs of an epoch come one at a time.
+ * <p><b>Threads.</b> Thread-safe; the batches of an epoch come one at a time.
  */
 final class SendIntake {
     /** As many ids as a sender has unconfirmed. */
-    private static final int REMEMBERED = (SendLine.MAX_RUNS + 1) * SendRun.MAX_ITEMS;
+    private static final int REMEMBERED = (SendLine.MAX_BATCHES + 1) * SendBatch.MAX_ITEMS;
 
     private final LiveQueue queue;
     private final SendOrigin first;
@@ -47,26 +47,26 @@ final class SendIntake {
         this.replicated = queue.settings().replicas() > 1;
     }
 
-    /** Writes a run, and returns an outcome for each send. It may wait for room in the store. */
-    CompletableFuture<List<SendOutcome>> write(SendRun run) {
-        if (!begin(run)) {
-            return CompletableFuture.completedFuture(run.all(SendOutcome.NOT_TAKEN));
+    /** Writes a batch, and returns an outcome for each send. It may wait for room in the store. */
+    CompletableFuture<List<SendOutcome>> write(SendBatch batch) {
+        if (!begin(batch)) {
+            return CompletableFuture.completedFuture(batch.all(SendOutcome.NOT_TAKEN));
         }
-        Set<Ulid> known = replicated ? Set.of() : storedBefore(run);
-        SendOutcome[] outcomes = new SendOutcome[run.items().size()];
+        Set<Ulid> known = replicated ? Set.of() : storedBefore(batch);
+        SendOutcome[] outcomes = new SendOutcome[batch.items().size()];
         Arrays.fill(outcomes, SendOutcome.NOT_TAKEN);
         CompletableFuture<List<SendOutcome>> all = new CompletableFuture<>();
         AtomicInteger open = new AtomicInteger(1);
         Runnable done =
                 () -> {
                     if (open.decrementAndGet() == 0) {
-                        end(run, outcomes);
+                        end(batch, outcomes);
                         all.complete(Arrays.asList(outcomes));
                     }
                 };
         for (int i = 0; i < outcomes.length; i++) {
             int index = i;
-            SendRun.Item item = run.items().get(i);
+            SendBatch.Item item = batch.items().get(i);
             if (item.repeat() && known.contains(item.send().id())) {
                 outcomes[i] =
                         SendOutcome.of(item.send().receipt(queue.settings().durability(), false));
@@ -86,8 +86,8 @@ final class SendIntake {
                         });
             } catch (RuntimeException e) {
                 outcomes[i] = SendOutcome.of(ErrorCodec.typed(e), false);
-                if (run.parked() || outcomes[i].refusal() == null) {
-                    endEpoch(run);
+                if (batch.parked() || outcomes[i].refusal() == null) {
+                    endEpoch(batch);
                     break;
                 }
             }
@@ -96,31 +96,31 @@ final class SendIntake {
         return all;
     }
 
-    private Position position(SendRun run) {
-        return run.parked() ? parked : direct;
+    private Position position(SendBatch batch) {
+        return batch.parked() ? parked : direct;
     }
 
     /* A new epoch waits for the outcomes of the last one, which it may repeat. */
-    private synchronized boolean begin(SendRun run) {
-        Position at = position(run);
+    private synchronized boolean begin(SendBatch batch) {
+        Position at = position(batch);
         boolean follows =
-                run.sequence() == 0
+                batch.sequence() == 0
                         ? at.open == 0
-                        : run.epoch() == at.epoch && run.sequence() == at.next;
+                        : batch.epoch() == at.epoch && batch.sequence() == at.next;
         if (follows) {
-            at.epoch = run.epoch();
-            at.next = run.sequence() + 1;
+            at.epoch = batch.epoch();
+            at.next = batch.sequence() + 1;
             at.open++;
         }
         return follows;
     }
 
-    private synchronized void endEpoch(SendRun run) {
-        position(run).next = 0;
+    private synchronized void endEpoch(SendBatch batch) {
+        position(batch).next = 0;
     }
 
-    private synchronized void end(SendRun run, SendOutcome[] outcomes) {
-        position(run).open--;
+    private synchronized void end(SendBatch batch, SendOutcome[] outcomes) {
+        position(batch).open--;
         for (int i = 0; i < outcomes.length && !replicated; i++) {
             SendReceipt receipt = outcomes[i].receipt();
             if (receipt != null && !receipt.duplicate()) {
@@ -133,9 +133,9 @@ final class SendIntake {
     }
 
     /* After a restart or a move, only the messages in the queue can tell. */
-    private Set<Ulid> storedBefore(SendRun run) {
+    private Set<Ulid> storedBefore(SendBatch batch) {
         Set<Ulid> repeats = new HashSet<>();
-        for (SendRun.Item item : run.items()) {
+        for (SendBatch.Item item : batch.items()) {
             if (item.repeat()) {
                 repeats.add(item.send().id());
             }

@@ -6,7 +6,7 @@ import io.mpreg.api.MpregRequestException;
 import io.mpreg.engine.cluster.spi.Member;
 import io.mpreg.engine.queue.cluster.directory.OwnerContext;
 import io.mpreg.engine.queue.cluster.directory.QueueLocation;
-import io.mpreg.engine.queue.cluster.protocol.OwnerFrames;
+import io.mpreg.engine.queue.cluster.protocol.OwnerCodec;
 import io.mpreg.engine.time.Deadlines;
 import io.mpreg.engine.time.Scheduler;
 import io.mpreg.engine.time.SerialLoop;
@@ -18,14 +18,14 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The open sends of this node to one queue, in order. Several runs are under way at a time. At the
- * first send that the owner does not take, the line holds until all runs are answered, and then
- * repeats from the oldest, at whichever node owns the queue by then.
+ * The open sends of this node to one queue, in order. Several batches are under way at a time. At
+ * the first send that the owner does not take, the line holds until all batches are answered, and
+ * then repeats from the oldest, at whichever node owns the queue by then.
  *
  * <p><b>Threads.</b> Any thread adds; all else happens in the steps of one loop.
  */
 final class SendLine {
-    static final int MAX_RUNS = 8;
+    static final int MAX_BATCHES = 8;
     private final ForwardedSends sends;
     private final OwnerContext context;
     private final String queue;
@@ -88,7 +88,7 @@ final class SendLine {
         }
         if (repeats.isEmpty() && created()) {
             while (!waiting.isEmpty() && advance(sends.directory.locate(queue))) {
-                // Each turn sends a run, or ends the oldest send.
+                // Each turn sends a batch, or ends the oldest send.
             }
         }
         if (flights.isEmpty()) {
@@ -100,7 +100,7 @@ final class SendLine {
         }
     }
 
-    /** Handles the answered runs, or all runs if their answers are of no more use. */
+    /** Handles the answered batches, or all batches if their answers are of no more use. */
     private void collect(boolean abandon) {
         while (!flights.isEmpty() && (abandon || flights.element().outcomes.isDone())) {
             Flight flight = flights.remove();
@@ -108,7 +108,7 @@ final class SendLine {
                     flight.outcomes.getNow(
                             Collections.nCopies(flight.sends.size(), SendOutcome.UNKNOWN));
             sends.inFlight.addAndGet(-outcomes.size());
-            // The threads of the senders are woken once for the run.
+            // The threads of the senders are woken once for the batch.
             context.shared()
                     .batches
                     .during(
@@ -144,7 +144,7 @@ final class SendLine {
      */
     private boolean created() {
         if (creation != null && (creation.isDone() || sends.isClosed())) {
-            MpregException failure = OwnerFrames.failureOf(creation);
+            MpregException failure = OwnerCodec.failureOf(creation);
             creation = null;
             SendOptions asked = waiting.element().options;
             while (failure != null
@@ -163,7 +163,7 @@ final class SendLine {
         if (!flights.isEmpty()) {
             return to != null
                     && to.equals(owner)
-                    && flights.size() < MAX_RUNS
+                    && flights.size() < MAX_BATCHES
                     && sends.allowsMoreInFlight()
                     && launch(to);
         }
@@ -188,7 +188,7 @@ final class SendLine {
             sends.park(queue, waiting.remove());
             return true;
         }
-        // An owner that confirms runs is only slow.
+        // An owner that confirms batches is only slow.
         if (overdue && (sends.isClosed() || to == null || !to.equals(owner))) {
             sends.refused.increment();
             sends.fail(waiting.remove(), location.refusal(queue, oldest.uncertain));
@@ -202,22 +202,22 @@ final class SendLine {
                 && (send.options.park() || context.settings().parks(queue));
     }
 
-    /** Sends the next run; returns false if the oldest send must stay behind parked ones. */
+    /** Sends the next batch; returns false if the oldest send must stay behind parked ones. */
     private boolean launch(Member to) {
         boolean parkedAhead = sends.parking.isAhead(queue);
-        List<OpenSend> run = new ArrayList<>();
-        List<SendRun.Item> items = new ArrayList<>();
+        List<OpenSend> batch = new ArrayList<>();
+        List<SendBatch.Item> items = new ArrayList<>();
         long bytes = 0;
         while (!waiting.isEmpty()
-                && run.size() < SendRun.MAX_ITEMS
-                && bytes < SendRun.FULL_BYTES
+                && batch.size() < SendBatch.MAX_ITEMS
+                && bytes < SendBatch.FULL_BYTES
                 && !(parkedAhead && parks(waiting.element()))) {
             OpenSend next = waiting.remove();
-            run.add(next);
+            batch.add(next);
             items.add(next.item());
             bytes += next.bytes;
         }
-        if (run.isEmpty()) {
+        if (batch.isEmpty()) {
             return false;
         }
         if (!to.equals(owner)) {
@@ -225,13 +225,14 @@ final class SendLine {
             epoch = sends.epochs.incrementAndGet();
             sequence = 0;
         }
-        sends.inFlight.addAndGet(run.size());
+        sends.inFlight.addAndGet(batch.size());
         flights.add(
                 new Flight(
-                        run,
+                        batch,
                         loop.wakeWhen(
                                 sends.carrier.send(
-                                        to, new SendRun(queue, epoch, sequence++, false, items)))));
+                                        to,
+                                        new SendBatch(queue, epoch, sequence++, false, items)))));
         return true;
     }
 }

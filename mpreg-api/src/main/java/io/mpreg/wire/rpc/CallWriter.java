@@ -1,0 +1,218 @@
+package io.mpreg.wire.rpc;
+
+import io.mpreg.api.Guarantee;
+import io.mpreg.api.MpregRequestException;
+import io.mpreg.api.Priority;
+import io.mpreg.api.codec.ValueCodec;
+import io.mpreg.api.rpc.Command;
+import io.mpreg.api.rpc.EventDependency;
+import io.mpreg.api.rpc.ProgressOptions;
+import io.mpreg.api.rpc.RpcRequest;
+import io.mpreg.wire.Millis;
+import io.mpreg.wire.Payloads;
+import io.mpreg.wire.bin.CallCodec;
+import io.mpreg.wire.json.Json;
+import io.mpreg.wire.json.RawJson;
+import io.mpreg.wire.json.RawPaths;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The writer of a request as the fields of {@code rpc.call}, which {@link CallReader} reads.
+ *
+ * <p><b>Threads.</b> Thread-safe if its codec is.
+ */
+public final class CallWriter {
+
+    /** The places of the commands' arguments in a request. */
+    public static final RawPaths ARGUMENTS = RawPaths.of("commands.args.*", "commands.kwargs.*");
+
+    private final ValueCodec codec;
+    private final ArgumentForm arguments;
+
+    /** Creates a form that encodes arguments with the given codec. */
+    public CallWriter(ValueCodec codec) {
+        this.codec = codec;
+        this.arguments = new ArgumentForm(codec);
+    }
+
+    /** Writes a request, omitting fields that have their default value. */
+    public Map<String, @Nullable Object> of(RpcRequest request) {
+        Map<String, @Nullable Object> object = new LinkedHashMap<>();
+        object.put("commands", commands(request.commands()));
+        request.requestId().ifPresent(id -> object.put("requestId", id));
+        request.correlationId().ifPresent(id -> object.put("correlationId", id));
+        request.timeout().ifPresent(time -> object.put("timeoutMs", Millis.of(time)));
+        flag(object, "intermediate", request.intermediate());
+        flag(object, "summary", request.summary());
+        if (request.progress()) {
+            object.put("progress", progress(request.progressOptions()));
+        }
+        if (!request.headers().values().isEmpty()) {
+            object.put("headers", request.headers().values());
+        }
+        flag(object, "cacheable", request.cacheable());
+        if (request.delivery() != Guarantee.FIRE_AND_FORGET) {
+            object.put("delivery", request.delivery().name());
+        }
+        if (request.priority() != Priority.NORMAL) {
+            object.put("priority", request.priority().name());
+        }
+        request.deadline().ifPresent(end -> object.put("deadline", end.toString()));
+        return object;
+    }
+
+    /**
+     * Returns the compact form of a request. It exists for a single command without references
+     * whose only options are the request's timeout and correlation id.
+     */
+    public Optional<CallCodec.Call> compact(RpcRequest request) {
+        boolean plain =
+                request.commands().size() == 1
+                        && request.requestId().isEmpty()
+                        && !request.intermediate()
+                        && !request.summary()
+                        && !request.progress()
+                        && request.headers().values().isEmpty()
+                        && !request.cacheable()
+                        && request.delivery() == Guarantee.FIRE_AND_FORGET
+                        && request.priority() == Priority.NORMAL
+                        && request.deadline().isEmpty();
+        if (!plain) {
+            return Optional.empty();
+        }
+        Command command = request.commands().get(0);
+        boolean simple =
+                command.resources().isEmpty()
+                        && command.version().isEmpty()
+                        && command.functionId().isEmpty()
+                        && command.targetCluster().isEmpty()
+                        && command.timeout().isEmpty()
+                        && command.after().isEmpty()
+                        && !ArgumentForm.refer(command.args())
+                        && !ArgumentForm.refer(command.kwargs().values());
+        return simple
+                ? Optional.of(
+                        new CallCodec.Call(
+                                command.name(),
+                                command.function(),
+                                arguments.values(command.args()),
+                                arguments.values(command.kwargs()),
+                                request.timeout(),
+                                request.correlationId()))
+                : Optional.empty();
+    }
+
+    private Object progress(ProgressOptions options) {
+        Map<String, Object> object = new LinkedHashMap<>();
+        options.topic().ifPresent(topic -> object.put("topic", topic));
+        options.every().ifPresent(time -> object.put("everyMs", Millis.of(time)));
+        if (!options.metadata().isEmpty()) {
+            object.put("metadata", metadata(options));
+        }
+        return object.isEmpty() ? true : object;
+    }
+
+    /** Encodes the metadata of progress events. */
+    public RawJson metadata(ProgressOptions options) {
+        return new RawJson(Json.write(tree(options.metadata(), 0)));
+    }
+
+    /* Parsed JSON stays as it is, because the node's own codecs know no trees. */
+    private @Nullable Object tree(@Nullable Object item, int depth) {
+        if (depth > Json.MAX_DEPTH / 2) {
+            throw MpregRequestException.field(
+                    "progress.metadata", "it is nested deeper than " + Json.MAX_DEPTH / 2);
+        }
+        if (item instanceof Map<?, ?> map) {
+            Map<String, @Nullable Object> object = new LinkedHashMap<>();
+            map.forEach((name, inner) -> object.put(String.valueOf(name), tree(inner, depth + 1)));
+            return object;
+        }
+        if (item instanceof List<?> list) {
+            List<@Nullable Object> items = new ArrayList<>();
+            list.forEach(inner -> items.add(tree(inner, depth + 1)));
+            return items;
+        }
+        boolean plain =
+                item instanceof String
+                        || item instanceof Boolean
+                        || item instanceof RawJson
+                        || (item instanceof Number && !item.toString().matches("NaN|-?Infinity"));
+        return plain ? item : value(item);
+    }
+
+    private static void flag(Map<String, @Nullable Object> object, String name, boolean value) {
+        if (value) {
+            object.put(name, true);
+        }
+    }
+
+    private List<Map<String, @Nullable Object>> commands(List<Command> commands) {
+        return commands.stream().map(this::command).toList();
+    }
+
+    private Map<String, @Nullable Object> command(Command command) {
+        Map<String, @Nullable Object> object = new LinkedHashMap<>();
+        object.put("name", command.name());
+        object.put("function", command.function());
+        if (!command.args().isEmpty()) {
+            object.put("args", arguments.all(command.args()));
+        }
+        if (!command.kwargs().isEmpty()) {
+            object.put("kwargs", arguments.all(command.kwargs()));
+        }
+        if (!command.resources().isEmpty()) {
+            object.put("resources", command.resources().stream().sorted().toList());
+        }
+        if (!command.version().isEmpty()) {
+            object.put("version", command.version());
+        }
+        command.functionId().ifPresent(id -> object.put("functionId", id));
+        command.targetCluster().ifPresent(cluster -> object.put("targetCluster", cluster));
+        command.timeout().ifPresent(time -> object.put("timeoutMs", Millis.of(time)));
+        if (!command.after().isEmpty()) {
+            object.put("after", command.after().stream().map(this::event).toList());
+        }
+        return object;
+    }
+
+    private Map<String, @Nullable Object> event(EventDependency event) {
+        Map<String, @Nullable Object> object = new LinkedHashMap<>();
+        object.put("dependency", event.name());
+        object.put("type", event.type().name());
+        object.put("pattern", event.pattern());
+        if (!event.filter().isEmpty()) {
+            object.put("filter", event.filter());
+        }
+        if (!event.field().isEmpty()) {
+            object.put("field", event.field());
+        }
+        object.put("strategy", event.strategy().name());
+        if (!event.conditions().isEmpty()) {
+            object.put("condition", ConditionForm.of(event.conditions(), this::value));
+        }
+        if (!event.delay().isZero()) {
+            object.put("delayMs", Millis.of(event.delay()));
+        }
+        if (event.batchCount() > 0 || !event.batchTime().isZero()) {
+            object.put(
+                    "batch",
+                    Map.of("count", event.batchCount(), "withinMs", Millis.of(event.batchTime())));
+        }
+        event.timeout().ifPresent(time -> object.put("timeoutMs", Millis.of(time)));
+        object.put("required", event.required());
+        if (!event.required()) {
+            object.put("default", value(event.defaultValue()));
+        }
+        return object;
+    }
+
+    private @Nullable Object value(@Nullable Object value) {
+        return value == null ? null : Payloads.toFrame(codec.encode(value));
+    }
+}

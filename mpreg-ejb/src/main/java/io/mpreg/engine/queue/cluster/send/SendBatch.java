@@ -1,0 +1,92 @@
+package io.mpreg.engine.queue.cluster.send;
+
+import io.mpreg.engine.queue.cluster.protocol.OwnerCodec;
+import io.mpreg.engine.queue.live.QueueSend;
+import io.mpreg.engine.queue.spi.StoredHead;
+import io.mpreg.engine.queue.spi.StoredMessage;
+import io.mpreg.wire.bin.BinaryReader;
+import io.mpreg.wire.bin.BinaryWriter;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+
+/**
+ * Consecutive sends of one node to one queue. An owner takes the batches of an epoch without a gap
+ * or not at all, which keeps their order.
+ *
+ * @param sequence the position in the epoch, from 0
+ * @param parked true for parked messages, of which none may overtake a refused one
+ */
+record SendBatch(String queue, long epoch, long sequence, boolean parked, List<Item> items) {
+    static final int MAX_ITEMS = 256;
+
+    /** The size at which a batch ends. */
+    static final int FULL_BYTES = 256 << 10;
+
+    /** A send; {@code repeat} is true if an earlier attempt may have stored it. */
+    record Item(QueueSend send, boolean repeat) {
+        private static final int OWN_LIFE = 1;
+        private static final int RESENT = 2;
+        private static final int REPEAT = 4;
+        private static final int REDRIVE_KEY = 8;
+
+        /* Parked messages are stored in this form. */
+        void write(BinaryWriter out) {
+            out.octet(
+                            (send.ownLife() ? OWN_LIFE : 0)
+                                    | (send.resent() ? RESENT : 0)
+                                    | (repeat ? REPEAT : 0)
+                                    | (send.redriveKey().isEmpty() ? 0 : REDRIVE_KEY))
+                    .text(send.deadReason());
+            if (!send.redriveKey().isEmpty()) {
+                out.text(send.redriveKey());
+            }
+            OwnerCodec.putMessage(
+                    out,
+                    new StoredMessage(
+                            new StoredHead(0, send.id(), 0, send.terms(), 0), send.content()));
+        }
+
+        static Item read(BinaryReader in, long ahead) {
+            int flags = in.octet();
+            String deadReason = in.text();
+            String redriveKey = (flags & REDRIVE_KEY) == 0 ? "" : in.text();
+            StoredMessage message = OwnerCodec.message(in, ahead);
+            return new Item(
+                    new QueueSend(
+                            message.head().id(),
+                            message.content(),
+                            message.head().terms(),
+                            (flags & OWN_LIFE) != 0,
+                            (flags & RESENT) != 0,
+                            deadReason,
+                            redriveKey),
+                    (flags & REPEAT) != 0);
+        }
+    }
+
+    /** Encodes the batch with the sender's time, against which its delays and lifetimes count. */
+    byte[] toBytes(long millis) {
+        return BinaryWriter.record(
+                out -> {
+                    out.number(millis).number(items.size());
+                    items.forEach(item -> item.write(out));
+                    out.text(queue).number(epoch).number(sequence).flag(parked);
+                });
+    }
+
+    static SendBatch of(byte[] bytes, long millis) {
+        BinaryReader in = BinaryReader.record(bytes);
+        long ahead = in.number() - millis;
+        List<Item> items = new ArrayList<>();
+        for (long i = in.number(); i > 0; i--) {
+            items.add(Item.read(in, ahead));
+        }
+        return new SendBatch(in.text(), in.number(), in.number(), in.flag(), items);
+    }
+
+    /** Returns the same outcome for each send. */
+    List<SendOutcome> all(SendOutcome outcome) {
+        return Collections.nCopies(items.size(), outcome);
+    }
+}
