@@ -28,10 +28,6 @@ public final class ThreadScope {
             this.trace = trace;
         }
 
-        public final Trace trace() {
-            return trace;
-        }
-
         @Override
         public String toString() {
             return correlation == null ? "" : correlation.toString();
