@@ -27,7 +27,6 @@ import io.mpreg.client.link.Connector;
 import io.mpreg.client.monitor.RemoteMonitor;
 import io.mpreg.client.queue.RemoteQueues;
 import io.mpreg.client.queue.RemoteReplicas;
-import io.mpreg.client.request.ClientFailures;
 import io.mpreg.client.request.Request;
 import io.mpreg.client.route.RemoteFederation;
 import io.mpreg.client.route.RemoteRouting;
@@ -187,7 +186,7 @@ final class ProtocolClient implements RemoteMpregClient {
     @Override
     public NodeInfo node() {
         if (connection.state() != ConnectionState.CONNECTED) {
-            ClientFailures.await(connection.request(Request.op("ping")));
+            connection.await(Request.op("ping"));
         }
         return connection.node();
     }

@@ -22,16 +22,13 @@ final class AlertKeys {
         Map<AlertType, AlertSettings.Thresholds> changed = new EnumMap<>(AlertType.class);
         for (AlertType type : AlertType.values()) {
             String key = PREFIX + type.label().replace('_', '-');
-            keys
-                    .rules(
+            keys.optional(
                             key,
-                            List.of(),
                             "off, or the threshold of a warning and, if wanted, a higher critical one, such as "
                                     + example(type.unit()),
-                            text -> List.of(thresholds(type.unit(), text)))
-                    .stream()
+                            text -> thresholds(type.unit(), text))
                     .filter(given -> !given.equals(preset.of(type)))
-                    .forEach(given -> changed.put(type, given));
+                    .ifPresent(given -> changed.put(type, given));
             keys.showDefault(
                     key,
                     shown(type.unit(), preset.of(type).warning())
@@ -40,12 +37,11 @@ final class AlertKeys {
         }
         return new AlertSettings(
                 changed,
-                keys.rules(
-                                PREFIX + "hysteresis",
-                                List.of(preset.hysteresis()),
-                                "a share below 100%, such as 10% or 0.1",
-                                text -> List.of(hysteresis(text)))
-                        .get(0),
+                keys.convert(
+                        PREFIX + "hysteresis",
+                        preset.hysteresis(),
+                        "a share below 100%, such as 10% or 0.1",
+                        AlertKeys::hysteresis),
                 keys.duration(PREFIX + "clear-after", preset.clearAfter(), Duration.ZERO, YEAR),
                 keys.duration(
                         PREFIX + "forget-members", preset.forgetMembers(), Duration.ZERO, YEAR));

@@ -1,6 +1,5 @@
 package io.mpreg.config;
 
-import io.mpreg.api.MpregRequestException;
 import io.mpreg.api.rpc.EventDependency.Condition;
 import io.mpreg.api.rpc.EventDependency.Operator;
 import io.mpreg.engine.cache.spi.CacheEvent;
@@ -42,15 +41,9 @@ final class CacheRules {
     }
 
     private static <T> List<T> rules(String text, Function<String[], T> rule) {
-        List<T> rules = new ArrayList<>();
-        for (List<String> fields : ListText.rules(text)) {
-            try {
-                rules.add(rule.apply(fields.toArray(String[]::new)));
-            } catch (MpregRequestException e) {
-                throw new IllegalArgumentException(e);
-            }
-        }
-        return rules;
+        return ListText.rules(text).stream()
+                .map(fields -> rule.apply(fields.toArray(String[]::new)))
+                .toList();
     }
 
     private static InvalidationTrigger trigger(String[] words) {

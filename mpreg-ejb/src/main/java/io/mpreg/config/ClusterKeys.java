@@ -8,9 +8,7 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
 
 /** The keys of a node's membership in a cluster. */
 final class ClusterKeys {
@@ -42,7 +40,7 @@ final class ClusterKeys {
 
     FabricSettings fabric() {
         return new FabricSettings(
-                one(
+                keys.optional(
                         "mpreg.cluster.url",
                         "one URL at which the other nodes reach this one, " + URL_FORM,
                         ClusterKeys::advertised),
@@ -55,8 +53,8 @@ final class ClusterKeys {
                                         .map(Seed::parse)
                                         .distinct()
                                         .toList()),
-                one("mpreg.cluster.dns", "one URL, " + URL_FORM, Seed::parse),
-                one("mpreg.cluster.data-source", "a JNDI name", text -> text),
+                keys.optional("mpreg.cluster.dns", "one URL, " + URL_FORM, Seed::parse),
+                keys.optional("mpreg.cluster.data-source", "a JNDI name", text -> text),
                 keys.duration(
                         "mpreg.cluster.failure-timeout",
                         FabricSettings.defaults().failureTimeout(),
@@ -68,9 +66,9 @@ final class ClusterKeys {
                                 List.of(),
                                 "comma-separated files",
                                 text -> ValueParser.entries(text).stream().map(Path::of).toList()),
-                        one(ProofSettings.KEY_STORE, "a file", Path::of),
-                        one(ProofSettings.TRUST_STORE, "a file", Path::of),
-                        one(ProofSettings.PASSWORD_FILE, "a file", Path::of),
+                        keys.file(ProofSettings.KEY_STORE),
+                        keys.file(ProofSettings.TRUST_STORE),
+                        keys.file(ProofSettings.PASSWORD_FILE),
                         Set.copyOf(
                                 keys.rules(
                                         ProofSettings.MEMBER_NAMES,
@@ -91,10 +89,5 @@ final class ClusterKeys {
             throw new IllegalArgumentException(text);
         }
         return url;
-    }
-
-    private <T> Optional<T> one(String key, String valid, Function<String, T> parser) {
-        return keys.<T>rules(key, List.of(), valid, text -> List.of(parser.apply(text))).stream()
-                .findFirst();
     }
 }

@@ -1,11 +1,13 @@
 package io.mpreg.config;
 
 import io.mpreg.api.MpregConfigException;
+import io.mpreg.api.MpregRequestException;
 import io.mpreg.engine.admin.spi.EffectiveSetting;
 import io.mpreg.wire.DurationText;
 import io.mpreg.wire.text.ListText;
 import io.mpreg.wire.text.MalformedTextException;
 import io.mpreg.wire.text.SavedText;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -128,7 +130,16 @@ final class ConfigReader {
     }
 
     double fraction(String key, double otherwise) {
-        return convert(key, otherwise, "a number from 0 to 1", text -> ValueParser.fraction(text));
+        return convert(key, otherwise, "a number from 0 to 1", ValueParser::fraction);
+    }
+
+    double positiveFraction(String key, double otherwise) {
+        double value = fraction(key, otherwise);
+        if (value == 0) {
+            problems.add(key + " = '0' is not valid, it takes a number above 0 up to 1");
+            return otherwise;
+        }
+        return value;
     }
 
     Duration duration(String key, Duration otherwise, Duration min, Duration max) {
@@ -150,6 +161,11 @@ final class ConfigReader {
                 otherwise,
                 "a size from " + min + " to " + max + " bytes, such as 64KiB or 1MiB",
                 text -> ValueParser.within(ValueParser.size(text), min, max));
+    }
+
+    /** Reads a size that fits an {@code int}. */
+    int intSize(String key, int otherwise, int min, int max) {
+        return (int) size(key, otherwise, min, max);
     }
 
     /** A size, or a share of a whole in percent, from 1 MiB to nine tenths of the whole. */
@@ -183,11 +199,7 @@ final class ConfigReader {
 
     /** A name of a node or a cluster. */
     String name(String key, String otherwise) {
-        return convert(
-                key,
-                otherwise,
-                "1 to 64 letters, digits, '_' and '-'",
-                text -> ValueParser.name(text));
+        return convert(key, otherwise, "1 to 64 letters, digits, '_' and '-'", ValueParser::name);
     }
 
     /** Reads comma-separated enum constants; {@code none} is the empty set. */
@@ -204,7 +216,18 @@ final class ConfigReader {
         return convert(key, otherwise, valid, form);
     }
 
-    private <T> T convert(String key, T otherwise, String valid, Function<String, T> conversion) {
+    /** Reads a value that has no default. */
+    <T> Optional<T> optional(String key, String valid, Function<String, T> parser) {
+        return rules(key, List.of(), valid, text -> List.of(parser.apply(text))).stream()
+                .findFirst();
+    }
+
+    Optional<Path> file(String key) {
+        return optional(key, "a file", Path::of);
+    }
+
+    /** Reads a value with the given parser, which throws if the text is not {@code valid}. */
+    <T> T convert(String key, T otherwise, String valid, Function<String, T> conversion) {
         defaults.put(key, shown(otherwise));
         Optional<String> text = value(key);
         if (text.isEmpty()) {
@@ -212,7 +235,7 @@ final class ConfigReader {
         }
         try {
             return conversion.apply(text.get());
-        } catch (IllegalArgumentException | ArithmeticException e) {
+        } catch (IllegalArgumentException | ArithmeticException | MpregRequestException e) {
             String cause = e instanceof MalformedTextException ? e.getMessage() + "; " : "";
             problems.add(
                     key + " = '" + text.get() + "' is not valid, " + cause + "it takes " + valid);

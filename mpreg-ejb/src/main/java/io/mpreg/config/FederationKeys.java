@@ -188,12 +188,8 @@ final class FederationKeys {
     private List<FederationRule> rules() {
         List<FederationRule> rules = new ArrayList<>();
         for (String id : ruleIds) {
-            rules.addAll(
-                    keys.rules(
-                            RULE + id,
-                            List.of(),
-                            FederationValues.RULE,
-                            text -> List.of(FederationValues.rule(id, text))));
+            keys.optional(RULE + id, FederationValues.RULE, text -> FederationValues.rule(id, text))
+                    .ifPresent(rules::add);
         }
         rules.stream()
                 .filter(rule -> rule.targets().contains(self))
@@ -218,15 +214,15 @@ final class FederationKeys {
         return new DialSettings(
                 general,
                 logins,
-                file(DialSettings.KEY_STORE),
-                file(DialSettings.TRUST_STORE),
-                file(DialSettings.STORE_PASSWORD_FILE));
+                keys.file(DialSettings.KEY_STORE),
+                keys.file(DialSettings.TRUST_STORE),
+                keys.file(DialSettings.STORE_PASSWORD_FILE));
     }
 
     private DialSettings.Login login(String prefix, DialSettings.Login general) {
         String user = keys.user(prefix + "user", general.user());
-        Optional<Path> password = file(prefix + "password-file");
-        Optional<Path> token = file(prefix + "token-file");
+        Optional<Path> password = keys.file(prefix + "password-file");
+        Optional<Path> token = keys.file(prefix + "token-file");
         if (password.isPresent() && token.isPresent()) {
             keys.problem(prefix + "password-file and " + prefix + "token-file exclude each other");
         }
@@ -234,11 +230,6 @@ final class FederationKeys {
                 ? new DialSettings.Login(prefix, user, password, token)
                 : new DialSettings.Login(
                         general.keys(), user, general.passwordFile(), general.tokenFile());
-    }
-
-    private Optional<Path> file(String key) {
-        return keys.<Path>rules(key, List.of(), "a file", text -> List.of(Path.of(text))).stream()
-                .findFirst();
     }
 
     /*

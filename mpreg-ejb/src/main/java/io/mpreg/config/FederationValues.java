@@ -1,6 +1,5 @@
 package io.mpreg.config;
 
-import io.mpreg.api.MpregRequestException;
 import io.mpreg.api.federation.FederationKind;
 import io.mpreg.api.federation.FederationRule;
 import io.mpreg.api.federation.HopStrategy;
@@ -129,10 +128,6 @@ final class FederationValues {
         if (text.contains("=") || text.contains(",")) {
             throw new IllegalArgumentException(text);
         }
-        try {
-            return TopicPattern.of(text);
-        } catch (MpregRequestException e) {
-            throw new IllegalArgumentException(e);
-        }
+        return TopicPattern.of(text);
     }
 }

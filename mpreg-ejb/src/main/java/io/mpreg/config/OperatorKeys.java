@@ -1,6 +1,5 @@
 package io.mpreg.config;
 
-import io.mpreg.api.MpregRequestException;
 import io.mpreg.engine.admin.spi.EffectiveSetting;
 import io.mpreg.engine.gate.AccessSettings;
 import io.mpreg.engine.topic.TopicPattern;
@@ -34,18 +33,10 @@ public record OperatorKeys(
     }
 
     private static List<TopicPattern> patterns(String text) {
-        try {
-            List<TopicPattern> patterns =
-                    ValueParser.words(text).stream()
-                            .distinct()
-                            .sorted()
-                            .map(TopicPattern::of)
-                            .toList();
-            ValueParser.within(patterns.size(), 0, MAX_PATTERNS);
-            return patterns;
-        } catch (MpregRequestException e) {
-            throw new IllegalArgumentException(e);
-        }
+        List<TopicPattern> patterns =
+                ValueParser.words(text).stream().distinct().sorted().map(TopicPattern::of).toList();
+        ValueParser.within(patterns.size(), 0, MAX_PATTERNS);
+        return patterns;
     }
 
     /** Returns the settings with the source of each key that is set. */

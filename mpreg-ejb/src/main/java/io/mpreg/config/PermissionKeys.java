@@ -34,18 +34,14 @@ final class PermissionKeys {
 
     static AccessSettings read(ConfigReader keys, Iterable<String> names, boolean secured) {
         AccessSettings preset = AccessSettings.defaults();
+        List<String> added =
+                keys.rules(
+                        "mpreg.security.roles",
+                        List.of(),
+                        "comma-separated roles",
+                        text -> ListText.of(text).entries());
         List<String> roles =
-                Stream.concat(
-                                preset.roles().stream(),
-                                keys
-                                        .rules(
-                                                "mpreg.security.roles",
-                                                List.of(),
-                                                "comma-separated roles",
-                                                text -> ListText.of(text).entries())
-                                        .stream())
-                        .distinct()
-                        .toList();
+                Stream.concat(preset.roles().stream(), added.stream()).distinct().toList();
         List<PermissionRule> rules = new ArrayList<>();
         for (String key : ruleKeys(keys, names)) {
             String name = key.substring(RULE.length());
@@ -64,11 +60,7 @@ final class PermissionKeys {
             keys.problem(
                     PAGE + "members is not valid, an application is no page; limit it by rules");
         }
-        double share = keys.fraction("mpreg.security.user-share", preset.userShare());
-        if (share == 0) {
-            keys.problem(
-                    "mpreg.security.user-share = '0' is not valid, it takes a number above 0 up to 1");
-        }
+        double share = keys.positiveFraction("mpreg.security.user-share", preset.userShare());
         AccessSettings settings =
                 new AccessSettings(
                         secured,

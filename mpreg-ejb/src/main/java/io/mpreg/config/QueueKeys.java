@@ -1,6 +1,5 @@
 package io.mpreg.config;
 
-import io.mpreg.api.MpregRequestException;
 import io.mpreg.api.queue.QueueSettings;
 import io.mpreg.engine.journal.spi.JournalSettings;
 import io.mpreg.engine.queue.spi.OwnerSettings;
@@ -88,11 +87,7 @@ final class QueueKeys {
         if (all.isPresent()) {
             return all.get() ? List.of(TopicPattern.of("#")) : List.of();
         }
-        try {
-            return words.stream().map(TopicPattern::of).toList();
-        } catch (MpregRequestException e) {
-            throw new IllegalArgumentException(e);
-        }
+        return words.stream().map(TopicPattern::of).toList();
     }
 
     /* A queue that really has such a name is written in quotes. */
@@ -115,13 +110,9 @@ final class QueueKeys {
 
     private static ReplicaSettings.Rule replicaRule(String text) {
         int equals = text.lastIndexOf('=');
-        try {
-            return new ReplicaSettings.Rule(
-                    TopicPattern.of(equals < 0 ? "#" : text.substring(0, equals)),
-                    Integer.parseInt(text.substring(equals + 1)));
-        } catch (MpregRequestException e) {
-            throw new IllegalArgumentException(e);
-        }
+        return new ReplicaSettings.Rule(
+                TopicPattern.of(equals < 0 ? "#" : text.substring(0, equals)),
+                Integer.parseInt(text.substring(equals + 1)));
     }
 
     private QueueSettings queue(QueueSettings preset) {
@@ -144,12 +135,8 @@ final class QueueKeys {
     JournalSettings journal() {
         JournalSettings preset = JournalSettings.defaults();
         int segment =
-                (int)
-                        keys.size(
-                                "mpreg.journal.segment-size",
-                                preset.segmentBytes(),
-                                64 << 10,
-                                1 << 30);
+                keys.intSize(
+                        "mpreg.journal.segment-size", preset.segmentBytes(), 64 << 10, 1 << 30);
         long max = keys.size("mpreg.journal.max-bytes", preset.maxBytes(), 0, LARGE);
         try {
             return preset.sizes(segment, max);

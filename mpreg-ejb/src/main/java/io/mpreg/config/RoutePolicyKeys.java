@@ -1,6 +1,5 @@
 package io.mpreg.config;
 
-import io.mpreg.api.MpregRequestException;
 import io.mpreg.api.Priority;
 import io.mpreg.api.route.RouteKind;
 import io.mpreg.api.route.RoutePolicy;
@@ -48,19 +47,14 @@ final class RoutePolicyKeys {
         List<PolicyBook.Entry> all = new ArrayList<>();
         for (String key : set) {
             String name = key.substring(PREFIX.length());
-            all.addAll(keys.rules(key, List.of(), FORM, text -> List.of(policy(name, text))));
+            keys.optional(key, FORM, text -> policy(name, text)).ifPresent(all::add);
         }
         return all;
     }
 
     private static PolicyBook.Entry policy(String name, String text) {
-        try {
-            return NodeRouting.entry(
-                    parsed(name, ListText.fields(text).toArray(String[]::new)),
-                    Source.CONFIGURATION);
-        } catch (MpregRequestException e) {
-            throw new IllegalArgumentException(e);
-        }
+        return NodeRouting.entry(
+                parsed(name, ListText.fields(text).toArray(String[]::new)), Source.CONFIGURATION);
     }
 
     private static RoutePolicy parsed(String name, String[] words) {

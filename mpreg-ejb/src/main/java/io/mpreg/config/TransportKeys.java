@@ -42,7 +42,7 @@ final class TransportKeys {
     GateSettings gate(SocketSettings socket, Iterable<String> names) {
         int preset = Math.min(GateSettings.defaults().maxPayload(), socket.maxFrame());
         return new GateSettings(
-                (int) keys.size("mpreg.transport.max-payload", preset, 1, 64 << 20),
+                keys.intSize("mpreg.transport.max-payload", preset, 1, 64 << 20),
                 PermissionKeys.read(keys, names, socket.secured()),
                 new TopicBounds(
                         keys.number(
@@ -50,23 +50,21 @@ final class TransportKeys {
                                 TopicGrammar.MAX_SEGMENTS,
                                 1,
                                 TopicGrammar.MAX_SEGMENTS),
-                        (int)
-                                keys.size(
-                                        "mpreg.topic.max-bytes",
-                                        TopicGrammar.MAX_BYTES,
-                                        1,
-                                        TopicGrammar.MAX_BYTES)));
+                        keys.intSize(
+                                "mpreg.topic.max-bytes",
+                                TopicGrammar.MAX_BYTES,
+                                1,
+                                TopicGrammar.MAX_BYTES)));
     }
 
     SocketSettings socket() {
         SocketSettings preset = SocketSettings.defaults();
         return new SocketSettings(
-                (int)
-                        keys.size(
-                                "mpreg.transport.max-frame",
-                                preset.maxFrame(),
-                                SMALLEST_FRAME,
-                                LARGEST_FRAME),
+                keys.intSize(
+                        "mpreg.transport.max-frame",
+                        preset.maxFrame(),
+                        SMALLEST_FRAME,
+                        LARGEST_FRAME),
                 keys.duration("mpreg.transport.send-timeout", preset.sendTimeout(), SECOND, HOUR),
                 origins(preset.origins()),
                 keys.deliberateFlag("mpreg.transport.secured", preset.secured()),
@@ -153,11 +151,7 @@ final class TransportKeys {
         LinkSettings preset = LinkSettings.defaults();
         BreakerSettings breaker = preset.breaker();
         String key = "mpreg.transport.breaker-";
-        double ratio = keys.fraction(key + "ratio", breaker.ratio());
-        if (ratio == 0) {
-            keys.problem(key + "ratio = '0' is not valid, it takes a number above 0 up to 1");
-            ratio = breaker.ratio();
-        }
+        double ratio = keys.positiveFraction(key + "ratio", breaker.ratio());
         BreakerSettings breaking =
                 new BreakerSettings(
                         keys.number(key + "failures", breaker.failures(), 1, MANY),
@@ -195,19 +189,14 @@ final class TransportKeys {
                 keys.number("mpreg.transport.registrations", preset.registrations(), 1, MANY);
         int malformed =
                 keys.number("mpreg.transport.malformed-frames", preset.malformedFrames(), 1, MANY);
-        int window =
-                (int) keys.size("mpreg.transport.window", preset.windowBytes(), 1, LARGEST_FRAME);
+        int window = keys.intSize("mpreg.transport.window", preset.windowBytes(), 1, LARGEST_FRAME);
         OutboxSettings bounds =
                 new OutboxSettings(
                         keys.number(
                                 "mpreg.transport.outbox-messages", outbox.maxMessages(), 1, MANY),
                         keys.size("mpreg.transport.outbox-bytes", outbox.maxBytes(), 1, 1L << 40),
-                        (int)
-                                keys.size(
-                                        "mpreg.transport.batch",
-                                        outbox.batchBytes(),
-                                        1,
-                                        LARGEST_FRAME));
+                        keys.intSize(
+                                "mpreg.transport.batch", outbox.batchBytes(), 1, LARGEST_FRAME));
         LinkSettings links = links();
         if (socket.maxFrame() < gate.maxPayload()) {
             keys.problem(

@@ -26,7 +26,6 @@ import io.mpreg.api.cache.WarmOptions;
 import io.mpreg.api.cache.WarmUp;
 import io.mpreg.api.codec.ValueCodec;
 import io.mpreg.client.connection.Connection;
-import io.mpreg.client.request.ClientFailures;
 import io.mpreg.client.request.Request;
 import io.mpreg.wire.Fields;
 import io.mpreg.wire.cache.AtomicForms;
@@ -80,8 +79,10 @@ public final class RemoteCache implements CacheClient {
         return Request.op("cache.get").with("region", region).correlated().with("key", key);
     }
 
-    private Fields ask(Request request) {
-        return ClientFailures.await(connection.request(request));
+    private Optional<Value> value(Fields reply) {
+        return reply.flag("found")
+                ? Optional.of(new Value(reply.payload("value"), codec))
+                : Optional.empty();
     }
 
     @Override
@@ -104,10 +105,7 @@ public final class RemoteCache implements CacheClient {
 
     @Override
     public Optional<Value> get(String key) {
-        Fields reply = ask(getting(key));
-        return reply.flag("found")
-                ? Optional.of(new Value(reply.payload("value"), codec))
-                : Optional.empty();
+        return value(connection.await(getting(key)));
     }
 
     @Override
@@ -117,13 +115,9 @@ public final class RemoteCache implements CacheClient {
 
     @Override
     public Optional<CacheEntry> entry(String key) {
-        Fields reply = ask(getting(key).with("metadata", true));
-        return reply.flag("found")
-                ? Optional.of(
-                        new CacheEntry(
-                                new Value(reply.payload("value"), codec),
-                                EntryForms.METADATA.read(reply, "metadata")))
-                : Optional.empty();
+        Fields reply = connection.await(getting(key).with("metadata", true));
+        return value(reply)
+                .map(value -> new CacheEntry(value, EntryForms.METADATA.read(reply, "metadata")));
     }
 
     @Override
@@ -178,16 +172,16 @@ public final class RemoteCache implements CacheClient {
     @Override
     public CacheLookup getOrReserve(String key, PutOptions options) {
         Fields reply =
-                ask(
+                connection.await(
                         getting(key)
                                 .with("reserve", true)
                                 .unlessEmpty("tags", options.tags())
                                 .unlessEmpty("dependsOn", options.dependsOn()));
-        boolean found = reply.flag("found");
+        Optional<Value> value = value(reply);
         String id = reply.text("reservation", "");
         return new CacheLookup(
-                found ? Optional.of(new Value(reply.payload("value"), codec)) : Optional.empty(),
-                found && id.isEmpty()
+                value,
+                value.isPresent() && id.isEmpty()
                         ? Optional.empty()
                         : Optional.of(
                                 new RemoteReservation(
@@ -202,8 +196,8 @@ public final class RemoteCache implements CacheClient {
     /** Waits for the loads of other clients, and returns their value if there is one. */
     Optional<Payload> awaitTurn(String key, String reservation) {
         try {
-            Fields reply = ask(getting(key).with("reservation", reservation));
-            return reply.flag("found") ? Optional.of(reply.payload("value")) : Optional.empty();
+            return value(connection.await(getting(key).with("reservation", reservation)))
+                    .map(Value::payload);
         } catch (MpregTimeoutException impatient) {
             return Optional.empty();
         }

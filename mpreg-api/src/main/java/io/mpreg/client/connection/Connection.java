@@ -115,6 +115,11 @@ public final class Connection implements AutoCloseable {
         return operation.reply().read(ClientFailures.awaitNewOperation(operation.name(), reply));
     }
 
+    /** Sends a request and waits for its reply. */
+    public Fields await(Request request) {
+        return ClientFailures.await(request(request));
+    }
+
     /**
      * Sends a request. The stage completes on the reader thread, so do not give it to an
      * application.

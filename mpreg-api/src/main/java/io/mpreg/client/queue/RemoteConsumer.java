@@ -233,9 +233,7 @@ final class RemoteConsumer<T> implements Consumer, Restorable {
             throw MpregRequestException.field(
                     "deliveries", "must be at least 1, was " + deliveries);
         }
-        ClientFailures.await(
-                connection.request(
-                        Request.op("credit").with("consumer", id).with("n", deliveries)));
+        connection.await(Request.op("credit").with("consumer", id).with("n", deliveries));
     }
 
     /** Sends the batched acknowledgements. */

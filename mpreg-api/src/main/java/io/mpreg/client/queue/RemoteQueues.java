@@ -157,8 +157,7 @@ public final class RemoteQueues implements QueueClient {
         if (refusal != null) {
             throw ClientFailures.withCallSite(refusal.refusal());
         }
-        SendReceipt receipt =
-                sent(ClientFailures.await(connection.request(sending(queue, message))));
+        SendReceipt receipt = sent(connection.await(sending(queue, message)));
         advice.accepted(queue);
         return receipt;
     }
@@ -234,7 +233,7 @@ public final class RemoteQueues implements QueueClient {
     }
 
     private RoutedReceipt routed(Request request) {
-        return MessageForms.ROUTED.read(ClientFailures.await(connection.request(request)));
+        return MessageForms.ROUTED.read(connection.await(request));
     }
 
     private Request message(Request request, QueueMessage message) {
@@ -274,7 +273,7 @@ public final class RemoteQueues implements QueueClient {
                         live::remove);
         RemoteConsumer<?> before = live.put(id, made);
         try {
-            ClientFailures.await(connection.request(made.request()));
+            connection.await(made.request());
         } catch (RuntimeException e) {
             if (before == null) {
                 live.remove(id, made);
@@ -372,11 +371,9 @@ public final class RemoteQueues implements QueueClient {
 
     @Override
     public int redrive(String queue, RedriveSpec spec) {
-        return MessageForms.REDRIVE
-                .reply()
-                .read(
-                        ClientFailures.await(
-                                connection.request(redriving(queue, spec), timeout(spec))));
+        Fields reply =
+                ClientFailures.await(connection.request(redriving(queue, spec), timeout(spec)));
+        return MessageForms.REDRIVE.reply().read(reply);
     }
 
     @Override

@@ -196,11 +196,6 @@ public final class Request {
         return request;
     }
 
-    /** Creates an object to nest in a request. */
-    public static Request object() {
-        return new Request("");
-    }
-
     public Request with(String name, @Nullable Object value) {
         fields().put(name, value);
         return this;
@@ -226,10 +221,6 @@ public final class Request {
         return millis(name, value.isZero() ? Optional.empty() : Optional.of(value));
     }
 
-    public Request unlessEmpty(String name, String value) {
-        return value.isEmpty() ? this : with(name, value);
-    }
-
     public Request unlessEmpty(String name, Iterable<?> values) {
         return values.iterator().hasNext() ? with(name, values) : this;
     }
@@ -243,9 +234,7 @@ public final class Request {
         if (all == null) {
             all = new LinkedHashMap<>();
             fields = all;
-            if (!op.isEmpty()) {
-                all.put("op", op);
-            }
+            all.put("op", op);
         }
         return all;
     }

@@ -198,13 +198,12 @@ final class RemoteInvocation implements RpcContext {
     }
 
     private static Request error(String message, String type) {
-        return Request.op(RETURN)
-                .with(
-                        "error",
-                        Request.object()
-                                .with("message", message)
-                                .unlessEmpty("type", type)
-                                .fields());
+        Map<String, String> error = new LinkedHashMap<>();
+        error.put("message", message);
+        if (!type.isEmpty()) {
+            error.put("type", type);
+        }
+        return Request.op(RETURN).with("error", error);
     }
 
     private void sendOneWay(Request.Compact form, boolean alone) {

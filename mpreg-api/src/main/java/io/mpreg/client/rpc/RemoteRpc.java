@@ -102,7 +102,7 @@ public final class RemoteRpc implements RpcClient {
 
     @Override
     public String submit(RpcRequest request) {
-        return ask(submission(request)).text("requestId");
+        return connection.await(submission(request)).text("requestId");
     }
 
     @Override
@@ -118,17 +118,13 @@ public final class RemoteRpc implements RpcClient {
 
     @Override
     public Optional<RpcResult> result(String requestId) {
-        Fields reply = ask(Request.op("rpc.result").with("requestId", requestId));
+        Fields reply = connection.await(Request.op("rpc.result").with("requestId", requestId));
         return reply.flag("found") ? Optional.of(results.result(reply)) : Optional.empty();
     }
 
     @Override
     public boolean cancel(String requestId) {
         return connection.call(RpcForms.CANCEL, requestId);
-    }
-
-    private Fields ask(Request request) {
-        return ClientFailures.await(connection.request(request));
     }
 
     @Override
@@ -144,7 +140,8 @@ public final class RemoteRpc implements RpcClient {
     @Override
     public RpcPlan explain(RpcRequest request) {
         RpcRequest planned = RpcRequest.of(request.commands()).priority(request.priority());
-        return RpcForms.PLAN.read(ask(Request.op("rpc.explain").all(requests.of(planned))));
+        return RpcForms.PLAN.read(
+                connection.await(Request.op("rpc.explain").all(requests.of(planned))));
     }
 
     @Override

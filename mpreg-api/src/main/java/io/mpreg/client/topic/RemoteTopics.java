@@ -49,7 +49,7 @@ public final class RemoteTopics implements TopicClient {
 
     @Override
     public PublishReceipt publish(Publication publication) {
-        return receipt(ClientFailures.await(connection.request(request(publication))));
+        return receipt(connection.await(request(publication)));
     }
 
     @Override

@@ -43,7 +43,7 @@ public final class CallWriter {
     /** Writes a request, omitting fields that have their default value. */
     public Map<String, @Nullable Object> of(RpcRequest request) {
         Map<String, @Nullable Object> object = new LinkedHashMap<>();
-        object.put("commands", commands(request.commands()));
+        object.put("commands", request.commands().stream().map(this::command).toList());
         request.requestId().ifPresent(id -> object.put("requestId", id));
         request.correlationId().ifPresent(id -> object.put("correlationId", id));
         request.timeout().ifPresent(time -> object.put("timeoutMs", Millis.of(time)));
@@ -150,10 +150,6 @@ public final class CallWriter {
         if (value) {
             object.put(name, true);
         }
-    }
-
-    private List<Map<String, @Nullable Object>> commands(List<Command> commands) {
-        return commands.stream().map(this::command).toList();
     }
 
     private Map<String, @Nullable Object> command(Command command) {

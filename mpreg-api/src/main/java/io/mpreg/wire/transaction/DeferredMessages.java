@@ -1,7 +1,6 @@
 package io.mpreg.wire.transaction;
 
 import io.mpreg.api.Guarantee;
-import io.mpreg.api.Headers;
 import io.mpreg.api.Payload;
 import io.mpreg.api.Priority;
 import io.mpreg.api.Ulid;
@@ -73,7 +72,7 @@ public final class DeferredMessages {
         return new Publication(
                 topic,
                 payload,
-                headers(fields),
+                fields.correlatedHeaders(),
                 fields.optionalText("messageId").map(Ulid::parse),
                 fields.choice("guarantee", Guarantee.class, Guarantee.FIRE_AND_FORGET),
                 fields.choice("priority", Priority.class, Priority.NORMAL),
@@ -85,7 +84,7 @@ public final class DeferredMessages {
         return new QueueMessage(
                 payload,
                 fields.optionalText("topic"),
-                headers(fields),
+                fields.correlatedHeaders(),
                 fields.optionalText("messageId").map(Ulid::parse),
                 fields.choice("guarantee", Guarantee.class, Guarantee.AT_LEAST_ONCE),
                 fields.integer("priority"),
@@ -94,19 +93,10 @@ public final class DeferredMessages {
                 fields.optionalText("dedupeId"),
                 fields.optionalText("orderingKey"),
                 requiredAcks(fields),
-                fields.has("deliverAt")
-                        ? Optional.of(fields.instant("deliverAt"))
-                        : Optional.empty(),
+                fields.optionalInstant("deliverAt"),
                 Optional.empty(),
                 fields.has("guarantee"),
                 fields.flag("park", false));
-    }
-
-    private static Headers headers(Fields fields) {
-        Headers headers = fields.headers();
-        return fields.optionalText("correlationId")
-                .map(id -> headers.with(Headers.CORRELATION_ID, id))
-                .orElse(headers);
     }
 
     private static int requiredAcks(Fields fields) {

@@ -154,7 +154,7 @@ public final class LocalNode implements MpregNode, AutoCloseable {
     MpregClient client(Caller caller, ValueCodec codec, Executor context) {
         Executor workers = systems.platform().workers();
         Executor own = task -> workers.execute(() -> context.execute(task));
-        return client(caller, codec, own, own);
+        return client(new ClientContext(caller, codec, systems.gate(), own), own, own);
     }
 
     @Override
@@ -322,11 +322,6 @@ public final class LocalNode implements MpregNode, AutoCloseable {
                 new ClientContext(caller, new PayloadCodec(), systems.gate(), workers);
         // The RPC callbacks of a session only write frames, so they run on the calling thread.
         return client(context, new Trampoline(), sessions.gathering(workers));
-    }
-
-    private NodeClient client(Caller caller, ValueCodec codec, Executor callbacks, Executor calls) {
-        ClientContext context = new ClientContext(caller, codec, systems.gate(), callbacks);
-        return client(context, calls, callbacks);
     }
 
     private NodeClient client(ClientContext context, Executor calls, Executor queueing) {

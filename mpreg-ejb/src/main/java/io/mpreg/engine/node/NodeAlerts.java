@@ -12,7 +12,6 @@ import io.mpreg.engine.journal.spi.JournalState;
 import io.mpreg.engine.memory.MemoryBudget;
 import io.mpreg.engine.metric.Metric;
 import io.mpreg.engine.route.MessageKind;
-import io.mpreg.engine.system.NodeSettings;
 import io.mpreg.engine.time.Timers;
 import io.mpreg.engine.topic.Taxonomy;
 import io.mpreg.engine.topic.TopicName;
@@ -44,10 +43,10 @@ final class NodeAlerts implements AutoCloseable {
     private volatile Timers.@Nullable Timer timer;
     private volatile boolean closed;
 
-    NodeAlerts(Systems systems, NodeSettings settings) {
+    NodeAlerts(Systems systems) {
         this.systems = systems;
-        this.interval = settings.monitor().interval();
-        this.data = new File(settings.data().toString());
+        this.interval = systems.settings().monitor().interval();
+        this.data = new File(systems.settings().data().toString());
         Alerts alerts = systems.monitor().alerts();
         alerts.watch(this::measureQueues);
         alerts.watch(this::measureNode);

@@ -20,7 +20,6 @@ import io.mpreg.engine.query.MonitorQueries;
 import io.mpreg.engine.queue.QueueEngine;
 import io.mpreg.engine.queue.QueueReplicas;
 import io.mpreg.engine.registry.ClusterRegistry;
-import io.mpreg.engine.registry.spi.Registry;
 import io.mpreg.engine.route.UnifiedRouter;
 import io.mpreg.engine.rpc.RpcEngine;
 import io.mpreg.engine.session.PayloadCodec;
@@ -93,7 +92,7 @@ final class Systems implements AutoCloseable {
                                 platform(),
                                 memory()));
         transactions.gauges(monitor()::gauge);
-        parts.add(new NodeAlerts(this, node.settings()));
+        parts.add(new NodeAlerts(this));
         DenialEvents.register(this);
         cluster().ifPresent(this::start);
     }
@@ -138,7 +137,7 @@ final class Systems implements AutoCloseable {
                                         router(),
                                         settings().router(),
                                         cluster(),
-                                        registry(),
+                                        node.registry(),
                                         queues()::client,
                                         queues()::notes),
                                 new FederationEngine.Participants(
@@ -201,10 +200,6 @@ final class Systems implements AutoCloseable {
 
     Optional<Cluster> cluster() {
         return node.cluster();
-    }
-
-    Registry registry() {
-        return node.registry();
     }
 
     /** Returns the registry of the cluster; empty for a node that is alone. */

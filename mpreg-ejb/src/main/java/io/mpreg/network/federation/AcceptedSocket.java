@@ -80,16 +80,6 @@ final class AcceptedSocket implements Channel, FrameReceiver {
     }
 
     @Override
-    public void together(Runnable frames) {
-        frames.run();
-    }
-
-    @Override
-    public boolean reserve(long bytes) {
-        return true;
-    }
-
-    @Override
     public void skipped(byte[] prefix, long bytes) {
         close(CloseCode.TOO_BIG, "a frame is longer than " + LinkListener.MAX_FRAME + " bytes");
     }

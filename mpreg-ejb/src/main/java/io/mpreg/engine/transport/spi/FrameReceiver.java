@@ -11,15 +11,19 @@ public interface FrameReceiver {
     void frame(byte[] frame);
 
     /** Runs an action that passes several frames, and flushes all their output at its end. */
-    void together(Runnable frames);
+    default void together(Runnable frames) {
+        frames.run();
+    }
 
     /**
-     * Reserves memory for an incomplete frame.
+     * Reserves memory for an incomplete frame. A receiver without a budget accepts every size.
      *
      * @param bytes the size so far; 0 releases the reservation
      * @return false if the node is short of memory; the frame must then be {@link #skipped}
      */
-    boolean reserve(long bytes);
+    default boolean reserve(long bytes) {
+        return true;
+    }
 
     /**
      * Reports a frame that was discarded for its length or for lack of memory. The sender gets an

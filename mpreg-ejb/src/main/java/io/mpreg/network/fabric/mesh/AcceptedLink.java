@@ -107,16 +107,6 @@ final class AcceptedLink implements FrameReceiver {
     }
 
     @Override
-    public void together(Runnable frames) {
-        frames.run();
-    }
-
-    @Override
-    public boolean reserve(long bytes) {
-        return true;
-    }
-
-    @Override
     public void skipped(byte[] prefix, long bytes) {
         close(CloseCode.TOO_BIG, "the frame is too long for a handshake");
     }
