@@ -18,7 +18,6 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -133,22 +132,16 @@ final class RequestReader {
                         .toList();
         String sign = given.startsWith("-") ? "-" : "";
         String wanted = given.substring(sign.length());
-        return sign
-                + sortable.stream()
-                        .filter(wanted::equalsIgnoreCase)
-                        .findFirst()
-                        .or(
-                                () ->
-                                        wanted.equals("name")
-                                                ? Optional.of(sortable.get(0))
-                                                : Optional.empty())
-                        .orElseThrow(
-                                () ->
-                                        MpregRequestException.field(
-                                                "sort",
-                                                "it must be one of "
-                                                        + sortable
-                                                        + ", with - in front to descend"));
+        for (String field : sortable) {
+            if (wanted.equalsIgnoreCase(field)) {
+                return sign + field;
+            }
+        }
+        if (wanted.equals("name")) {
+            return sign + sortable.get(0);
+        }
+        throw MpregRequestException.field(
+                "sort", "it must be one of " + sortable + ", with - in front to descend");
     }
 
     /* The media type is ignored, because curl sends that of a form unless it is told otherwise. */

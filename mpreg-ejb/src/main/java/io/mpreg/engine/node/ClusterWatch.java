@@ -45,22 +45,15 @@ final class ClusterWatch {
      * Returns the registry as this node knows it by itself. A node that is alone is its only voter.
      */
     static RegistryStatus status(Systems systems) {
-        String self = systems.info().node();
         return systems.sharedRegistry()
                 .map(ClusterRegistry::status)
-                .orElseGet(
-                        () ->
-                                new RegistryStatus(
-                                        "",
-                                        Optional.of(self),
-                                        List.of(self),
-                                        0,
-                                        true,
-                                        0,
-                                        "",
-                                        List.of(
-                                                new RegistryStatus.Node(
-                                                        self, RegistryStatus.State.CURRENT, 0))));
+                .orElseGet(() -> statusAlone(systems.info().node()));
+    }
+
+    private static RegistryStatus statusAlone(String self) {
+        var node = new RegistryStatus.Node(self, RegistryStatus.State.CURRENT, 0);
+        return new RegistryStatus(
+                "", Optional.of(self), List.of(self), 0, true, 0, "", List.of(node));
     }
 
     private void feed(Alerts alerts, Duration memberAlertLimit) {

@@ -55,16 +55,15 @@ final class NodeAlerts implements AutoCloseable {
         alerts.reportTo(this::report);
         for (Alert.Severity severity : Alert.Severity.values()) {
             systems.metrics()
-                    .add(
-                            out ->
-                                    out.value(
-                                            Metric.ALERTS,
-                                            alerts.active().stream()
-                                                    .filter(alert -> alert.severity() == severity)
-                                                    .count(),
-                                            severity.label()));
+                    .add(out -> out.value(Metric.ALERTS, count(severity), severity.label()));
         }
         reviewLater();
+    }
+
+    private long count(Alert.Severity severity) {
+        return systems.monitor().alerts().active().stream()
+                .filter(alert -> alert.severity() == severity)
+                .count();
     }
 
     private void reviewLater() {

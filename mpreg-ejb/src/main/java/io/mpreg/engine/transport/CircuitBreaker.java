@@ -45,6 +45,14 @@ public final class CircuitBreaker {
         static State open(long now, boolean forced) {
             return new State(Mode.OPEN, now, forced, 0, 0, 0, 0);
         }
+
+        static State halfOpen(long since, int row, int probing) {
+            return new State(Mode.HALF_OPEN, since, false, row, 0, 0, probing);
+        }
+
+        State withProbeEnded(int successes) {
+            return halfOpen(since, row + successes, Math.max(0, probing - 1));
+        }
     }
 
     /** Retry delay while probes are in flight. */
@@ -103,15 +111,7 @@ public final class CircuitBreaker {
             if (current.mode() == Mode.OPEN || current.probing() >= settings.probes()) {
                 return false;
             }
-            State probing =
-                    new State(
-                            Mode.HALF_OPEN,
-                            current.since(),
-                            false,
-                            current.row(),
-                            0,
-                            0,
-                            current.probing() + 1);
+            State probing = State.halfOpen(current.since(), current.row(), current.probing() + 1);
             if (state.compareAndSet(before, probing)) {
                 return true;
             }
@@ -135,14 +135,7 @@ public final class CircuitBreaker {
                             case HALF_OPEN ->
                                     current.row() + 1 >= settings.successes()
                                             ? State.closed(clock.nanos())
-                                            : new State(
-                                                    Mode.HALF_OPEN,
-                                                    current.since(),
-                                                    false,
-                                                    current.row() + 1,
-                                                    0,
-                                                    0,
-                                                    Math.max(0, current.probing() - 1));
+                                            : current.withProbeEnded(1);
                         });
     }
 
@@ -162,18 +155,7 @@ public final class CircuitBreaker {
         if (isClosed()) {
             return;
         }
-        change(
-                current ->
-                        current.mode() == Mode.HALF_OPEN
-                                ? new State(
-                                        Mode.HALF_OPEN,
-                                        current.since(),
-                                        false,
-                                        current.row(),
-                                        0,
-                                        0,
-                                        Math.max(0, current.probing() - 1))
-                                : current);
+        change(current -> current.mode() == Mode.HALF_OPEN ? current.withProbeEnded(0) : current);
     }
 
     /** Opens the breaker until {@link #reset}. */
@@ -212,9 +194,9 @@ public final class CircuitBreaker {
         long since = before.since() + stretches * stretch;
         return switch (before.mode()) {
             case CLOSED -> new State(Mode.CLOSED, since, false, before.row(), 0, 0, 0);
-            case OPEN -> new State(Mode.HALF_OPEN, since, false, 0, 0, 0, 0);
+            case OPEN -> State.halfOpen(since, 0, 0);
             // A probe that never reports must not block other probes forever.
-            case HALF_OPEN -> new State(Mode.HALF_OPEN, since, false, before.row(), 0, 0, 0);
+            case HALF_OPEN -> State.halfOpen(since, before.row(), 0);
         };
     }
 

@@ -70,8 +70,8 @@ public final class LinkHealth {
         slice(now / SLICE_NANOS, nanos).add(1, good, nanos);
         if (!good) {
             breaker.failed();
-        } else {
-            succeeded();
+        } else if (breaker.isDisturbed()) {
+            breaker.succeeded();
         }
     }
 
@@ -79,12 +79,6 @@ public final class LinkHealth {
     public void completed(int count, long nanos, long now) {
         slice(now / SLICE_NANOS, nanos).add(count, true, nanos);
         for (int i = 0; i < count && breaker.isDisturbed(); i++) {
-            breaker.succeeded();
-        }
-    }
-
-    private void succeeded() {
-        if (breaker.isDisturbed()) {
             breaker.succeeded();
         }
     }

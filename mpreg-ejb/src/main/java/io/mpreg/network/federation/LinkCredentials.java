@@ -65,21 +65,14 @@ final class LinkCredentials {
     /** Returns the {@code Authorization} header for a cluster. */
     Optional<String> authorization(String cluster) {
         DialSettings.Login login = settings.logins().getOrDefault(cluster, settings.login());
-        return login.tokenFile()
-                .map(file -> Credentials.bearer(() -> line(login.keys() + "token-file", file)))
-                .or(
-                        () ->
-                                login.passwordFile()
-                                        .map(
-                                                file ->
-                                                        Credentials.basic(
-                                                                login.user(),
-                                                                () ->
-                                                                        line(
-                                                                                login.keys()
-                                                                                        + "password-file",
-                                                                                file))))
-                .map(Credentials::header);
+        Optional<String> token =
+                login.tokenFile().map(file -> line(login.keys() + "token-file", file));
+        if (token.isPresent()) {
+            return Optional.of(Credentials.bearer(token::get).header());
+        }
+        return login.passwordFile()
+                .map(file -> line(login.keys() + "password-file", file))
+                .map(password -> Credentials.basic(login.user(), () -> password).header());
     }
 
     private static String line(String key, Path file) {

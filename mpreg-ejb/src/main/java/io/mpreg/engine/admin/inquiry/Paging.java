@@ -119,14 +119,7 @@ public record Paging(String sort, List<String> identity, List<String> searched, 
         int limit = limit(in, size);
         TreeSet<Row> first = new TreeSet<>(order);
         Map<String, Integer> repeats = new HashMap<>();
-        rows.filter(
-                        row ->
-                                searched.stream()
-                                        .anyMatch(
-                                                field ->
-                                                        filter.test(
-                                                                row.getOrDefault(field, "")
-                                                                        .toString())))
+        rows.filter(row -> searchedTexts(row).anyMatch(filter))
                 .forEachOrdered(
                         row -> {
                             String key =
@@ -143,6 +136,10 @@ public record Paging(String sort, List<String> identity, List<String> searched, 
                         });
         return new Candidates(
                 List.copyOf(first), repeats.values().stream().mapToLong(Integer::longValue).sum());
+    }
+
+    private Stream<String> searchedTexts(Row row) {
+        return searched.stream().map(field -> row.getOrDefault(field, "").toString());
     }
 
     private Row cut(Inquiry in, List<Row> sorted, long total, List<?> unanswered) {

@@ -13,6 +13,7 @@ import io.mpreg.engine.admin.inquiry.Paging;
 import io.mpreg.engine.admin.inquiry.Row;
 import io.mpreg.engine.cluster.spi.MemberAnswers;
 import io.mpreg.engine.gate.Action;
+import io.mpreg.engine.gate.Permissions;
 import io.mpreg.engine.metric.Metric;
 import io.mpreg.engine.rpc.spi.CallView;
 import io.mpreg.wire.form.FieldTypes;
@@ -110,20 +111,13 @@ final class CallResource {
 
     private static Stream<CallView> visible(Inquiry in, Predicate<String> ids) {
         in.authorize(RpcForms.ACTIVE);
-        return in.node()
-                .rpc()
-                .calls(ids)
-                .filter(
-                        call ->
-                                !call.commands().isEmpty()
-                                        && called(call)
-                                                .allMatch(
-                                                        function ->
-                                                                in.permissions()
-                                                                        .seesCall(
-                                                                                call.caller()
-                                                                                        .owner(),
-                                                                                function)));
+        return in.node().rpc().calls(ids).filter(call -> sees(in.permissions(), call));
+    }
+
+    private static boolean sees(Permissions reader, CallView call) {
+        return !call.commands().isEmpty()
+                && called(call)
+                        .allMatch(function -> reader.seesCall(call.caller().owner(), function));
     }
 
     private static Stream<String> called(CallView call) {
@@ -137,17 +131,15 @@ final class CallResource {
     }
 
     private static Row row(Inquiry in, CallView call) {
-        boolean cancellable =
-                call.state().equals(RUNNING)
-                        && called(call)
-                                .allMatch(
-                                        function ->
-                                                in.mayAsOwner(
-                                                        Action.CANCEL,
-                                                        function,
-                                                        call.caller().owner(),
-                                                        in.permissions()
-                                                                .allows(Action.CALL, function)));
+        String owner = call.caller().owner();
+        Predicate<String> mayCancel =
+                function ->
+                        in.mayAsOwner(
+                                Action.CANCEL,
+                                function,
+                                owner,
+                                in.permissions().allows(Action.CALL, function));
+        boolean cancellable = call.state().equals(RUNNING) && called(call).allMatch(mayCancel);
         return new Row()
                 .with("id", call.id())
                 .with("correlationId", call.correlationId())

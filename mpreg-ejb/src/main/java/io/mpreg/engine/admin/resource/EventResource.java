@@ -73,24 +73,18 @@ final class EventResource {
 
     Row search(Inquiry in) {
         Fields given = in.given();
-        var page =
-                in.client()
-                        .monitor()
-                        .search(
-                                new EventQuery(
-                                        given.choice("system", MpregSystem.class),
-                                        given.optionalText("type"),
-                                        given.optionalText("topic"),
-                                        given.has("failed")
-                                                ? Optional.of(!given.flag("failed"))
-                                                : Optional.empty(),
-                                        given.optionalText("node"),
-                                        given.optionalText("since")
-                                                .map(text -> time("since", text)),
-                                        given.optionalText("until")
-                                                .map(text -> time("until", text)),
-                                        Paging.limit(in, Paging.SIZE),
-                                        given.optionalText("cursor")));
+        EventQuery query =
+                new EventQuery(
+                        given.choice("system", MpregSystem.class),
+                        given.optionalText("type"),
+                        given.optionalText("topic"),
+                        given.has("failed") ? Optional.of(!given.flag("failed")) : Optional.empty(),
+                        given.optionalText("node"),
+                        given.optionalText("since").map(text -> time("since", text)),
+                        given.optionalText("until").map(text -> time("until", text)),
+                        Paging.limit(in, Paging.SIZE),
+                        given.optionalText("cursor"));
+        var page = in.client().monitor().search(query);
         return new Row()
                 .with("items", page.events().stream().map(MonitorForms.EVENT::json).toList())
                 .with("cursor", page.cursor())

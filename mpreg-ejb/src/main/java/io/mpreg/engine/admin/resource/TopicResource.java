@@ -11,6 +11,7 @@ import io.mpreg.engine.topic.TopicPattern;
 import io.mpreg.wire.route.RouteForms;
 import java.time.Instant;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Topics, subscriptions and dropped messages. */
@@ -34,16 +35,11 @@ final class TopicResource {
 
     static Stream<Row> subscriptions(Inquiry in) {
         in.permissions().authorize(Action.MONITOR, Permissions.OTHERS);
+        Predicate<String> allowed = pattern -> in.permissions().allows(Action.SUBSCRIBE, pattern);
         return in.node()
                 .exchange()
                 .subscriptionViews()
-                .filter(
-                        view ->
-                                patterns(view).stream()
-                                        .allMatch(
-                                                pattern ->
-                                                        in.permissions()
-                                                                .allows(Action.SUBSCRIBE, pattern)))
+                .filter(view -> patterns(view).stream().allMatch(allowed))
                 .map(view -> row(view).with("node", in.nodeId()));
     }
 
