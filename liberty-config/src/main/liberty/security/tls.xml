@@ -8,6 +8,10 @@
   <variable name="https.port" defaultValue="9443"/>
   <httpEndpoint id="defaultHttpEndpoint" httpsPort="${https.port}"/>
 
+  <!-- Browsers speak HTTP/2 over TLS, where each response holds a thread until another one has written it.
+       With two threads for each processor, the files of one console can stop the server for minutes. -->
+  <executor coreThreads="64"/>
+
   <variable name="tls.key-store" defaultValue="${server.config.dir}/node.p12"/>
   <!-- Put the password in the server's variables/tls.key-store-password, or give it encrypted as {aes}... -->
   <variable name="tls.key-store-password" defaultValue=""/>
