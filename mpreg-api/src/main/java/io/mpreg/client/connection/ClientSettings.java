@@ -68,12 +68,4 @@ public record ClientSettings(
                 missedBeats,
                 bytes);
     }
-
-    Duration firstRetry() {
-        return Duration.ofMillis(100);
-    }
-
-    Duration longestRetry() {
-        return Duration.ofSeconds(10);
-    }
 }

@@ -10,21 +10,8 @@ import java.util.List;
  *
  * <p><b>Threads.</b> Filled by one thread, then only read.
  */
-public final class MessageBatch {
-
-    private final List<String> subscriptions;
-    private final List<Message<Payload>> messages = new ArrayList<>();
-
-    /** Creates an empty batch for the given subscription ids. */
+public record MessageBatch(List<String> subscriptions, List<Message<Payload>> messages) {
     MessageBatch(List<String> subscriptions) {
-        this.subscriptions = subscriptions;
-    }
-
-    public List<String> subscriptions() {
-        return subscriptions;
-    }
-
-    public List<Message<Payload>> messages() {
-        return messages;
+        this(subscriptions, new ArrayList<>());
     }
 }

@@ -7,6 +7,7 @@ import io.mpreg.api.NodeInfo;
 import io.mpreg.client.ConnectionState;
 import io.mpreg.client.link.Link;
 import io.mpreg.client.request.ClientFailures;
+import java.time.Duration;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -29,7 +30,7 @@ final class Reconnector implements LinkAttempt.Listener {
     private static final System.Logger LOG = System.getLogger(Reconnector.class.getName());
 
     private final LinkAttempt.Shared shared;
-    private final Backoff backoff;
+    private final Backoff backoff = new Backoff(Duration.ofMillis(100), Duration.ofSeconds(10));
     private final StateObservers observers;
     private final Object lock = new Object();
     private volatile PushHandler pushes = PushHandler.NONE;
@@ -47,8 +48,6 @@ final class Reconnector implements LinkAttempt.Listener {
     Reconnector(LinkAttempt.Shared shared) {
         this.shared = shared;
         this.observers = new StateObservers(shared.threads().callbacks());
-        this.backoff =
-                new Backoff(shared.settings().firstRetry(), shared.settings().longestRetry());
     }
 
     void start(PushHandler target) {

@@ -85,7 +85,12 @@ public final class RestorableSet {
         private boolean postpone(Restorable one, Throwable failure) {
             MpregException why = ClientFailures.unwrapped(failure);
             if (why.code() != ErrorCode.UNAVAILABLE && why.code() != ErrorCode.TIMED_OUT) {
-                lost(one, target, failure);
+                LOG.log(
+                        System.Logger.Level.WARNING,
+                        "{0} could not be restored at {1}: {2}",
+                        one.name(),
+                        target,
+                        why.toString());
                 return false;
             }
             postponed.add(one);
@@ -118,14 +123,5 @@ public final class RestorableSet {
                 repeatAfter(Duration.ZERO);
             }
         }
-    }
-
-    private static void lost(Restorable one, String target, Throwable failure) {
-        LOG.log(
-                System.Logger.Level.WARNING,
-                "{0} could not be restored at {1}: {2}",
-                one.name(),
-                target,
-                ClientFailures.unwrapped(failure).toString());
     }
 }

@@ -98,13 +98,12 @@ public interface FieldType<V> {
         return of(
                 (in, name) -> {
                     Map<K, V> all = new LinkedHashMap<>();
-                    in.object(name)
-                            .fields()
-                            .forEach(
-                                    (key, value) ->
-                                            all.put(
-                                                    keys.readValue(in, name + "." + key, key),
-                                                    readValue(in, name + "." + key, value)));
+                    for (Map.Entry<?, ?> entry : in.object(name).fields().entrySet()) {
+                        String place = name + "." + entry.getKey();
+                        all.put(
+                                keys.readValue(in, place, entry.getKey()),
+                                readValue(in, place, entry.getValue()));
+                    }
                     return all;
                 },
                 values -> {

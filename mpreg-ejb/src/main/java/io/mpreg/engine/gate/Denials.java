@@ -59,6 +59,10 @@ public final class Denials {
         record(new Denial(user, address, CONNECT, "", reason));
     }
 
+    void record(Caller caller, Action action, String name, String reason) {
+        record(new Denial(caller.principal(), caller.application(), action.word(), name, reason));
+    }
+
     void record(Denial denial) {
         counts.computeIfAbsent(denial.action, action -> new LongAdder()).increment();
         if (!mayReport(denial.user)) {

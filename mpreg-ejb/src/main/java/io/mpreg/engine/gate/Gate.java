@@ -63,14 +63,7 @@ public final class Gate {
     /** Records the attempt to use a name below {@code mpreg.}, and returns its error. */
     public MpregException reserved(
             Caller caller, Action action, String name, String message, String field) {
-        denials()
-                .record(
-                        new Denials.Denial(
-                                caller.principal(),
-                                caller.application(),
-                                action.word(),
-                                name,
-                                message));
+        denials().record(caller, action, name, message);
         return MpregException.of(ErrorCode.FORBIDDEN, message, Map.of(field, name));
     }
 

@@ -263,14 +263,7 @@ public final class Permissions {
         String shown = shown(name);
         String message =
                 caller.label() + " is denied " + action.word() + " on '" + shown + "': " + reason;
-        policy.denials()
-                .record(
-                        new Denials.Denial(
-                                caller.principal(),
-                                caller.application(),
-                                action.word(),
-                                shown,
-                                message));
+        policy.denials().record(caller, action, shown, message);
         Map<String, String> details = new HashMap<>(more);
         details.put("action", action.word());
         details.put("name", shown);

@@ -1,6 +1,7 @@
 package io.mpreg.engine.node;
 
 import io.mpreg.api.NodeInfo;
+import io.mpreg.api.cache.CacheStats;
 import io.mpreg.engine.cluster.Cluster;
 import io.mpreg.engine.cluster.spi.MemberInfo;
 import io.mpreg.engine.gate.Action;
@@ -32,7 +33,11 @@ final class SystemMetrics {
         metrics.add(systems.rpc()::report);
         metrics.add(systems.monitor()::reportOperations);
         metrics.add(sessions::report);
-        metrics.add(out -> regions(out, systems));
+        metrics.add(
+                out ->
+                        systems.cache()
+                                .regionStats()
+                                .forEach((name, stats) -> region(out, name, stats)));
         metrics.add(out -> node(out, systems));
         metrics.add(out -> members(out, systems.cluster()));
         Map<String, String> directions = Map.of("cluster.bytesIn", "in", "cluster.bytesOut", "out");
@@ -78,17 +83,12 @@ final class SystemMetrics {
         out.histogram(Metric.QUEUE_WORK_SECONDS, queue.work(), name);
     }
 
-    private static void regions(MetricSink out, Systems systems) {
-        systems.cache()
-                .regionStats()
-                .forEach(
-                        (name, stats) -> {
-                            out.value(Metric.CACHE_REQUESTS, stats.hits(), name, "hit");
-                            out.value(Metric.CACHE_REQUESTS, stats.misses(), name, "miss");
-                            out.value(Metric.CACHE_ENTRIES, stats.size(), name);
-                            out.value(Metric.CACHE_BYTES, stats.bytes(), name);
-                            out.value(Metric.CACHE_INVALIDATED, stats.invalidations(), name);
-                        });
+    private static void region(MetricSink out, String name, CacheStats stats) {
+        out.value(Metric.CACHE_REQUESTS, stats.hits(), name, "hit");
+        out.value(Metric.CACHE_REQUESTS, stats.misses(), name, "miss");
+        out.value(Metric.CACHE_ENTRIES, stats.size(), name);
+        out.value(Metric.CACHE_BYTES, stats.bytes(), name);
+        out.value(Metric.CACHE_INVALIDATED, stats.invalidations(), name);
     }
 
     private static void node(MetricSink out, Systems systems) {

@@ -31,25 +31,8 @@ final class LinkCredentials {
                         .orElse("")
                         .toCharArray();
         Optional<TrustManagerFactory> trust =
-                settings.trustStore()
-                        .map(
-                                file ->
-                                        CredentialFiles.read(
-                                                DialSettings.TRUST_STORE,
-                                                file,
-                                                () -> CredentialFiles.trust(file, password)));
-        Optional<KeyManagerFactory> keys =
-                settings.keyStore()
-                        .map(
-                                file ->
-                                        CredentialFiles.read(
-                                                DialSettings.KEY_STORE,
-                                                file,
-                                                () ->
-                                                        CredentialFiles.keys(
-                                                                KeyStore.getInstance(
-                                                                        file.toFile(), password),
-                                                                password)));
+                settings.trustStore().map(file -> trust(file, password));
+        Optional<KeyManagerFactory> keys = settings.keyStore().map(file -> keys(file, password));
         tls =
                 new MemberCredentials(
                         List.of(),
@@ -73,6 +56,20 @@ final class LinkCredentials {
         return login.passwordFile()
                 .map(file -> line(login.keys() + "password-file", file))
                 .map(password -> Credentials.basic(login.user(), () -> password).header());
+    }
+
+    private static TrustManagerFactory trust(Path file, char[] password) {
+        return CredentialFiles.read(
+                DialSettings.TRUST_STORE, file, () -> CredentialFiles.trust(file, password));
+    }
+
+    private static KeyManagerFactory keys(Path file, char[] password) {
+        return CredentialFiles.read(
+                DialSettings.KEY_STORE,
+                file,
+                () ->
+                        CredentialFiles.keys(
+                                KeyStore.getInstance(file.toFile(), password), password));
     }
 
     private static String line(String key, Path file) {

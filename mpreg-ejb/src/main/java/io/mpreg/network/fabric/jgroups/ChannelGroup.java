@@ -220,17 +220,7 @@ public final class ChannelGroup implements Group {
         }
         GroupStack on = stack;
         if (on != null) {
-            await(
-                    LINGER,
-                    () ->
-                            mesh.linked().stream()
-                                    .allMatch(
-                                            member ->
-                                                    on.unicast()
-                                                                    .getNumUnackedMessages(
-                                                                            new MemberAddress(
-                                                                                    member))
-                                                            == 0));
+            await(LINGER, () -> isAllAcknowledged(on));
 
             mesh.goodbye();
             await(LINGER, mesh::hasLeft);
@@ -241,6 +231,12 @@ public final class ChannelGroup implements Group {
         membership.shutdownNow();
         views.shutdown();
         workers.close();
+    }
+
+    private boolean isAllAcknowledged(GroupStack on) {
+        return mesh.linked().stream()
+                .map(MemberAddress::new)
+                .allMatch(peer -> on.unicast().getNumUnackedMessages(peer) == 0);
     }
 
     private void await(Duration limit, BooleanSupplier condition) {

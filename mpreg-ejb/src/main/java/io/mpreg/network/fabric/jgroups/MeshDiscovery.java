@@ -67,20 +67,12 @@ final class MeshDiscovery extends Discovery {
         View current = view;
         if (initial) {
             for (Address peer : peers) {
-                down_prot.down(
-                        new BytesMessage(peer)
-                                .setArray(
-                                        marshal(
-                                                new PingData(
-                                                        local_addr,
-                                                        false,
-                                                        null,
-                                                        (MemberAddress) local_addr)))
-                                .putHeader(
-                                        id,
-                                        new PingHeader(PingHeader.GET_MBRS_REQ)
-                                                .clusterName(cluster_name)
-                                                .initialDiscovery(true)));
+                PingData own = new PingData(local_addr, false, null, (MemberAddress) local_addr);
+                PingHeader header =
+                        new PingHeader(PingHeader.GET_MBRS_REQ)
+                                .clusterName(cluster_name)
+                                .initialDiscovery(true);
+                down_prot.down(new BytesMessage(peer).setArray(marshal(own)).putHeader(id, header));
             }
         } else if (current != null) {
             Set<Address> agreeing = new HashSet<>(current.getMembers());

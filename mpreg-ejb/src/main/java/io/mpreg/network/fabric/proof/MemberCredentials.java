@@ -15,6 +15,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.Callable;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
@@ -95,34 +96,24 @@ public record MemberCredentials(List<MembershipProof> proofs, Optional<SSLContex
             Path trustStore, ProofSettings settings, List<MembershipProof> proofs) {
         char[] password =
                 settings.passwordFile()
-                        .map(
-                                file ->
-                                        new SecretFile(ProofSettings.PASSWORD_FILE, file.toString())
-                                                .text())
+                        .map(path -> new SecretFile(ProofSettings.PASSWORD_FILE, path.toString()))
+                        .map(SecretFile::text)
                         .orElse("")
                         .toCharArray();
         TrustManagerFactory trust =
                 read(ProofSettings.TRUST_STORE, trustStore, () -> trust(trustStore, password));
-        Optional<KeyManagerFactory> keys =
-                settings.keyStore()
-                        .map(
-                                file ->
-                                        read(
-                                                ProofSettings.KEY_STORE,
-                                                file,
-                                                () -> {
-                                                    KeyStore store =
-                                                            KeyStore.getInstance(
-                                                                    file.toFile(), password);
-                                                    proofs.add(
-                                                            certificate(
-                                                                    store,
-                                                                    password,
-                                                                    trust,
-                                                                    settings.memberNames()));
-                                                    return CredentialFiles.keys(store, password);
-                                                }));
-        return CredentialFiles.context(keys, Optional.of(trust));
+        if (settings.keyStore().isEmpty()) {
+            return CredentialFiles.context(Optional.empty(), Optional.of(trust));
+        }
+        Path file = settings.keyStore().get();
+        Callable<KeyManagerFactory> opening =
+                () -> {
+                    KeyStore store = KeyStore.getInstance(file.toFile(), password);
+                    proofs.add(certificate(store, password, trust, settings.memberNames()));
+                    return CredentialFiles.keys(store, password);
+                };
+        KeyManagerFactory keys = read(ProofSettings.KEY_STORE, file, opening);
+        return CredentialFiles.context(Optional.of(keys), Optional.of(trust));
     }
 
     private static MembershipProof certificate(
