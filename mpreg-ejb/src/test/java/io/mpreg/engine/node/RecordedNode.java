@@ -6,7 +6,6 @@ import io.mpreg.api.cache.CacheClient;
 import io.mpreg.api.codec.Codecs;
 import io.mpreg.api.codec.ValueCodec;
 import io.mpreg.api.monitor.MonitorClient;
-import io.mpreg.api.rpc.RpcClient;
 import io.mpreg.api.spi.BridgePublication;
 import io.mpreg.api.spi.MpregNode;
 import io.mpreg.api.topic.TopicClient;
@@ -16,6 +15,7 @@ import io.mpreg.client.RemoteMpregClient;
 import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.queue.spi.client.NodeQueueClient;
+import io.mpreg.engine.rpc.spi.SessionRpc;
 import io.mpreg.engine.session.PayloadCodec;
 import io.mpreg.engine.session.Session;
 import io.mpreg.engine.session.Sessions;
@@ -46,7 +46,7 @@ final class RecordedNode implements AutoCloseable {
 
     private static final Set<Class<?>> SYSTEMS =
             Set.of(
-                    RpcClient.class,
+                    SessionRpc.class,
                     TopicClient.class,
                     NodeQueueClient.class,
                     CacheClient.class,

@@ -20,7 +20,7 @@ import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 
 /**
- * The registry's frames of protocol version 2. A release that appends fields must still read these
+ * The registry's frames of protocol version 3. A release that appends fields must still read these
  * samples.
  */
 class RegistryFramesTest {
@@ -45,7 +45,7 @@ class RegistryFramesTest {
     @Test
     void aRenewal() {
         assertJson(
-                "{'run':1,'index':2,'stored':3,'leaseMs':4000,'patient':true,'stopping':false}",
+                "{'incarnation':1,'index':2,'stored':3,'leaseMs':4000,'patient':true,'stopping':false}",
                 new Renewal(1, 2, 3, 4_000, true, false),
                 RegistryQuestions.RENEW.request());
     }
@@ -88,7 +88,7 @@ class RegistryFramesTest {
     @Test
     void theReportOfAMember() {
         assertJson(
-                "{'lineage':{'id':1,'founded':2,'epoch':3,'run':4,'parent':5,'fork':6},'index':11,'importing':true,'mayFound':false,'objects':true}",
+                "{'lineage':{'id':1,'founded':2,'epoch':3,'incarnation':4,'parent':5,'fork':6},'index':11,'importing':true,'mayFound':false,'objects':true}",
                 new MemberReport(Optional.of(LINEAGE), 11, true, false, true),
                 MemberReport.CODEC);
     }
