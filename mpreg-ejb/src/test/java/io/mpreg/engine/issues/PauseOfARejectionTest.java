@@ -80,7 +80,7 @@ class PauseOfARejectionTest {
             restart.run();
             QueueNode.Inbox before = node.consume(SPEC.id("k"));
             node.client.send("q", QueueMessage.of(0).guarantee(guarantee));
-            node.settle();
+            node.settleUntil(() -> !before.got.isEmpty());
             before.last().nack(LATER);
             node.pass(Duration.ofSeconds(5));
             restart.run();

@@ -1,5 +1,7 @@
 package io.mpreg.engine.issues;
 
+import static org.awaitility.Awaitility.await;
+
 import io.mpreg.api.NodeInfo;
 import io.mpreg.api.Payload;
 import io.mpreg.api.queue.Consumer;
@@ -26,11 +28,13 @@ import io.mpreg.engine.time.Platform;
 import io.mpreg.engine.time.UlidSource;
 import io.mpreg.engine.time.VirtualTime;
 import java.time.Duration;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.Random;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.BooleanSupplier;
 
 /** The queues of a node on virtual time, with a clock that people can set. */
 final class QueueNode implements AutoCloseable {
@@ -38,7 +42,7 @@ final class QueueNode implements AutoCloseable {
     static final NodeInfo NODE = new NodeInfo("n", "c", "test");
 
     final VirtualTime time = new VirtualTime();
-    final ArrayDeque<Runnable> tasks = new ArrayDeque<>();
+    final Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();
     final Platform platform = new Platform(new SetClock(), time, tasks::add, Thread::new);
     final NodeMonitor monitor;
     private final UlidSource ulids = new UlidSource(platform.clock(), new Random(1));
@@ -100,6 +104,16 @@ final class QueueNode implements AutoCloseable {
         while ((task = tasks.poll()) != null) {
             task.run();
         }
+    }
+
+    /** Runs tasks until a condition holds, for a store whose own thread adds some of them. */
+    void settleUntil(BooleanSupplier condition) {
+        await().pollInSameThread()
+                .until(
+                        () -> {
+                            settle();
+                            return condition.getAsBoolean();
+                        });
     }
 
     void pass(Duration some) {
