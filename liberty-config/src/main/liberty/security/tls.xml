@@ -9,7 +9,7 @@
   <httpEndpoint id="defaultHttpEndpoint" httpsPort="${https.port}"/>
 
   <!-- Browsers speak HTTP/2 over TLS, where each response holds a thread until another one has written it.
-       With two threads for each processor, the files of one console can stop the server for minutes. -->
+       With two threads for each processor, the files of one console can stop the server for over a minute. -->
   <executor coreThreads="64"/>
 
   <variable name="tls.key-store" defaultValue="${server.config.dir}/node.p12"/>
