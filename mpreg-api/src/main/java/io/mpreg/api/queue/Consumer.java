@@ -1,6 +1,8 @@
 package io.mpreg.api.queue;
 
 import io.mpreg.api.Registration;
+import io.mpreg.api.stream.StreamStart;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
@@ -19,6 +21,15 @@ public interface Consumer extends Registration {
 
     /** Returns the queue it consumes from. */
     String queue();
+
+    /**
+     * Returns where its group stood in a stream when the consumer was started: at {@link
+     * ConsumerSpec#from()} if the group was new. Empty for a queue that is no stream, and while the
+     * consumer waits for its node.
+     */
+    default Optional<StreamStart> start() {
+        return Optional.empty();
+    }
 
     /**
      * Allows that many more unsettled deliveries, beyond its prefetch.

@@ -1,5 +1,6 @@
 package io.mpreg.api.queue;
 
+import io.mpreg.api.stream.StreamPosition;
 import java.util.Objects;
 import java.util.Optional;
 
@@ -23,6 +24,9 @@ import java.util.Optional;
  * @param exclusive whether it must be the only consumer of its group. It is refused with {@link
  *     io.mpreg.api.ErrorCode#CONFLICT} if the group has another, and later ones are refused while
  *     it is registered
+ * @param from the place in a stream at which the group begins if it is new; empty for {@link
+ *     StreamPosition#NEXT}. An existing group goes on where it is, and only {@link
+ *     QueueClient#seek} moves it. A queue that is no stream refuses every other position
  * @since 0.1
  */
 public record ConsumerSpec(
@@ -31,7 +35,8 @@ public record ConsumerSpec(
         Optional<String> group,
         int prefetch,
         boolean autoAck,
-        boolean exclusive) {
+        boolean exclusive,
+        Optional<StreamPosition> from) {
 
     /** The highest prefetch. */
     public static final int MAX_PREFETCH = 65_535;
@@ -40,6 +45,18 @@ public record ConsumerSpec(
         Objects.requireNonNull(queue, "queue");
         Objects.requireNonNull(id, "id");
         Objects.requireNonNull(group, "group");
+        Objects.requireNonNull(from, "from");
+    }
+
+    /** Creates a consumer that names no position. */
+    public ConsumerSpec(
+            String queue,
+            Optional<String> id,
+            Optional<String> group,
+            int prefetch,
+            boolean autoAck,
+            boolean exclusive) {
+        this(queue, id, group, prefetch, autoAck, exclusive, Optional.empty());
     }
 
     /** Creates a consumer that is not exclusive. */
@@ -58,23 +75,30 @@ public record ConsumerSpec(
     }
 
     public ConsumerSpec id(String value) {
-        return new ConsumerSpec(queue, Optional.of(value), group, prefetch, autoAck, exclusive);
+        return new ConsumerSpec(
+                queue, Optional.of(value), group, prefetch, autoAck, exclusive, from);
     }
 
     public ConsumerSpec group(String name) {
-        return new ConsumerSpec(queue, id, Optional.of(name), prefetch, autoAck, exclusive);
+        return new ConsumerSpec(queue, id, Optional.of(name), prefetch, autoAck, exclusive, from);
     }
 
     public ConsumerSpec prefetch(int deliveries) {
-        return new ConsumerSpec(queue, id, group, deliveries, autoAck, exclusive);
+        return new ConsumerSpec(queue, id, group, deliveries, autoAck, exclusive, from);
     }
 
     public ConsumerSpec autoAck(boolean value) {
-        return new ConsumerSpec(queue, id, group, prefetch, value, exclusive);
+        return new ConsumerSpec(queue, id, group, prefetch, value, exclusive, from);
     }
 
     /** Returns a copy with exclusive consumption turned on or off. */
     public ConsumerSpec exclusive(boolean value) {
-        return new ConsumerSpec(queue, id, group, prefetch, autoAck, value);
+        return new ConsumerSpec(queue, id, group, prefetch, autoAck, value, from);
+    }
+
+    /** Returns a copy whose group, if it is new, begins at this place in a stream. */
+    public ConsumerSpec from(StreamPosition position) {
+        return new ConsumerSpec(
+                queue, id, group, prefetch, autoAck, exclusive, Optional.of(position));
     }
 }

@@ -6,6 +6,7 @@ import io.mpreg.api.Ulid;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
@@ -47,6 +48,39 @@ public interface Delivery<T> {
 
     /** Returns the time at which the queue accepted the message. */
     Instant timestamp();
+
+    /**
+     * Returns the number of the message in its stream. Empty if the queue is no stream, for a
+     * redriven dead letter, and for a message that waited before the queue became a stream.
+     *
+     * @since 0.1
+     */
+    default OptionalLong offset() {
+        return OptionalLong.empty();
+    }
+
+    /**
+     * Returns the epoch of the consumer's group in a stream; 0 for a delivery without an {@link
+     * #offset}. A group gets a new epoch when it is created and each time that it is {@linkplain
+     * QueueClient#seek moved}. So a message that comes again in the same epoch is a redelivery, and
+     * one that comes in another was asked for again.
+     *
+     * @since 0.1
+     */
+    default long epoch() {
+        return 0;
+    }
+
+    /**
+     * Returns the number of messages that the group has lost since its previous delivery, because
+     * the stream's retention removed them first or their file was damaged; usually 0. {@link
+     * io.mpreg.api.stream.StreamInfo.Group#missed} has the total.
+     *
+     * @since 0.1
+     */
+    default long missed() {
+        return 0;
+    }
 
     /**
      * Acknowledges the message.

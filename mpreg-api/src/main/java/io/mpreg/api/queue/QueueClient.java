@@ -4,6 +4,9 @@ import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.Payload;
 import io.mpreg.api.Ulid;
+import io.mpreg.api.stream.StreamPage;
+import io.mpreg.api.stream.StreamPosition;
+import io.mpreg.api.stream.StreamStart;
 import java.lang.reflect.Type;
 import java.util.List;
 import java.util.Optional;
@@ -23,6 +26,11 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A send returns once the message has the queue's {@link Durability}: by default, once it is on
  * stable storage.
+ *
+ * <p>A queue with a {@linkplain QueueSpec#retainTime retention} is a stream: it keeps its messages
+ * after their acknowledgement. Its groups can {@linkplain ConsumerSpec#from(StreamPosition) begin}
+ * in the past and be {@linkplain #seek moved}, and its messages can be {@linkplain #read read}
+ * without a group.
  *
  * <p><b>Threads.</b> Thread-safe. Listeners run on threads of the server or the remote client, one
  * delivery at a time for each consumer.
@@ -50,7 +58,8 @@ public interface QueueClient {
      * Changes the settings of an existing queue, and returns when the change is on stable storage.
      * On a full disk it applies at once, and is stored when there is space. Settings that {@code
      * spec} leaves empty stay as they are. No message is lost: a queue above its new depth refuses
-     * sends until it has drained.
+     * sends until it has drained. A retention makes a stream of a FIFO queue, for good; a shorter
+     * retention removes the messages beyond it.
      *
      * @return the new settings
      * @throws io.mpreg.api.MpregRequestException {@link ErrorCode#CONFLICT} for another {@code
@@ -72,7 +81,10 @@ public interface QueueClient {
      */
     boolean delete(String queue);
 
-    /** Removes all waiting messages and returns their number. */
+    /**
+     * Removes all waiting messages and returns their number. A stream loses all retained messages,
+     * and its groups go on at its end.
+     */
     long purge(String queue);
 
     /** Pauses deliveries. The queue still accepts messages. */
@@ -219,4 +231,68 @@ public interface QueueClient {
 
     /** Removes all dead letters of a queue and returns their number. */
     long purgeDeadLetters(String queue);
+
+    /**
+     * Moves a consumer group of a stream, forwards or backwards, also while it consumes. The group
+     * gets every message from there on, whether or not it has acknowledged it before, in a new
+     * {@linkplain Delivery#epoch epoch}. Deliveries that its consumers already have may still
+     * arrive; settling them does not affect the new position.
+     *
+     * @param group the group; empty for the default group
+     * @return the place at which the group goes on, once that is on stable storage
+     * @throws io.mpreg.api.MpregRequestException {@link ErrorCode#NOT_FOUND} if the stream or the
+     *     group does not exist; {@link ErrorCode#BAD_REQUEST} if the queue is no stream
+     * @since 0.1
+     */
+    default StreamStart seek(String queue, String group, StreamPosition from) {
+        throw withoutStreams(queue);
+    }
+
+    /**
+     * Reads a page of a stream. No group moves, and nothing needs an acknowledgement.
+     *
+     * @param limit the most messages, at least 1; a page may have fewer although more follow
+     * @throws io.mpreg.api.MpregRequestException {@link ErrorCode#BAD_REQUEST} if the queue is no
+     *     stream
+     * @since 0.1
+     */
+    default StreamPage read(String queue, StreamPosition from, int limit) {
+        throw withoutStreams(queue);
+    }
+
+    /**
+     * Reads a page of the messages of a stream whose topics match a pattern. A message without a
+     * topic matches none.
+     *
+     * @param limit the most messages, at least 1; a page may have fewer, or none, although more
+     *     follow
+     * @throws io.mpreg.api.MpregRequestException {@link ErrorCode#BAD_REQUEST} if the queue is no
+     *     stream
+     * @since 0.1
+     */
+    default StreamPage read(String queue, StreamPosition from, int limit, String pattern) {
+        throw withoutStreams(queue);
+    }
+
+    /**
+     * Removes a consumer group of a stream, with its position. The groups of a stream never expire
+     * by themselves. A later consumer of that name begins a new group.
+     *
+     * @param group the group; empty for the default group
+     * @return false if the stream has no such group
+     * @throws io.mpreg.api.MpregRequestException {@link ErrorCode#CONFLICT} while the group has a
+     *     consumer; {@link ErrorCode#BAD_REQUEST} if the queue is no stream
+     * @since 0.1
+     */
+    default boolean deleteGroup(String queue, String group) {
+        throw withoutStreams(queue);
+    }
+
+    private static MpregException withoutStreams(String queue) {
+        return MpregException.of(
+                ErrorCode.BAD_REQUEST,
+                "this client's node cannot use queue '"
+                        + queue
+                        + "' as a stream; upgrade the node");
+    }
 }

@@ -2,6 +2,7 @@ package io.mpreg.api.queue;
 
 import java.time.Duration;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /**
  * The effective settings of a queue, with defaults filled in. {@link QueueSpec} describes them.
@@ -23,7 +24,43 @@ public record QueueSettings(
         Durability durability,
         boolean singleActive,
         Duration delay,
-        int replicas) {
+        int replicas,
+        Optional<Duration> retainTime,
+        OptionalLong retainBytes) {
+
+    /** Creates the settings of a queue that is no stream. */
+    public QueueSettings(
+            QueueType type,
+            int maxDepth,
+            int maxRetries,
+            Duration ackTimeout,
+            Optional<Duration> timeToLive,
+            Duration backoff,
+            Dedupe dedupe,
+            Duration dedupeWindow,
+            boolean deadLetter,
+            Durability durability,
+            boolean singleActive,
+            Duration delay,
+            int replicas) {
+        this(
+                type,
+                maxDepth,
+                maxRetries,
+                ackTimeout,
+                timeToLive,
+                backoff,
+                dedupe,
+                dedupeWindow,
+                deadLetter,
+                durability,
+                singleActive,
+                delay,
+                replicas,
+                Optional.empty(),
+                OptionalLong.empty());
+    }
+
     /** Creates the settings of a queue that is not replicated. */
     public QueueSettings(
             QueueType type,
@@ -97,6 +134,33 @@ public record QueueSettings(
                 durability,
                 singleActive,
                 delay,
-                nodes);
+                nodes,
+                retainTime,
+                retainBytes);
+    }
+
+    /** Returns these settings with another retention; with none, the queue is no stream. */
+    public QueueSettings withRetention(Optional<Duration> time, OptionalLong bytes) {
+        return new QueueSettings(
+                type,
+                maxDepth,
+                maxRetries,
+                ackTimeout,
+                timeToLive,
+                backoff,
+                dedupe,
+                dedupeWindow,
+                deadLetter,
+                durability,
+                singleActive,
+                delay,
+                replicas,
+                time,
+                bytes);
+    }
+
+    /** Returns whether the queue has a retention. {@link #maxDepth} does not apply to it then. */
+    public boolean isStream() {
+        return retainTime.isPresent() || retainBytes.isPresent();
     }
 }

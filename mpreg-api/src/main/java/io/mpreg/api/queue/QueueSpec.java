@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.OptionalLong;
 
 /**
  * The settings for a new queue. Empty settings take the node's defaults.
@@ -31,6 +32,12 @@ import java.util.OptionalInt;
  * @param delay the delay before the first delivery of a message that has no delay of its own
  * @param replicas the number of nodes that store the queue: 1, 3, 5 or 7. A send completes when a
  *     majority has the message on disk
+ * @param retainTime the time for which messages are kept, acknowledged or not; at least a
+ *     millisecond. This setting or {@code retainBytes} makes the queue a stream, whose messages can
+ *     be read again from any {@link io.mpreg.api.stream.StreamPosition}. A stream is FIFO and on
+ *     disk, and has no {@code maxDepth}
+ * @param retainBytes the size on disk above which a stream drops its oldest messages; at least 1.
+ *     Whole files go, so a stream may keep somewhat more than either limit says
  * @since 0.1
  */
 public record QueueSpec(
@@ -47,7 +54,9 @@ public record QueueSpec(
         Optional<Durability> durability,
         Optional<Boolean> oneActive,
         Optional<Duration> delay,
-        OptionalInt replicas) {
+        OptionalInt replicas,
+        Optional<Duration> retainTime,
+        OptionalLong retainBytes) {
 
     public QueueSpec {
         Objects.requireNonNull(name, "name");
@@ -64,6 +73,43 @@ public record QueueSpec(
         Objects.requireNonNull(replicas, "replicas");
         Objects.requireNonNull(dedupeWindow, "dedupeWindow");
         Objects.requireNonNull(durability, "durability");
+        Objects.requireNonNull(retainTime, "retainTime");
+        Objects.requireNonNull(retainBytes, "retainBytes");
+    }
+
+    /** Creates settings without a retention. */
+    public QueueSpec(
+            String name,
+            Optional<QueueType> order,
+            OptionalInt maxDepth,
+            OptionalInt maxRetries,
+            Optional<Duration> ackTimeout,
+            Optional<Duration> timeToLive,
+            Optional<Duration> backoff,
+            Optional<Dedupe> duplicates,
+            Optional<Duration> dedupeWindow,
+            Optional<Boolean> keepsDead,
+            Optional<Durability> durability,
+            Optional<Boolean> oneActive,
+            Optional<Duration> delay,
+            OptionalInt replicas) {
+        this(
+                name,
+                order,
+                maxDepth,
+                maxRetries,
+                ackTimeout,
+                timeToLive,
+                backoff,
+                duplicates,
+                dedupeWindow,
+                keepsDead,
+                durability,
+                oneActive,
+                delay,
+                replicas,
+                Optional.empty(),
+                OptionalLong.empty());
     }
 
     /** Creates settings with the default number of replicas. */
@@ -182,6 +228,11 @@ public record QueueSpec(
         return keepsDead.orElse(true);
     }
 
+    /** Returns whether these settings name a retention, and so ask for a stream. */
+    public boolean isStream() {
+        return retainTime.isPresent() || retainBytes.isPresent();
+    }
+
     /**
      * Returns the settings in which a queue differs from this specification, by their names in
      * {@link QueueSettings}. Empty settings match any value, and so do {@link QueueType#FIFO} and a
@@ -209,6 +260,12 @@ public record QueueSpec(
         differ(all, "singleActive", has.singleActive(), oneActive.filter(Boolean::booleanValue));
         differ(all, "delay", has.delay(), delay);
         differ(all, "replicas", has.replicas(), boxed(replicas));
+        differ(all, "retainTime", has.retainTime().orElse(Duration.ZERO), retainTime);
+        differ(
+                all,
+                "retainBytes",
+                has.retainBytes().orElse(0),
+                retainBytes.stream().boxed().findAny());
         return all;
     }
 
@@ -225,7 +282,7 @@ public record QueueSpec(
     /**
      * A setting whose actual value differs from the requested one.
      *
-     * @param has the actual value; {@link Duration#ZERO} for no time to live
+     * @param has the actual value; zero for no time to live, and for no limit of a retention
      * @param asked the requested value
      */
     public record Difference(Object has, Object asked) {
@@ -262,6 +319,8 @@ public record QueueSpec(
         private Optional<Boolean> singleActive = Optional.empty();
         private OptionalInt replicas = OptionalInt.empty();
         private Optional<Duration> delay = Optional.empty();
+        private Optional<Duration> retainTime = Optional.empty();
+        private OptionalLong retainBytes = OptionalLong.empty();
 
         private Builder(String name) {
             this.name = name;
@@ -332,6 +391,18 @@ public record QueueSpec(
             return this;
         }
 
+        /** Makes the queue a stream that keeps its messages for this time. */
+        public Builder retainTime(Duration time) {
+            retainTime = Optional.of(time);
+            return this;
+        }
+
+        /** Makes the queue a stream that keeps this many bytes of messages. */
+        public Builder retainBytes(long bytes) {
+            retainBytes = OptionalLong.of(bytes);
+            return this;
+        }
+
         public QueueSpec build() {
             return new QueueSpec(
                     name,
@@ -347,7 +418,9 @@ public record QueueSpec(
                     durability,
                     singleActive,
                     delay,
-                    replicas);
+                    replicas,
+                    retainTime,
+                    retainBytes);
         }
     }
 }

@@ -1,6 +1,7 @@
 package io.mpreg.api.queue;
 
 import io.mpreg.api.Ulid;
+import java.util.OptionalLong;
 
 /**
  * The receipt of a send.
@@ -15,6 +16,9 @@ import io.mpreg.api.Ulid;
  *     queue has not yet checked it for duplicates then
  * @param parked whether the message waits on the disk of the sender's node for its queue's owner,
  *     which has not yet checked it for duplicates
+ * @param offset the number of the message in a stream. Empty for a queue that is no stream, and
+ *     where the send does not learn it: for a duplicate, a message that waits for a commit or is
+ *     parked, and a stream in another cluster
  * @since 0.1
  */
 public record SendReceipt(
@@ -23,7 +27,26 @@ public record SendReceipt(
         boolean duplicate,
         Durability durability,
         boolean awaitsCommit,
-        boolean parked) {
+        boolean parked,
+        OptionalLong offset) {
+
+    /** Creates the receipt of a message without an offset. */
+    public SendReceipt(
+            Ulid messageId,
+            String correlationId,
+            boolean duplicate,
+            Durability durability,
+            boolean awaitsCommit,
+            boolean parked) {
+        this(
+                messageId,
+                correlationId,
+                duplicate,
+                durability,
+                awaitsCommit,
+                parked,
+                OptionalLong.empty());
+    }
 
     /** Creates the receipt of a message that is not parked. */
     public SendReceipt(
@@ -39,5 +62,17 @@ public record SendReceipt(
     public SendReceipt(
             Ulid messageId, String correlationId, boolean duplicate, Durability durability) {
         this(messageId, correlationId, duplicate, durability, false);
+    }
+
+    /** Returns this receipt with the offset that a stream gave the message. */
+    public SendReceipt withOffset(long value) {
+        return new SendReceipt(
+                messageId,
+                correlationId,
+                duplicate,
+                durability,
+                awaitsCommit,
+                parked,
+                OptionalLong.of(value));
     }
 }

@@ -8,6 +8,7 @@ import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -111,6 +112,15 @@ public interface Form<T> extends FieldType<T> {
                 names(),
                 in -> read.apply(read(in)),
                 (value, out) -> write(written.apply(value), out));
+    }
+
+    /** Returns the form of a value that an object has only if it has the value's first field. */
+    default Form<Optional<T>> orAbsent() {
+        String first = names().get(0);
+        return byHand(
+                names(),
+                in -> in.has(first) ? Optional.of(read(in)) : Optional.empty(),
+                (value, out) -> value.ifPresent(present -> write(present, out)));
     }
 
     /** Returns the UTF-8 of the object. */

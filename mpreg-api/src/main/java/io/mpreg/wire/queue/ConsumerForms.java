@@ -5,10 +5,12 @@ import static io.mpreg.wire.form.FieldTypes.TEXT;
 
 import io.mpreg.api.queue.ConsumerSpec;
 import io.mpreg.api.queue.Refusal;
+import io.mpreg.api.stream.StreamStart;
 import io.mpreg.wire.form.Form;
 import io.mpreg.wire.form.Nothing;
 import io.mpreg.wire.form.Operation;
 import java.time.Duration;
+import java.util.Optional;
 
 /** The operations of consumers and their deliveries, except the acknowledgement. */
 public final class ConsumerForms {
@@ -17,8 +19,9 @@ public final class ConsumerForms {
      * The reply to {@code queue.consume}.
      *
      * @param prefetch 0 if the request named none
+     * @param start present for a stream
      */
-    public record Started(String consumer, int prefetch) {}
+    public record Started(String consumer, int prefetch, Optional<StreamStart> start) {}
 
     /** The refusal of a delivery. */
     public record Nack(String delivery, Refusal refusal) {}
@@ -42,10 +45,14 @@ public final class ConsumerForms {
                     Form.builder(ConsumerSpec.class)
                             .rename("id", "consumer")
                             .atLeast("prefetch", 1)
+                            .as("from", StreamForms.POSITION.optional())
                             .omitPreset("prefetch", "exclusive")
                             .order("consumer queue group autoAck exclusive")
                             .build(),
-                    Form.builder(Started.class).omitPreset("prefetch").build());
+                    Form.builder(Started.class)
+                            .omitPreset("prefetch")
+                            .inline("start", StreamForms.START.orAbsent())
+                            .build());
 
     public static final Operation<String, Nothing> CANCEL =
             Operation.of("queue.cancel", TEXT.in("consumer"), Nothing.FORM);

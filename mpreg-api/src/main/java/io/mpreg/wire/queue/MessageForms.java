@@ -36,6 +36,9 @@ public final class MessageForms {
     /** A redrive of the dead letters of a queue. */
     public record Redrive(String queue, RedriveSpec spec) {}
 
+    /** The number of messages in a page whose request names no limit. */
+    static final int DEFAULT_LIMIT = 100;
+
     public static final Form<WaitingMessage> WAITING = Form.of(WaitingMessage.class);
 
     public static final Form<DeadLetter> DEAD = Form.of(DeadLetter.class);
@@ -81,7 +84,7 @@ public final class MessageForms {
     private MessageForms() {}
 
     private static FormBuilder<Listing> listing() {
-        return Form.builder(Listing.class).preset("limit", 100).atLeast("limit", 1);
+        return Form.builder(Listing.class).preset("limit", DEFAULT_LIMIT).atLeast("limit", 1);
     }
 
     @SuppressWarnings("unchecked") // a class literal has no type argument

@@ -48,9 +48,11 @@ public final class QueueForms {
                     .rename("duplicates", "dedupe")
                     .rename("keepsDead", "deadLetter")
                     .rename("oneActive", "singleActive")
+                    .rename("retainTime", "retainMs")
                     .atLeast("maxDepth", 1)
                     .atLeast("maxRetries", 0)
                     .atLeast("replicas", 1)
+                    .atLeast("retainBytes", 1)
                     .order(
                             "queue type ackTimeoutMs ttlMs backoffMs dedupe dedupeWindowMs"
                                     + " durability delayMs singleActive deadLetter replicas")
@@ -59,6 +61,7 @@ public final class QueueForms {
     public static final Form<QueueSettings> SETTINGS =
             Form.builder(QueueSettings.class)
                     .rename("timeToLive", "ttlMs")
+                    .rename("retainTime", "retainMs")
                     .preset("type", QueueType.FIFO)
                     .preset("dedupe", Dedupe.OFF)
                     .preset("durability", Durability.DISK)
@@ -109,6 +112,7 @@ public final class QueueForms {
                             .as("settings", SETTINGS)
                             .as("stats", STATS)
                             .nullable("leader")
+                            .inline("stream", StreamForms.INFO.orAbsent())
                             .build());
 
     /** The reply repeats the guarantee, because an older node ignores that field. */

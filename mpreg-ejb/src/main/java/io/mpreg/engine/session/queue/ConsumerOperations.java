@@ -71,7 +71,7 @@ public final class ConsumerOperations {
         answer.ok(
                 PendingReply.fields(
                         ConsumerForms.CONSUME,
-                        new ConsumerForms.Started(id, prefetch),
+                        new ConsumerForms.Started(id, prefetch, consumer.start()),
                         provisional));
         feed.open();
         if (session.isClosed()) {
