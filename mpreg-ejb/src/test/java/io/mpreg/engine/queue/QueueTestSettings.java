@@ -2,8 +2,8 @@ package io.mpreg.engine.queue;
 
 import io.mpreg.api.queue.QueueSettings;
 import io.mpreg.engine.RecordCopy;
-import io.mpreg.engine.queue.spi.NoMatch;
 import io.mpreg.engine.queue.spi.QueueEngineSettings;
+import io.mpreg.engine.queue.spi.QueueEngineSettings.NoMatch;
 
 /** The default settings with some of them changed. */
 public final class QueueTestSettings {

@@ -1,8 +1,10 @@
 package io.mpreg.engine.queue.spi;
 
+import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.queue.Durability;
 import io.mpreg.concurrent.Futures;
+import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -12,8 +14,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Stores queues, their messages and the states of the copies.
  *
- * <p>The store gives each message a reference, which is never 0 and stays valid until the message
- * is finished.
+ * <p>The store gives each message a reference, which is above 0 and stays valid until the message
+ * is finished. The retained messages of a stream have offsets instead; see {@link StreamStore}.
  *
  * <p><b>Threads.</b> Thread-safe. No method is called under a queue's lock.
  */
@@ -35,11 +37,28 @@ public interface QueueStore extends AutoCloseable {
     void save(StoredQueue queue);
 
     /**
-     * Removes a queue, and returns when the removal is on stable storage.
+     * Removes a queue, and returns when the removal is on stable storage. A stream's retained
+     * messages and cursors go with it.
      *
      * @param refs the queue's messages, which are removed too
      */
     void drop(int queue, long[] refs);
+
+    /**
+     * Returns the store of a stream's retained messages and cursors, the same one for each call
+     * with that queue number. It may be called from {@link Recovery#queue} on, and for a new stream
+     * before its definition is saved. The first call may use the disk, but needs no space on it.
+     *
+     * @param queue a definition whose settings have a retention
+     * @throws MpregException if this store keeps no streams, or cannot open this one
+     */
+    default StreamStore stream(StoredQueue queue) {
+        throw MpregException.of(
+                ErrorCode.BAD_REQUEST,
+                "the store of queue '"
+                        + queue.name()
+                        + "' keeps no streams; leave out retainMs and retainBytes");
+    }
 
     /**
      * Stores a message.
@@ -115,24 +134,56 @@ public interface QueueStore extends AutoCloseable {
             long batch, List<StoredMessage> messages, List<byte[]> notes, Durability level) {
         long[] refs = new long[messages.size() + notes.size()];
         for (int i = 0; i < messages.size(); i++) {
-            CompletableFuture<Long> stored = new CompletableFuture<>();
-            putAndDrive(
-                    messages.get(i),
-                    level,
-                    new Progress() {
-                        @Override
-                        public void reached(long ref, Durability reached) {
-                            stored.complete(ref);
-                        }
-
-                        @Override
-                        public void failed(MpregException reason) {
-                            stored.completeExceptionally(reason);
-                        }
-                    });
-            refs[i] = Futures.join(stored);
+            StoredMessage message = messages.get(i);
+            refs[i] = await(progress -> putAndDrive(message, level, progress));
         }
         return refs;
+    }
+
+    /**
+     * Stores messages and notes like {@link #putAll(long, List, List, Durability)}, and appends to
+     * streams in the same atomic write. The appends to one stream get their offsets in the order of
+     * the list. They become readable shortly before this returns, so later appends may be confirmed
+     * before the caller goes on. After a refusal no offset is taken.
+     *
+     * @param messages ordinary messages, which may be dead letters of a stream
+     * @param appends appends to streams of this store
+     * @return the references of the messages, then those of the notes, then the offsets
+     */
+    default long[] putAll(
+            long batch,
+            List<StoredMessage> messages,
+            List<byte[]> notes,
+            List<StreamStore.Append> appends,
+            Durability level) {
+        long[] refs = putAll(batch, messages, notes, level);
+        long[] all = Arrays.copyOf(refs, refs.length + appends.size());
+        for (int i = 0; i < appends.size(); i++) {
+            StreamStore.Append one = appends.get(i);
+            all[refs.length + i] =
+                    await(
+                            done ->
+                                    one.stream()
+                                            .append(one.message(), one.marks(), level, done, true));
+        }
+        return all;
+    }
+
+    private static long await(Consumer<Progress> write) {
+        CompletableFuture<Long> stored = new CompletableFuture<>();
+        write.accept(
+                new Progress() {
+                    @Override
+                    public void reached(long ref, Durability reached) {
+                        stored.complete(ref);
+                    }
+
+                    @Override
+                    public void failed(MpregException reason) {
+                        stored.completeExceptionally(reason);
+                    }
+                });
+        return Futures.join(stored);
     }
 
     /**
@@ -203,6 +254,11 @@ public interface QueueStore extends AutoCloseable {
         /** Reports that a {@linkplain SendOrigin#repeat repeated} message was stored before. */
         default void storedBefore() {}
 
+        /** Reports that a repeated message was appended to its stream before, at an offset. */
+        default void storedBefore(long offset) {
+            storedBefore();
+        }
+
         /** Reports a failure; the write may or may not survive. */
         void failed(MpregException reason);
     }
@@ -212,6 +268,15 @@ public interface QueueStore extends AutoCloseable {
 
         /** Receives a queue, before its messages. */
         void queue(StoredQueue queue);
+
+        /**
+         * Receives a cursor of a stream, after all queues and before the marks and the messages.
+         * The stream has all its retained messages by then.
+         *
+         * @param queue the queue number
+         * @param bit as given to {@link StreamStore#putCursor}
+         */
+        default void cursor(int queue, int bit, byte[] state) {}
 
         /** Receives a note, in the order of writing. */
         default void note(StoredNote note) {}
