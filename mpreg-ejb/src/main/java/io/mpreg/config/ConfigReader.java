@@ -4,6 +4,7 @@ import io.mpreg.api.MpregConfigException;
 import io.mpreg.api.MpregRequestException;
 import io.mpreg.engine.admin.spi.EffectiveSetting;
 import io.mpreg.wire.DurationText;
+import io.mpreg.wire.SizeText;
 import io.mpreg.wire.text.ListText;
 import io.mpreg.wire.text.MalformedTextException;
 import io.mpreg.wire.text.SavedText;
@@ -160,7 +161,7 @@ final class ConfigReader {
                 key,
                 otherwise,
                 "a size from " + min + " to " + max + " bytes, such as 64KiB or 1MiB",
-                text -> ValueParser.within(ValueParser.size(text), min, max));
+                text -> ValueParser.within(SizeText.of(text), min, max));
     }
 
     /** Reads a size that fits an {@code int}. */

@@ -1,46 +1,19 @@
 package io.mpreg.config;
 
+import io.mpreg.wire.SizeText;
 import io.mpreg.wire.text.ListText;
-import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
  * Parsers of configuration values. Each throws {@link IllegalArgumentException} for invalid text.
  */
 final class ValueParser {
-
-    private static final Pattern NUMBER_AND_UNIT =
-            Pattern.compile("(\\d{1,18}(?:\\.\\d{1,9})?)\\s*([A-Za-z]*)");
-
-    /** Size units as in Kubernetes and JVM options: only kB, MB, GB and TB are powers of 1000. */
-    private static final Map<String, Long> BYTES =
-            Map.ofEntries(
-                    Map.entry("", 1L),
-                    Map.entry("b", 1L),
-                    Map.entry("k", 1L << 10),
-                    Map.entry("ki", 1L << 10),
-                    Map.entry("kib", 1L << 10),
-                    Map.entry("m", 1L << 20),
-                    Map.entry("mi", 1L << 20),
-                    Map.entry("mib", 1L << 20),
-                    Map.entry("g", 1L << 30),
-                    Map.entry("gi", 1L << 30),
-                    Map.entry("gib", 1L << 30),
-                    Map.entry("t", 1L << 40),
-                    Map.entry("ti", 1L << 40),
-                    Map.entry("tib", 1L << 40),
-                    Map.entry("kb", 1_000L),
-                    Map.entry("mb", 1_000_000L),
-                    Map.entry("gb", 1_000_000_000L),
-                    Map.entry("tb", 1_000_000_000_000L));
 
     private static final Pattern SHARE = Pattern.compile("\\d?\\.\\d+");
     private static final Pattern NAME = Pattern.compile("[A-Za-z0-9_-]{1,64}");
@@ -117,23 +90,11 @@ final class ValueParser {
         return value;
     }
 
-    static long size(String text) {
-        Matcher matcher = NUMBER_AND_UNIT.matcher(text);
-        Long unit = matcher.matches() ? BYTES.get(matcher.group(2).toLowerCase(Locale.ROOT)) : null;
-        if (unit == null || (unit == 1 && matcher.group(1).contains("."))) {
-            throw new IllegalArgumentException(text);
-        }
-        return new BigDecimal(matcher.group(1))
-                .multiply(BigDecimal.valueOf(unit))
-                .toBigInteger()
-                .longValueExact();
-    }
-
     /** A size, or a share of a whole: a percentage, or a number with a point. */
     static long share(String text, long whole) {
         return text.endsWith("%") || SHARE.matcher(text).matches()
                 ? (long) (whole * fraction(text))
-                : size(text);
+                : SizeText.of(text);
     }
 
     static long within(long value, long min, long max) {
