@@ -66,7 +66,6 @@ public final class RpcEngine implements AutoCloseable {
     private final WaitingResults waitingResults;
     private final LongAdder droppedResults = new LongAdder();
     private final @Nullable ClusterRpc cluster;
-    // Not final, because the stored requests may reach the triggers while they are resumed.
     private final Optional<KeptCalls> durable;
 
     /** Creates an engine without other systems, limits of memory or rules of access. */
