@@ -427,13 +427,15 @@ export class Mpreg {
   /**
    * Subscribes to patterns. `ended` resolves when the subscription ends: with null if you ended or replaced it, with an
    * {@link MpregError} if the node did: its policy is DISCONNECT and its callback too slow (`MPREG-1429`), or another one
-   * has taken its durable name (`MPREG-1409`). It is not restored then.
+   * has taken its durable name (`MPREG-1409`). It is not restored then. `truncated` says that the replay of `backlogSeconds`
+   * or `sinceMessageId`, or the one after a reconnection, may lack messages.
    *
    * @param {string|string[]} patterns
    * @param {(message: Message) => void} callback
    * @param {{subscription?: string, group?: string, backlogSeconds?: number, sinceMessageId?: string,
    *   filter?: Record<string, string>, credit?: number, onSlow?: string, keyHeader?: string, durable?: string}} [options]
-   * @returns {Promise<Registration & {replayed: number, request: (n: number) => Promise<any>, ended: Promise<MpregError|null>}>}
+   * @returns {Promise<Registration & {replayed: number, truncated: boolean, request: (n: number) => Promise<any>,
+   *   ended: Promise<MpregError|null>}>}
    */
   async subscribe(patterns, callback, options = {}) {
     const id = options.subscription ?? this.#name("s");
@@ -461,6 +463,9 @@ export class Mpreg {
       id,
       ended,
       replayed: reply.replayed,
+      get truncated() {
+        return reply.truncated === true || subscription.truncated === true;
+      },
       request: (n) => this.request("credit", { subscription: id, n }),
       close: async () => {
         if (this.#subscriptions.get(id) !== subscription) {
@@ -1156,9 +1161,14 @@ export class Mpreg {
   #registrations() {
     const of = (kept, request) => [...kept].map(([id, one]) => ({ ...request(one), wanted: () => kept.get(id) === one }));
     return [
-      ...of(this.#subscriptions, ({ fields, last }) => {
+      ...of(this.#subscriptions, (subscription) => {
+        const { fields, last } = subscription;
         const past = last && (fields.backlogSeconds || fields.sinceMessageId);
-        return { op: "subscribe", fields: past ? { ...fields, backlogSeconds: undefined, sinceMessageId: last } : fields };
+        return {
+          op: "subscribe",
+          fields: past ? { ...fields, backlogSeconds: undefined, sinceMessageId: last } : fields,
+          placed: (reply) => (subscription.truncated ||= reply.truncated),
+        };
       }),
       ...of(this.#consumers, ({ fields }) => ({ op: "queue.consume", fields })),
       ...of(this.#functions, (provided) => ({

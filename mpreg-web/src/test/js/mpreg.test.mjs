@@ -252,7 +252,7 @@ test("times out", async () => {
 test("reconnects and restores all registrations", async () => {
   let providers = 0;
   const it = node({
-    subscribe: () => ({ replayed: 0 }),
+    subscribe: (frame) => ({ replayed: 0, truncated: frame.sinceMessageId ? true : undefined }),
     "rpc.register": () => ({ provider: `p${++providers}` }),
     latest: () => null,
   });
@@ -266,6 +266,7 @@ test("reconnects and restores all registrations", async () => {
   await tick();
   const open = mpreg.request("latest", {});
   await tick();
+  assert.equal(subscription.truncated, false);
   it.seen.length = 0;
   it.refuse = true;
   it.last().end(1006);
@@ -281,6 +282,7 @@ test("reconnects and restores all registrations", async () => {
   assert.deepEqual(it.ops(), ["hello", "subscribe", "queue.consume", "rpc.register", "publish"]);
   assert.equal(it.of("subscribe")[0].sinceMessageId, "M1");
   assert.equal(it.of("subscribe")[0].backlogSeconds, undefined);
+  assert.equal(subscription.truncated, true);
   it.last().push({ op: "rpc.invoke", invocation: "i", provider: "p2", args: [21], kwargs: {} });
   await tick();
   assert.equal(it.of("rpc.return")[0].value, 42);

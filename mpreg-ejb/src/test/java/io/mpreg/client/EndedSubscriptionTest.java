@@ -30,7 +30,7 @@ import java.util.concurrent.Executor;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** A subscription that the node has ended is not restored, and its owner gets the reason. */
+/** What the owner of a subscription learns when the node ends it, or cannot resume it. */
 class EndedSubscriptionTest {
 
     private static final String ANY_ULID = "01J8XYZ0000000000000000000";
@@ -87,6 +87,8 @@ class EndedSubscriptionTest {
             if (refused) {
                 reply.put("code", "MPREG-1429");
                 reply.put("message", "no room");
+            } else if (request.containsKey("sinceMessageId")) {
+                reply.put("truncated", true);
             }
             to.frame(Json.write(reply));
         }
@@ -178,6 +180,17 @@ class EndedSubscriptionTest {
         while (!later.isEmpty()) {
             later.poll().run();
         }
+    }
+
+    @Test
+    void aReplayThatIsTruncatedAfterAReconnectionIsReported() {
+        Subscription resumed =
+                subscribe(SubscriptionSpec.of("a.#").id("s").backlog(Duration.ofMinutes(1)), "");
+        message("s");
+        assertThat(resumed.truncated()).isFalse();
+        reconnect();
+        assertThat(lastSubscribe().get("sinceMessageId")).isEqualTo(ANY_ULID);
+        assertThat(resumed.truncated()).isTrue();
     }
 
     @Test

@@ -14,6 +14,17 @@ public interface Subscription extends Registration {
     int replayed();
 
     /**
+     * Returns whether the replay that {@code backlog} or {@code since} has asked for may lack
+     * messages: the nodes no longer keep all of them, or one has not answered. It also becomes true
+     * if that happens to the replay after a reconnection. Use a stream to keep the past.
+     *
+     * @since 0.1
+     */
+    default boolean truncated() {
+        return false;
+    }
+
+    /**
      * Grants more credit to a subscription that was created with credit.
      *
      * @param messages at least 1

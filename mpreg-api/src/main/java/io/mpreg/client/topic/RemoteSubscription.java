@@ -77,6 +77,7 @@ final class RemoteSubscription<T> implements Subscription, Restorable {
     private final AtomicLong dropped = new AtomicLong();
     private final CompletableFuture<Void> ended = new CompletableFuture<>();
     private volatile int replayed;
+    private volatile boolean truncated;
     private volatile String tag = "";
     private final Object asking = new Object();
 
@@ -116,7 +117,11 @@ final class RemoteSubscription<T> implements Subscription, Restorable {
             asked = reply.toCompletableFuture();
         }
         return reply.thenAccept(
-                fields -> replayed = TopicForms.SUBSCRIBE.reply().read(fields).replayed());
+                fields -> {
+                    TopicForms.Subscribed made = TopicForms.SUBSCRIBE.reply().read(fields);
+                    replayed = made.replayed();
+                    truncated = made.truncated();
+                });
     }
 
     /**
@@ -141,7 +146,17 @@ final class RemoteSubscription<T> implements Subscription, Restorable {
         if (spec.credit().isEmpty()) {
             granted.set(window);
         }
-        return connection.requestEarly(request());
+        return connection.requestEarly(request()).thenAccept(this::restored);
+    }
+
+    private void restored(Fields reply) {
+        if (TopicForms.SUBSCRIBE.reply().read(reply).truncated()) {
+            truncated = true;
+            LOG.log(
+                    System.Logger.Level.WARNING,
+                    "{0} may have missed messages during the reconnection, because the backlog does not reach back to its last one",
+                    name());
+        }
     }
 
     private Request request() {
@@ -286,6 +301,11 @@ final class RemoteSubscription<T> implements Subscription, Restorable {
     @Override
     public String name() {
         return "subscription '" + id + "' to " + spec.patterns();
+    }
+
+    @Override
+    public boolean truncated() {
+        return truncated;
     }
 
     @Override

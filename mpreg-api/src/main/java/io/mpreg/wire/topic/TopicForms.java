@@ -40,8 +40,11 @@ public final class TopicForms {
      */
     public record Subscribe(SubscriptionSpec spec, String tag, boolean joined) {}
 
-    /** The id of a new subscription, and the number of earlier messages that it gets. */
-    public record Subscribed(String subscription, int replayed) {}
+    /**
+     * The id of a new subscription, the number of earlier messages that it gets, and whether some
+     * may be missing.
+     */
+    public record Subscribed(String subscription, int replayed, boolean truncated) {}
 
     /** The report that a listener has refused the sender of a message. */
     public record Denial(Optional<String> user, String topic, String reason, String subscription) {}
@@ -78,7 +81,7 @@ public final class TopicForms {
             Operation.of(
                     "subscribe",
                     Form.builder(Subscribe.class).inline("spec", SPEC).preset("tag", "").build(),
-                    Form.of(Subscribed.class));
+                    Form.builder(Subscribed.class).omitPreset("truncated").build());
 
     public static final Operation<String, Boolean> UNSUBSCRIBE =
             Operation.of("unsubscribe", TEXT.in("subscription"), FLAG.in("removed"));

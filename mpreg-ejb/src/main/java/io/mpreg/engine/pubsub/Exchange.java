@@ -331,6 +331,7 @@ public final class Exchange implements AutoCloseable {
                 handle.pending().ifPresent(this::await);
             }
         }
+        handle.check(replay);
         if (context.caller().origin() != Caller.Origin.NODE) {
             shared.router.otherClusters().ifPresent(clusters -> announce(clusters, terms, handle));
         }

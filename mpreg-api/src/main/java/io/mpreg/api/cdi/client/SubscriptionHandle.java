@@ -18,6 +18,11 @@ final class SubscriptionHandle extends RegistrationHandle<Subscription> implemen
     }
 
     @Override
+    public boolean truncated() {
+        return current().truncated();
+    }
+
+    @Override
     public void request(int messages) {
         current().request(messages);
     }

@@ -10,8 +10,10 @@ import io.mpreg.engine.time.Deadlines;
 import io.mpreg.engine.topic.TopicName;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.PriorityQueue;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 
 /**
  * Recent messages by topic, limited in age and number per topic and in bytes overall. The newest
@@ -20,6 +22,12 @@ import java.util.concurrent.ConcurrentHashMap;
  * <p><b>Threads.</b> Written under the {@link Sequencer} lock; read by any thread.
  */
 public final class Backlog {
+
+    /** The result of {@link #lostUntil} if no message is gone. */
+    public static final long NOTHING_LOST = Long.MIN_VALUE;
+
+    /** The sequence number before all messages. */
+    public static final long BEGINNING = -1;
 
     /** Bytes by which the memory account may lag. */
     private static final long BOOKING_STEP = 256 << 10;
@@ -33,6 +41,7 @@ public final class Backlog {
     final PubSubSettings settings;
     final Clock clock;
     final Sequencer sequencer;
+    final long startedAt;
     private final int maxPerTopic;
     private final long millis;
     private final ConcurrentHashMap<TopicName, TopicLog> logs = new ConcurrentHashMap<>();
@@ -45,10 +54,14 @@ public final class Backlog {
     /** Bytes booked on the account; guarded by the sequencer lock. */
     private long booked;
 
+    /** The latest timestamp in a topic that was evicted whole, and whose name is forgotten. */
+    private volatile long forgottenUntil = NOTHING_LOST;
+
     public Backlog(PubSubSettings settings, Clock clock, Sequencer sequencer, MemoryBudget memory) {
         this.settings = settings;
         this.clock = clock;
         this.sequencer = sequencer;
+        this.startedAt = clock.millis();
         this.maxPerTopic = settings.backlogMessages();
         this.millis = Deadlines.millis(settings.backlogTime());
         this.account =
@@ -161,6 +174,28 @@ public final class Backlog {
     }
 
     /**
+     * Returns the latest timestamp that a message may have which matches the patterns and is no
+     * longer kept. Call it after {@link #select}.
+     *
+     * @param from the sequence number before which losses do not count
+     */
+    public long lostUntil(PatternSet patterns, long from) {
+        if (isOff()) {
+            return clock.millis();
+        }
+        Stream<TopicLog> matching =
+                patterns.literalTopic()
+                        .map(only -> Stream.ofNullable(logs.get(only)))
+                        .orElseGet(
+                                () ->
+                                        logs.entrySet().stream()
+                                                .filter(one -> patterns.matches(one.getKey()))
+                                                .map(Map.Entry::getValue));
+        long lost = matching.mapToLong(log -> log.lostUntil(from)).max().orElse(NOTHING_LOST);
+        return Math.max(lost, forgottenUntil);
+    }
+
+    /**
      * Returns the newest entry of a topic below a sequence number and, if that was received, the
      * newest own one before it.
      */
@@ -256,6 +291,7 @@ public final class Backlog {
             if (log != null) {
                 change(-log.removeOldest(), -1);
                 if (log.size() == 0) {
+                    forgottenUntil = Math.max(forgottenUntil, log.lostUntil(BEGINNING));
                     logs.remove(topic);
                 }
             }

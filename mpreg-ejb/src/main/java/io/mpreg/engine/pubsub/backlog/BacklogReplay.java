@@ -4,7 +4,7 @@ import io.mpreg.api.Ulid;
 import io.mpreg.api.topic.SubscriptionSpec;
 import io.mpreg.engine.pubsub.spi.SubscriptionTerms;
 import io.mpreg.engine.route.UnifiedMessage;
-import java.time.Duration;
+import io.mpreg.engine.time.Deadlines;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -23,6 +23,8 @@ public final class BacklogReplay {
     private boolean cancelled;
     private @Nullable Runnable onRegistration;
     private boolean deferred;
+    private long lostHere = Backlog.NOTHING_LOST;
+    private volatile boolean truncated;
 
     public BacklogReplay(Backlog backlog, SubscriptionSpec spec, SubscriptionTerms terms) {
 
@@ -76,35 +78,63 @@ public final class BacklogReplay {
         return isWanted() && !cancelled
                 ? wanted(
                         retained().stream().map(entry -> entry.message).toList(),
+                        Backlog.NOTHING_LOST,
                         backlog.clock.millis())
                 : List.of();
     }
 
     /** Returns the matching entries from before the registration, in order. */
     public List<BacklogEntry> retained() {
-        return backlog.select(terms.patterns(), end);
+        List<BacklogEntry> all = backlog.select(terms.patterns(), end);
+        long from =
+                spec.since().stream()
+                        .flatMap(id -> all.stream().filter(one -> one.message.id().equals(id)))
+                        .mapToLong(entry -> entry.order)
+                        .max()
+                        .orElse(Backlog.BEGINNING);
+        lostHere = backlog.lostUntil(terms.patterns(), from);
+        return all;
     }
 
-    /** Returns those of some ordered messages that a subscription made at a time asks for. */
-    public List<UnifiedMessage> wanted(List<UnifiedMessage> all, long now) {
+    /**
+     * Returns those of some ordered messages that a subscription made at a time asks for.
+     *
+     * @param lostElsewhere the latest timestamp of a message that other nodes have failed to supply
+     */
+    public List<UnifiedMessage> wanted(List<UnifiedMessage> all, long lostElsewhere, long now) {
+        long lostUntil = Math.max(lostHere, lostElsewhere);
         List<UnifiedMessage> asked =
-                spec.since().isPresent() ? after(spec.since().get(), all) : recent(all, now);
+                spec.since().isPresent()
+                        ? after(spec.since().get(), all, lostUntil)
+                        : recent(all, lostUntil, now);
         return asked.stream().filter(message -> message.deadline() > now).toList();
     }
 
-    private static List<UnifiedMessage> after(Ulid since, List<UnifiedMessage> all) {
+    /** Returns whether the messages that were selected may lack some that were asked for. */
+    public boolean isTruncated() {
+        return truncated;
+    }
+
+    private List<UnifiedMessage> after(Ulid since, List<UnifiedMessage> all, long lostUntil) {
         for (int i = all.size() - 1; i >= 0; i--) {
             if (all.get(i).id().equals(since)) {
+                truncated = lostUntil >= all.get(i).timestamp();
                 return all.subList(i + 1, all.size());
             }
         }
+        // What followed a message from before the node's start has gone with its heap.
+        truncated = lostUntil >= since.millis() || since.millis() < backlog.startedAt;
         return all.stream().filter(message -> message.id().compareTo(since) > 0).toList();
     }
 
-    private List<UnifiedMessage> recent(List<UnifiedMessage> all, long now) {
-        Duration longest = backlog.settings.backlogTime();
-        Duration back = spec.backlog().compareTo(longest) > 0 ? longest : spec.backlog();
-        long from = now - back.toMillis();
+    private List<UnifiedMessage> recent(List<UnifiedMessage> all, long lostUntil, long now) {
+        long asked = now - Math.min(now, Deadlines.millis(spec.backlog()));
+        long from = Math.max(asked, now - Deadlines.millis(backlog.settings.backlogTime()));
+        truncated =
+                lostUntil >= asked
+                        || all.stream()
+                                .anyMatch(
+                                        one -> one.timestamp() >= asked && one.timestamp() < from);
         return all.stream().filter(message -> message.timestamp() >= from).toList();
     }
 }

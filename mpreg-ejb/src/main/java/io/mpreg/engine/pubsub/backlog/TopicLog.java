@@ -38,6 +38,12 @@ final class TopicLog {
      */
     private int[] sizes = new int[INITIAL_CAPACITY];
 
+    /** The timestamp of each entry, kept for the same reason. */
+    private long[] times = new long[INITIAL_CAPACITY];
+
+    /** The latest timestamp of a removed message. Written before {@link #first}. */
+    private long lostUntil = Backlog.NOTHING_LOST;
+
     private long first;
     private long next;
 
@@ -56,6 +62,7 @@ final class TopicLog {
         }
         all[(int) next & all.length - 1] = entry;
         sizes[(int) next & all.length - 1] = entry.bytes;
+        times[(int) next & all.length - 1] = entry.message.timestamp();
         NEXT.setRelease(this, next + 1);
     }
 
@@ -88,6 +95,7 @@ final class TopicLog {
     long removeOldest() {
         @Nullable BacklogEntry[] all = ring;
         int index = (int) first & all.length - 1;
+        lostUntil = Math.max(lostUntil, times[index]);
         all[index] = null;
         FIRST.setRelease(this, first + 1);
         return sizes[index];
@@ -114,6 +122,15 @@ final class TopicLog {
         Collections.reverse(sink.subList(before, sink.size()));
     }
 
+    /**
+     * Returns the latest timestamp of a removed message, unless all of them came before a sequence
+     * number.
+     */
+    long lostUntil(long from) {
+        BacklogEntry oldest = at(ring, (long) FIRST.getAcquire(this));
+        return oldest != null && oldest.order <= from ? Backlog.NOTHING_LOST : lostUntil;
+    }
+
     @Nullable BacklogEntry newest() {
         long end = (long) NEXT.getAcquire(this);
         return end == 0 ? null : at(ring, end - 1);
@@ -126,11 +143,14 @@ final class TopicLog {
     private @Nullable BacklogEntry[] grow(@Nullable BacklogEntry[] all) {
         @Nullable BacklogEntry[] larger = new BacklogEntry[2 * all.length];
         int[] largerSizes = new int[larger.length];
+        long[] largerTimes = new long[larger.length];
         for (long number = first; number < next; number++) {
             larger[(int) number & larger.length - 1] = at(all, number);
             largerSizes[(int) number & larger.length - 1] = sizes[(int) number & all.length - 1];
+            largerTimes[(int) number & larger.length - 1] = times[(int) number & all.length - 1];
         }
         sizes = largerSizes;
+        times = largerTimes;
         ring = larger;
         return larger;
     }

@@ -12,6 +12,7 @@ import io.mpreg.engine.pubsub.cluster.protocol.TopicBatchWriter;
 import io.mpreg.engine.pubsub.cluster.protocol.TopicQuestions;
 import io.mpreg.engine.pubsub.spi.MessageWeight;
 import io.mpreg.engine.route.UnifiedMessage;
+import io.mpreg.engine.time.Deadlines;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -29,6 +30,13 @@ import java.util.stream.Collectors;
 final class BacklogPages {
     private static final int PAGE_BYTES = 1 << 20;
 
+    /**
+     * The answers of other nodes.
+     *
+     * @param lostUntil the latest timestamp of a message that they may have left out
+     */
+    record Fetched(List<RetainedMessage> messages, long lostUntil) {}
+
     private final TopicPeers peers;
     private final Backlog backlog;
 
@@ -41,7 +49,8 @@ final class BacklogPages {
                 (from, query) -> {
                     long end = Math.min(query.end(), backlog.end());
                     return CompletableFuture.supplyAsync(
-                            () -> page(latest(query, end), end), peers.workers);
+                            () -> page(latest(query, end), end, Backlog.NOTHING_LOST),
+                            peers.workers);
                 });
     }
 
@@ -56,7 +65,12 @@ final class BacklogPages {
         } finally {
             peers.shared.sequencer.unlock();
         }
-        return CompletableFuture.supplyAsync(() -> page(select(query, end), end), peers.workers);
+        return CompletableFuture.supplyAsync(
+                () -> {
+                    List<BacklogEntry> found = select(query, end);
+                    return page(found, end, backlog.lostUntil(query.patterns(), Backlog.BEGINNING));
+                },
+                peers.workers);
     }
 
     private List<BacklogEntry> select(BacklogQuery query, long end) {
@@ -82,8 +96,11 @@ final class BacklogPages {
                 .toList();
     }
 
-    private byte[] page(List<BacklogEntry> entries, long end) {
+    private byte[] page(List<BacklogEntry> entries, long end, long lostUntil) {
         TopicBatchWriter out = new TopicBatchWriter();
+        if (lostUntil != Backlog.NOTHING_LOST) {
+            out.lost(lostUntil);
+        }
         long origin = peers.self.incarnation();
         for (int i = entries.size() - 1; i >= 0; i--) {
             if (out.size() >= PAGE_BYTES) {
@@ -107,7 +124,7 @@ final class BacklogPages {
      * @param silent hears of each member that does not answer
      * @return a future that never fails
      */
-    CompletableFuture<List<RetainedMessage>> fetch(
+    CompletableFuture<Fetched> fetch(
             List<Member> members,
             MemberQuestion<BacklogQuery, byte[]> question,
             BacklogQuery query,
@@ -124,12 +141,18 @@ final class BacklogPages {
                                         .exceptionally(
                                                 failure -> {
                                                     silent.accept(one.peer);
+                                                    one.lostUntil(Deadlines.NEVER);
                                                     return null;
                                                 }))
                 .thenApply(
                         done -> {
                             peers.account.release(bytes.get());
-                            return all.stream().flatMap(one -> one.found.stream()).toList();
+                            return new Fetched(
+                                    all.stream().flatMap(one -> one.found.stream()).toList(),
+                                    all.stream()
+                                            .mapToLong(one -> one.lostUntil)
+                                            .max()
+                                            .orElse(Backlog.NOTHING_LOST));
                         });
     }
 
@@ -142,6 +165,7 @@ final class BacklogPages {
         private long origin;
         private long more;
         private long end;
+        private long lostUntil = Backlog.NOTHING_LOST;
 
         Fetch(TopicPeer peer, MemberQuestion<BacklogQuery, byte[]> question, AtomicLong bytes) {
             this.peer = peer;
@@ -158,7 +182,11 @@ final class BacklogPages {
                                 boolean room =
                                         bytes.get() < peers.shared.settings.backlogBytes()
                                                 && peers.account.used() < peers.maxBytes;
-                                peers.truncated.add(more > 0 && !room ? 1 : 0);
+                                if (more > 0 && !room) {
+                                    peers.truncated.increment();
+                                    // The pages come newest first.
+                                    lostUntil(found.get(found.size() - 1).millis());
+                                }
                                 return more > 0 && room
                                         ? from(query.next(more, end))
                                         : CompletableFuture.completedFuture(null);
@@ -185,6 +213,11 @@ final class BacklogPages {
             int weight = MessageWeight.of(message);
             bytes.addAndGet(weight);
             peers.account.add(weight);
+        }
+
+        @Override
+        public void lostUntil(long millis) {
+            lostUntil = Math.max(lostUntil, millis);
         }
 
         @Override

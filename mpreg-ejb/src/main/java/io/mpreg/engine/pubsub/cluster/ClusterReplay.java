@@ -107,10 +107,15 @@ final class ClusterReplay {
                                         query,
                                         peer -> peer.replaying.remove(id)))
                 .thenAcceptAsync(
-                        fetched ->
-                                handle.open(
-                                        replay.wanted(
-                                                BacklogMerge.replay(local, fetched), subscribedAt)),
+                        fetched -> {
+                            List<UnifiedMessage> past =
+                                    replay.wanted(
+                                            BacklogMerge.replay(local, fetched.messages()),
+                                            fetched.lostUntil(),
+                                            subscribedAt);
+                            handle.check(replay);
+                            handle.open(past);
+                        },
                         peers.workers);
     }
 

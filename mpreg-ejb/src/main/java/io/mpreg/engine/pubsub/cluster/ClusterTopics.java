@@ -125,10 +125,10 @@ public final class ClusterTopics implements ClusterRouting, OtherNodes, AutoClos
     public List<UnifiedMessage> latest(TopicPattern pattern, int limit) {
         BacklogQuery query =
                 BacklogQuery.first(new PatternSet(List.of(pattern)), Map.of(), limit, 0);
-        CompletableFuture<List<RetainedMessage>> fetched =
+        CompletableFuture<BacklogPages.Fetched> fetched =
                 pages.fetch(peers.others(), TopicQuestions.LATEST, query, silent -> {});
         peers.await(fetched);
-        List<RetainedMessage> all = new ArrayList<>(fetched.join());
+        List<RetainedMessage> all = new ArrayList<>(fetched.join().messages());
         pages.latest(query, Long.MAX_VALUE)
                 .forEach(entry -> all.add(RetainedMessage.of(entry, peers.self)));
         return BacklogMerge.latest(all, limit);

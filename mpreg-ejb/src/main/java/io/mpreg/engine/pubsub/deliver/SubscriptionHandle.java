@@ -1,6 +1,7 @@
 package io.mpreg.engine.pubsub.deliver;
 
 import io.mpreg.api.MpregRequestException;
+import io.mpreg.engine.pubsub.backlog.BacklogReplay;
 import io.mpreg.engine.pubsub.spi.LocalSubscription;
 import io.mpreg.engine.route.UnifiedMessage;
 import java.util.List;
@@ -16,6 +17,7 @@ public final class SubscriptionHandle implements LocalSubscription {
     private final ListenerAdapter listener;
     private final Subscriber subscriber;
     private volatile int replayed;
+    private volatile boolean truncated;
     private volatile @Nullable CompletableFuture<Void> ready;
     private final boolean durable;
     private final BiPredicate<Subscriber, ListenerAdapter> leave;
@@ -65,6 +67,13 @@ public final class SubscriptionHandle implements LocalSubscription {
         }
     }
 
+    /** Takes note if a replay is incomplete. */
+    public void check(BacklogReplay replay) {
+        if (replay.isTruncated()) {
+            truncated = true;
+        }
+    }
+
     /** Counts the messages that came with a durable name from another node. */
     public void replays(int messages) {
         replayed = Math.max(replayed(), messages);
@@ -98,6 +107,11 @@ public final class SubscriptionHandle implements LocalSubscription {
     @Override
     public int replayed() {
         return replayed;
+    }
+
+    @Override
+    public boolean truncated() {
+        return truncated;
     }
 
     @Override

@@ -148,7 +148,8 @@ public final class TopicOperations {
                                             .filter(session.client()::isProvisionalName)
                                             .isPresent();
                     TopicForms.Subscribed reply =
-                            new TopicForms.Subscribed(id, subscription.replayed());
+                            new TopicForms.Subscribed(
+                                    id, subscription.replayed(), subscription.truncated());
                     answer.ok(PendingReply.fields(TopicForms.SUBSCRIBE, reply, provisional));
                     feed.open();
                 };

@@ -41,6 +41,7 @@ class ClusterBacklogTest extends ThreeNodes {
         Heard heard = listen("a", PAST);
         settle();
         assertThat(heard.subscription.replayed()).isEqualTo(13);
+        assertThat(heard.subscription.truncated()).isFalse();
         assertThat(heard.numbers()).isEqualTo(numbers(0, 13));
         assertThat(heard.messages).allMatch(Message::replayed);
         assertThat(latest("c", 10)).containsExactly("12", "11");
@@ -97,7 +98,19 @@ class ClusterBacklogTest extends ThreeNodes {
         nodes.advance(SimulatedNetwork.DETECTION);
         publishInTurn(2, 3, "c");
         assertThat(heard.numbers()).containsExactly(0, 2);
+        assertThat(heard.subscription.truncated()).isTrue();
         assertThat(metric("a", "cluster.unanswered")).isOne();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {-1, 1})
+    void aLossAtAnotherNodeTruncatesTheReplaysThatReachBackToIt(int hours) {
+        nodes.start(nodes.network().group("d").clockOffset(Duration.ofHours(hours)));
+        numbers(0, 1_001).forEach(n -> on("d").publish("q.0", n));
+        settle();
+        assertThat(listen("a", PAST).subscription.truncated()).isTrue();
+        nodes.advance(Duration.ofSeconds(61));
+        assertThat(listen("b", PAST).subscription.truncated()).isFalse();
     }
 
     @Test

@@ -42,6 +42,8 @@ public final class TopicBatchReader {
         default void origin(long incarnation) {}
 
         default void more(long below, long end) {}
+
+        default void lostUntil(long millis) {}
     }
 
     /** The caches that the readers of a node share, and the id of its cluster. */
@@ -117,6 +119,7 @@ public final class TopicBatchReader {
                 case TopicBatchWriter.ORIGIN ->
                         to.origin(ByteBuffer.wrap(in.bytes(Long.BYTES)).getLong());
                 case TopicBatchWriter.MORE -> to.more(in.number(), in.number());
+                case TopicBatchWriter.LOST -> to.lostUntil(in.fixed() + shift);
                 default -> {
                     // A record of a later version.
                 }

@@ -29,6 +29,7 @@ public final class TopicBatchWriter {
     static final int LOAD = 4;
     static final int ORIGIN = 5;
     static final int MORE = 6;
+    static final int LOST = 7;
 
     // The optional fields of a message, in their order.
     static final int ID = 1;
@@ -136,6 +137,11 @@ public final class TopicBatchWriter {
      */
     public void more(long below, long end) {
         out.begin(MORE).number(below).number(end).end();
+    }
+
+    /** Says that the backlog no longer has some messages, with timestamps up to a time. */
+    public void lost(long millis) {
+        out.begin(LOST).fixed(millis).end();
     }
 
     /** Returns the size of the records in bytes. */
