@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
@@ -30,6 +31,13 @@ import java.util.stream.Stream;
  * the client sends, so that a blocking call finds its reply without a thread.
  */
 final class RecordedClient implements Connector, ClientThreads {
+
+    /**
+     * Components that are younger than the recordings of their records, and are left out while
+     * empty.
+     */
+    private static final Set<String> ADDED =
+            Set.of("retainTime", "retainBytes", "offset", "stream");
 
     private final Recording recording;
     private final RecordedNodes nodes;
@@ -103,11 +111,17 @@ final class RecordedClient implements Connector, ClientThreads {
         } else if (value instanceof Record record && !(value instanceof Ulid)) {
             return join(
                     Stream.of(record.getClass().getRecordComponents())
+                            .filter(part -> !isAddedAndEmpty(part, record))
                             .map(part -> named(part.getName(), read(part, record))),
                     "(",
                     ")");
         }
         return String.valueOf(value);
+    }
+
+    private static boolean isAddedAndEmpty(RecordComponent part, Record record) {
+        return ADDED.contains(part.getName())
+                && Set.of(Optional.empty(), OptionalLong.empty()).contains(read(part, record));
     }
 
     private String named(Object name, Object value) {

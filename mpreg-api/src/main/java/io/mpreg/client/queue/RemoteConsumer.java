@@ -8,6 +8,7 @@ import io.mpreg.api.queue.Consumer;
 import io.mpreg.api.queue.ConsumerSpec;
 import io.mpreg.api.queue.Refusal;
 import io.mpreg.api.spi.TraceScope;
+import io.mpreg.api.stream.StreamStart;
 import io.mpreg.client.connection.Callback;
 import io.mpreg.client.connection.Connection;
 import io.mpreg.client.connection.Deregistration;
@@ -15,10 +16,12 @@ import io.mpreg.client.connection.Restorable;
 import io.mpreg.client.request.ClientFailures;
 import io.mpreg.client.request.Request;
 import io.mpreg.concurrent.SerialExecutor;
+import io.mpreg.wire.Fields;
 import io.mpreg.wire.bin.QueueCodec;
 import io.mpreg.wire.queue.ConsumerForms;
 import io.mpreg.wire.text.LogText;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -51,6 +54,7 @@ final class RemoteConsumer<T> implements Consumer, Restorable {
     private final SerialExecutor<Callback> callbacks;
     private final AtomicBoolean open = new AtomicBoolean(true);
     private final CompletableFuture<Void> finished = new CompletableFuture<>();
+    private volatile Optional<StreamStart> start = Optional.empty();
 
     RemoteConsumer(
             String id,
@@ -73,6 +77,16 @@ final class RemoteConsumer<T> implements Consumer, Restorable {
         return Request.of(
                 ConsumerForms.CONSUME,
                 spec.id(id).autoAck(false).prefetch(Math.max(0, spec.prefetch())));
+    }
+
+    /** Takes the reply to the first request. */
+    void started(Fields reply) {
+        start = ConsumerForms.CONSUME.reply().read(reply).start();
+    }
+
+    @Override
+    public Optional<StreamStart> start() {
+        return start;
     }
 
     @Override

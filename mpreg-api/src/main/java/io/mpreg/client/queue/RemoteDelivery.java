@@ -10,10 +10,12 @@ import io.mpreg.client.request.BinaryReplies;
 import io.mpreg.client.request.Request;
 import io.mpreg.wire.Fields;
 import io.mpreg.wire.bin.QueueCodec;
+import io.mpreg.wire.bin.StreamMark;
 import io.mpreg.wire.queue.ConsumerForms;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -24,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 final class RemoteDelivery<T> implements Delivery<T> {
 
     private final Connection connection;
-    private final long epoch;
+    private final long link;
     private final QueueCodec.Pushed pushed;
     private final AckBatcher acks;
     private final AtomicBoolean settled = new AtomicBoolean();
@@ -33,7 +35,7 @@ final class RemoteDelivery<T> implements Delivery<T> {
     RemoteDelivery(QueueCodec.Pushed pushed, Connection connection, AckBatcher acks) {
         this.acks = acks;
         this.connection = connection;
-        this.epoch = connection.epoch();
+        this.link = connection.epoch();
         this.pushed = pushed;
     }
 
@@ -47,7 +49,7 @@ final class RemoteDelivery<T> implements Delivery<T> {
     }
 
     boolean isStale() {
-        return epoch != connection.epoch();
+        return link != connection.epoch();
     }
 
     @Override
@@ -96,9 +98,27 @@ final class RemoteDelivery<T> implements Delivery<T> {
     }
 
     @Override
+    public OptionalLong offset() {
+        StreamMark mark = pushed.mark();
+        return mark == null ? OptionalLong.empty() : OptionalLong.of(mark.offset());
+    }
+
+    @Override
+    public long epoch() {
+        StreamMark mark = pushed.mark();
+        return mark == null ? 0 : mark.epoch();
+    }
+
+    @Override
+    public long missed() {
+        StreamMark mark = pushed.mark();
+        return mark == null ? 0 : mark.missed();
+    }
+
+    @Override
     public CompletionStage<Boolean> ack() {
         if (acks.isBatching()) {
-            return begins() ? acks.add(id(), epoch) : CompletableFuture.completedFuture(false);
+            return begins() ? acks.add(id(), link) : CompletableFuture.completedFuture(false);
         }
         Request request = Request.op("queue.ack");
         return settle(
@@ -120,7 +140,7 @@ final class RemoteDelivery<T> implements Delivery<T> {
 
     private CompletionStage<Boolean> settle(Request request, Function<Fields, Boolean> outcome) {
         return begins()
-                ? connection.ask(request.onLink(epoch), outcome)
+                ? connection.ask(request.onLink(link), outcome)
                 : CompletableFuture.completedFuture(false);
     }
 
@@ -147,6 +167,6 @@ final class RemoteDelivery<T> implements Delivery<T> {
         }
         var extension = new ConsumerForms.Extension(id(), time, atLeast);
         return connection.ask(
-                Request.of(ConsumerForms.EXTEND, extension).onLink(epoch), reply -> true);
+                Request.of(ConsumerForms.EXTEND, extension).onLink(link), reply -> true);
     }
 }

@@ -11,7 +11,6 @@ import io.mpreg.api.queue.Consumer;
 import io.mpreg.api.queue.ConsumerSpec;
 import io.mpreg.api.queue.DeadLetter;
 import io.mpreg.api.queue.DeliveryListener;
-import io.mpreg.api.queue.Durability;
 import io.mpreg.api.queue.QueueBinding;
 import io.mpreg.api.queue.QueueClient;
 import io.mpreg.api.queue.QueueInfo;
@@ -25,13 +24,15 @@ import io.mpreg.api.queue.SendReceipt;
 import io.mpreg.api.queue.SendStrategy;
 import io.mpreg.api.queue.WaitingMessage;
 import io.mpreg.api.spi.RefusedStage;
+import io.mpreg.api.stream.StreamPage;
+import io.mpreg.api.stream.StreamPosition;
+import io.mpreg.api.stream.StreamStart;
 import io.mpreg.client.connection.Connection;
 import io.mpreg.client.connection.RegistrationIds;
 import io.mpreg.client.request.BinaryReplies;
 import io.mpreg.client.request.ClientFailures;
 import io.mpreg.client.request.Request;
 import io.mpreg.wire.Fields;
-import io.mpreg.wire.Payloads;
 import io.mpreg.wire.bin.QueueCodec;
 import io.mpreg.wire.form.ErrorForms;
 import io.mpreg.wire.form.Nothing;
@@ -41,9 +42,9 @@ import io.mpreg.wire.queue.MessageForms;
 import io.mpreg.wire.queue.MessageForms.Listing;
 import io.mpreg.wire.queue.MessageForms.Page;
 import io.mpreg.wire.queue.QueueForms;
+import io.mpreg.wire.queue.StreamForms;
 import java.lang.reflect.Type;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -62,6 +63,7 @@ public final class RemoteQueues implements QueueClient {
     private final ValueCodec codec;
     private final RegistrationIds ids;
     private final RetryAdvice advice;
+    private final StreamOptions streams;
     private final Map<String, RemoteConsumer<?>> live = new ConcurrentHashMap<>();
 
     public RemoteQueues(Connection connection, ValueCodec codec, RegistrationIds ids) {
@@ -69,16 +71,17 @@ public final class RemoteQueues implements QueueClient {
         this.connection = connection;
         this.codec = codec;
         this.ids = ids;
+        this.streams = new StreamOptions(connection);
     }
 
     @Override
     public QueueSettings configure(QueueSpec spec) {
-        return connection.call(QueueForms.CONFIGURE, spec);
+        return define(QueueForms.CONFIGURE, spec);
     }
 
     @Override
     public boolean create(QueueSpec spec) {
-        QueueForms.Creation reply = connection.call(QueueForms.CREATE, spec);
+        QueueForms.Creation reply = define(QueueForms.CREATE, spec);
         if (spec.replicas().orElse(1) != 1 && reply.replicas().isEmpty()) {
             throw MpregRequestException.field(
                     "replicas",
@@ -95,6 +98,15 @@ public final class RemoteQueues implements QueueClient {
                     reply.differs());
         }
         return reply.created();
+    }
+
+    private <R> R define(Operation<QueueSpec, R> operation, QueueSpec spec) {
+        Request request = streams.checked(Request.of(operation, spec), spec);
+        return operation
+                .reply()
+                .read(
+                        ClientFailures.awaitNewOperation(
+                                operation.name(), connection.request(request)));
     }
 
     @Override
@@ -190,21 +202,12 @@ public final class RemoteQueues implements QueueClient {
         QueueCodec.Addressed addressed = new QueueCodec.Addressed(queue, message, payload);
         return request.compact(
                 (out, id) -> QueueCodec.send(out, id, addressed),
-                () -> message(request.with("queue", queue), message, payload));
+                () -> QueueJson.message(request.with("queue", queue), message, payload));
     }
 
     private static SendReceipt sent(Fields reply) {
         SendReceipt compact = BinaryReplies.value(reply, SendReceipt.class);
-        if (compact != null) {
-            return compact;
-        }
-        return new SendReceipt(
-                reply.ulid("messageId"),
-                reply.text("correlationId", ""),
-                reply.flag("duplicate"),
-                reply.choice("durability", Durability.class, Durability.MEMORY),
-                false,
-                reply.flag("parked"));
+        return compact != null ? compact : QueueJson.receipt(reply);
     }
 
     @Override
@@ -237,28 +240,7 @@ public final class RemoteQueues implements QueueClient {
     }
 
     private Request message(Request request, QueueMessage message) {
-        return message(request, message, codec.encode(message.payload()));
-    }
-
-    private static Request message(Request request, QueueMessage message, Payload payload) {
-        if (message.park()) {
-            request.with("park", true);
-        }
-        return request.with("payload", Payloads.toFrame(payload))
-                .with("topic", message.topic())
-                .unlessEmpty("headers", message.headers().values())
-                .with("correlationId", message.headers().correlationId())
-                .with("messageId", message.messageId())
-                .with(
-                        "guarantee",
-                        Optional.of(message.guarantee()).filter(any -> message.guaranteeSet()))
-                .with("priority", message.priority())
-                .millis("delayMs", message.delay())
-                .with("deliverAt", message.deliverAt().map(Instant::toString))
-                .millis("ttlMs", message.timeToLive())
-                .with("dedupeId", message.dedupeId())
-                .with("orderingKey", message.orderingKey())
-                .with("requiredAcks", message.requiredAcks());
+        return QueueJson.message(request, message, codec.encode(message.payload()));
     }
 
     @Override
@@ -271,9 +253,10 @@ public final class RemoteQueues implements QueueClient {
                         new QueueListener<>(codec, type, listener),
                         connection,
                         live::remove);
+        Request request = streams.checked(made.request(), spec);
         RemoteConsumer<?> before = live.put(id, made);
         try {
-            connection.await(made.request());
+            made.started(connection.await(request));
         } catch (RuntimeException e) {
             if (before == null) {
                 live.remove(id, made);
@@ -296,17 +279,7 @@ public final class RemoteQueues implements QueueClient {
 
     /** Handles a delivery in JSON. */
     public void delivery(Fields push) {
-        delivery(
-                new QueueCodec.Pushed(
-                        push.text("consumer"),
-                        push.text("queue"),
-                        push.text("delivery"),
-                        push.ulid("messageId"),
-                        push.optionalText("topic"),
-                        push.payload("payload"),
-                        push.headers(),
-                        push.integer("attempt"),
-                        push.instant("timestamp")));
+        delivery(QueueJson.delivery(push));
     }
 
     public void delivery(QueueCodec.Pushed push) {
@@ -394,5 +367,27 @@ public final class RemoteQueues implements QueueClient {
     @Override
     public long purgeDeadLetters(String queue) {
         return connection.call(QueueForms.PURGE_DEAD, queue);
+    }
+
+    @Override
+    public StreamStart seek(String queue, String group, StreamPosition from) {
+        return connection.call(StreamForms.SEEK, new StreamForms.Seek(queue, group, from));
+    }
+
+    @Override
+    public StreamPage read(String queue, StreamPosition from, int limit) {
+        return connection.call(
+                StreamForms.READ, new StreamForms.Read(queue, from, limit, Optional.empty()));
+    }
+
+    @Override
+    public StreamPage read(String queue, StreamPosition from, int limit, String pattern) {
+        return connection.call(
+                StreamForms.READ, new StreamForms.Read(queue, from, limit, Optional.of(pattern)));
+    }
+
+    @Override
+    public boolean deleteGroup(String queue, String group) {
+        return connection.call(StreamForms.DELETE_GROUP, new StreamForms.GroupName(queue, group));
     }
 }

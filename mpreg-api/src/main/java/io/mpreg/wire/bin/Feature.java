@@ -35,9 +35,22 @@ public final class Feature {
     /** The push {@code node.leaving}, on which the client moves to another node. */
     public static final String LEAVING = "leaving";
 
+    /** Streams: their operations and options, and offsets in receipts and deliveries. */
+    public static final String STREAMS = "streams";
+
     /** All features of this version. */
     public static final List<String> ALL =
-            List.of(CALLS, ACKS, PARTS, PACKING, PRINCIPAL, REFERENCES, RELEASE, ROLES, LEAVING);
+            List.of(
+                    CALLS,
+                    ACKS,
+                    PARTS,
+                    PACKING,
+                    PRINCIPAL,
+                    REFERENCES,
+                    RELEASE,
+                    ROLES,
+                    LEAVING,
+                    STREAMS);
 
     private Feature() {}
 }

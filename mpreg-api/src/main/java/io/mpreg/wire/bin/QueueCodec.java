@@ -13,6 +13,8 @@ import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The binary form of sends, deliveries and acknowledgements of queues.
@@ -29,9 +31,11 @@ public final class QueueCodec {
     private static final int HAS_TYPE = 4;
     private static final int HAS_GUARANTEE = 8;
     private static final int HAS_TOPIC = 16;
+    private static final int HAS_MARK = 32;
     private static final int HAS_CORRELATION = 1;
     private static final int IS_DUPLICATE = 2;
     private static final int IS_PARKED = 4;
+    private static final int HAS_OFFSET = 8;
 
     private static final Guarantee[] GUARANTEES = Guarantee.values();
     private static final Durability[] DURABILITIES = Durability.values();
@@ -51,6 +55,8 @@ public final class QueueCodec {
      *
      * @param consumer its id
      * @param delivery the id of the delivery
+     * @param mark its place in a stream; null for another queue, and for a client without {@link
+     *     Feature#STREAMS}
      */
     public record Pushed(
             String consumer,
@@ -61,7 +67,8 @@ public final class QueueCodec {
             Payload payload,
             Headers headers,
             int attempt,
-            Instant timestamp) {}
+            Instant timestamp,
+            @Nullable StreamMark mark) {}
 
     /** Returns whether the binary form can express all options of a message. */
     public static boolean fits(QueueMessage message) {
@@ -135,19 +142,28 @@ public final class QueueCodec {
                 payload);
     }
 
-    /** Writes the reply to a request to send. */
-    public static void sent(BinaryWriter out, long id, SendReceipt receipt) {
+    /**
+     * Writes the reply to a request to send.
+     *
+     * @param withOffset true if the receipt has an offset and the client has {@link
+     *     Feature#STREAMS}
+     */
+    public static void sent(BinaryWriter out, long id, SendReceipt receipt, boolean withOffset) {
         boolean correlated = !receipt.correlationId().equals(receipt.messageId().toString());
         out.begin(MessageType.SENT)
                 .number(id)
                 .octet(
                         (correlated ? HAS_CORRELATION : 0)
                                 | (receipt.duplicate() ? IS_DUPLICATE : 0)
-                                | (receipt.parked() ? IS_PARKED : 0))
+                                | (receipt.parked() ? IS_PARKED : 0)
+                                | (withOffset ? HAS_OFFSET : 0))
                 .octet(receipt.durability().ordinal())
                 .ulid(receipt.messageId());
         if (correlated) {
             out.text(receipt.correlationId());
+        }
+        if (withOffset) {
+            out.number(receipt.offset().orElseThrow());
         }
         out.end();
     }
@@ -164,19 +180,26 @@ public final class QueueCodec {
                 (flags & IS_DUPLICATE) != 0,
                 durability,
                 false,
-                (flags & IS_PARKED) != 0);
+                (flags & IS_PARKED) != 0,
+                (flags & HAS_OFFSET) != 0 ? OptionalLong.of(in.number()) : OptionalLong.empty());
     }
 
     /** Writes a delivery. */
     public static void delivery(BinaryWriter out, Pushed pushed) {
+        StreamMark mark = pushed.mark();
         out.begin(MessageType.DELIVERY)
-                .octet(flags(pushed.topic(), pushed.headers(), pushed.payload()))
+                .octet(
+                        flags(pushed.topic(), pushed.headers(), pushed.payload())
+                                | (mark == null ? 0 : HAS_MARK))
                 .text(pushed.consumer())
                 .text(pushed.queue())
                 .text(pushed.delivery())
                 .ulid(pushed.messageId())
                 .number(pushed.attempt())
                 .number(pushed.timestamp().toEpochMilli());
+        if (mark != null) {
+            mark.write(out);
+        }
         content(out, pushed.topic(), pushed.headers(), pushed.payload());
         out.end();
     }
@@ -190,6 +213,7 @@ public final class QueueCodec {
         Ulid id = in.ulid();
         int attempt = (int) Math.min(Integer.MAX_VALUE, in.number());
         Instant timestamp = Instant.ofEpochMilli(in.number());
+        StreamMark mark = (flags & HAS_MARK) != 0 ? StreamMark.read(in) : null;
         Optional<String> topic = topic(in, flags);
         Headers headers = headers(in, flags);
         return new Pushed(
@@ -201,7 +225,8 @@ public final class QueueCodec {
                 payload(in, flags),
                 headers,
                 attempt,
-                timestamp);
+                timestamp,
+                mark);
     }
 
     /** Writes an acknowledgement: the request id, then the delivery id. */

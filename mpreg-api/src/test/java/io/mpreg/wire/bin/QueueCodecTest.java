@@ -72,7 +72,10 @@ class QueueCodecTest {
                                 random.nextBoolean() ? ulid.toString() : text(random),
                                 random.nextBoolean(),
                                 Durability.values()[random.nextInt(3)]);
-                QueueCodec.sent(out, id, receipt);
+                if (random.nextBoolean()) {
+                    receipt = receipt.withOffset(id);
+                }
+                QueueCodec.sent(out, id, receipt, receipt.offset().isPresent());
                 return Map.entry(id, receipt);
             }
             case 2 -> {
@@ -86,7 +89,10 @@ class QueueCodecTest {
                                 payload(random),
                                 headers(random),
                                 1 + random.nextInt(1_000),
-                                Instant.ofEpochMilli(random.nextInt() & 0x7FFFFFFF));
+                                Instant.ofEpochMilli(random.nextInt() & 0x7FFFFFFF),
+                                random.nextBoolean()
+                                        ? new StreamMark(id, random.nextInt(300), random.nextInt(3))
+                                        : null);
                 QueueCodec.delivery(out, pushed);
                 return pushed;
             }

@@ -18,6 +18,7 @@ import io.mpreg.engine.session.queue.ConsumerOperations;
 import io.mpreg.engine.session.queue.MessageOperations;
 import io.mpreg.engine.session.queue.QueueOperations;
 import io.mpreg.engine.session.queue.SendOperations;
+import io.mpreg.engine.session.queue.StreamOperations;
 import io.mpreg.engine.session.queue.TransactionOperations;
 import io.mpreg.engine.session.rpc.CallOperations;
 import io.mpreg.engine.session.rpc.ProviderOperations;
@@ -55,6 +56,7 @@ public final class OperationTable {
         QueueOperations.operations(client.on(SessionClient::queues));
         SendOperations.operations(session);
         MessageOperations.operations(all);
+        StreamOperations.operations(all);
         ConsumerOperations.operations(handlers.on(SessionHandlers::consumers));
         TransactionOperations.operations(client.on(SessionClient::transactions));
         CacheOperations.operations(handlers.on(SessionHandlers::cache));

@@ -24,7 +24,7 @@ final class SessionOperations {
 
     static void operations(OperationRows<SessionHandlers> rows) {
         rows.breaker(ALWAYS).addOwn("hello", SessionOperations::hello);
-        rows.breaker(ALWAYS).addOwn("ping", (handlers, fields, answer) -> answer.ok());
+        rows.breaker(ALWAYS).addOwn("ping", SessionOperations::ping);
         rows.breaker(UNLESS_FORCED).addOwn("credit", SessionOperations::credit);
     }
 
@@ -43,6 +43,16 @@ final class SessionOperations {
             reply.add(Feature.ALL);
         }
         answer.ok(reply.toArray());
+    }
+
+    /* Unlike hello, it tells the node's features without changing the session. */
+    private static void ping(SessionHandlers handlers, Fields fields, PendingReply answer) {
+        if (fields.has("features")) {
+            List<String> asked = fields.texts("features");
+            answer.ok("features", Feature.ALL.stream().filter(asked::contains).toList());
+        } else {
+            answer.ok();
+        }
     }
 
     private static Object[] greeting(SessionCore session) {

@@ -40,6 +40,7 @@ class EveryFieldIsReadTest {
                     Map.entry("patterns", "['orders.*']"),
                     Map.entry("pattern", "'orders.*'"),
                     Map.entry("queue", "'orders'"),
+                    Map.entry("from", "'FIRST'"),
                     Map.entry("region", "'prices'"),
                     Map.entry("key", "'apple'"),
                     Map.entry("function", "'mpreg.echo'"),

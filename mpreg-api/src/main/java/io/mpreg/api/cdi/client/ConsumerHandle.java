@@ -3,6 +3,8 @@ package io.mpreg.api.cdi.client;
 import io.mpreg.api.cdi.node.NodeTracker;
 import io.mpreg.api.cdi.node.TrackedRegistration;
 import io.mpreg.api.queue.Consumer;
+import io.mpreg.api.stream.StreamStart;
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
 /** A consumer that survives the replacement of its node. */
@@ -15,6 +17,11 @@ final class ConsumerHandle extends RegistrationHandle<Consumer> implements Consu
     @Override
     public String queue() {
         return current().queue();
+    }
+
+    @Override
+    public Optional<StreamStart> start() {
+        return current().start();
     }
 
     @Override

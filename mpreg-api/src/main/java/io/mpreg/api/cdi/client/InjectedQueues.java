@@ -18,6 +18,9 @@ import io.mpreg.api.queue.RoutedReceipt;
 import io.mpreg.api.queue.SendReceipt;
 import io.mpreg.api.queue.SendStrategy;
 import io.mpreg.api.queue.WaitingMessage;
+import io.mpreg.api.stream.StreamPage;
+import io.mpreg.api.stream.StreamPosition;
+import io.mpreg.api.stream.StreamStart;
 import java.lang.reflect.Type;
 import java.util.List;
 import java.util.Optional;
@@ -175,5 +178,25 @@ final class InjectedQueues implements QueueClient {
     @Override
     public long purgeDeadLetters(String queue) {
         return queues().purgeDeadLetters(queue);
+    }
+
+    @Override
+    public StreamStart seek(String queue, String group, StreamPosition from) {
+        return queues().seek(queue, group, from);
+    }
+
+    @Override
+    public StreamPage read(String queue, StreamPosition from, int limit) {
+        return queues().read(queue, from, limit);
+    }
+
+    @Override
+    public StreamPage read(String queue, StreamPosition from, int limit, String pattern) {
+        return queues().read(queue, from, limit, pattern);
+    }
+
+    @Override
+    public boolean deleteGroup(String queue, String group) {
+        return queues().deleteGroup(queue, group);
     }
 }

@@ -38,8 +38,7 @@ record ConsumerMethod(
     @Override
     public TrackedRegistration<Consumer> tracked(
             BeanInvoker invoker, CallsInFlight running, NodeTracker node) {
-        ConsumerSpec plain = ConsumerSpec.of(annotation.queue()).prefetch(annotation.concurrency());
-        ConsumerSpec spec = annotation.group().isEmpty() ? plain : plain.group(annotation.group());
+        ConsumerSpec spec = declared.consumer(annotation);
         MethodSignature.PayloadParameter payload = signature.payloads().get(0);
         return new TrackedRegistration<>(
                 "consumer "
@@ -58,6 +57,10 @@ record ConsumerMethod(
     private Consumer consume(
             QueueClient queues, ConsumerSpec spec, Type type, DeliveryListener<Object> listener) {
         declared.apply(annotation, queues);
+        if (declared.isStream(spec.queue())) {
+            // If it is missing now, an ordinary queue must not take its name.
+            return queues.consume(spec, type, listener);
+        }
         try {
             return queues.consume(spec, type, listener);
         } catch (MpregRequestException e) {

@@ -1,12 +1,15 @@
 package io.mpreg.api.cdi.method;
 
 import io.mpreg.api.MpregRequestException;
+import io.mpreg.api.queue.ConsumerSpec;
 import io.mpreg.api.queue.MpregConsumer;
 import io.mpreg.api.queue.MpregReplicas;
 import io.mpreg.api.queue.QueueClient;
 import io.mpreg.api.queue.QueueInfo;
 import io.mpreg.api.queue.QueueSettings;
 import io.mpreg.api.queue.QueueSpec;
+import io.mpreg.api.stream.MpregStream;
+import io.mpreg.api.stream.StreamPosition;
 import io.mpreg.wire.DurationText;
 import io.mpreg.wire.Millis;
 import java.time.Duration;
@@ -20,15 +23,28 @@ import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The queue settings on an application's {@link MpregConsumer} annotations. One thread adds them
- * all before any is applied.
+ * The queue settings on an application's {@link MpregConsumer} and {@link MpregStream} annotations.
+ * One thread adds them all before any is applied.
  */
 final class DeclaredQueues {
     private static final System.Logger LOG = System.getLogger(DeclaredQueues.class.getName());
     private static final int UNSET = -1;
     private static final int MAX_RETRIES = Short.MAX_VALUE - 1;
 
-    private record Setting(String queue, String name) {}
+    /** A setting of a queue, or of one of its groups. */
+    private record Setting(String queue, String name, Optional<String> group) {
+        Setting(String queue, String name) {
+            this(queue, name, Optional.empty());
+        }
+
+        static Setting from(MpregConsumer consumer) {
+            return new Setting(consumer.queue(), "from", Optional.of(consumer.group()));
+        }
+
+        String subject() {
+            return (group.isPresent() ? "the same group of " : "") + "queue '" + queue + "'";
+        }
+    }
 
     private record Declaration(Object value, String method) {}
 
@@ -51,6 +67,55 @@ final class DeclaredQueues {
         spec.backoff().ifPresent(value -> declare.accept("backoff", value));
         spec.duplicates().ifPresent(value -> declare.accept("dedupe", value));
         spec.dedupeWindow().ifPresent(value -> declare.accept("dedupeWindow", value));
+        if (spec.maxDepth().isPresent()) {
+            refuseDepthOfStream(spec.name());
+        }
+    }
+
+    /** Checks the stream of a consumer, also against earlier annotations for the same queue. */
+    void addStream(MpregConsumer consumer, MpregStream annotation, String method) {
+        DeclaredStream stream = DeclaredStream.of(annotation);
+        String queue = consumer.queue();
+        BiConsumer<String, Object> declare =
+                (name, value) -> declare(new Setting(queue, name), new Declaration(value, method));
+        declare.accept("stream", true);
+        stream.retainTime().ifPresent(value -> declare.accept("retainTime", value));
+        stream.retainBytes().ifPresent(value -> declare.accept("retainBytes", value));
+        stream.from()
+                .ifPresent(
+                        value -> declare(Setting.from(consumer), new Declaration(value, method)));
+        refuseDepthOfStream(queue);
+    }
+
+    private void refuseDepthOfStream(String queue) {
+        Declaration depth = declared.get(new Setting(queue, "maxDepth"));
+        Declaration stream = declared.get(new Setting(queue, "stream"));
+        if (depth != null && stream != null) {
+            throw MpregRequestException.field(
+                    "maxDepth",
+                    depth.method
+                            + " sets it, but "
+                            + stream.method
+                            + " makes queue '"
+                            + queue
+                            + "' a stream, which has no depth limit; use retainBytes of @MpregStream instead");
+        }
+    }
+
+    private <T> Optional<T> value(Setting setting, Class<T> type) {
+        return Optional.ofNullable(declared.get(setting)).map(one -> type.cast(one.value));
+    }
+
+    /** Returns the options of a consumer. Any method of a group may be the one that creates it. */
+    ConsumerSpec consumer(MpregConsumer annotation) {
+        ConsumerSpec plain = ConsumerSpec.of(annotation.queue()).prefetch(annotation.concurrency());
+        ConsumerSpec spec = annotation.group().isEmpty() ? plain : plain.group(annotation.group());
+        return value(Setting.from(annotation), StreamPosition.class).map(spec::from).orElse(spec);
+    }
+
+    /** Returns whether a method declares the queue as a stream. */
+    boolean isStream(String queue) {
+        return declared.containsKey(new Setting(queue, "stream"));
     }
 
     private void declare(Setting setting, Declaration mine) {
@@ -62,9 +127,9 @@ final class DeclaredQueues {
                             + mine.value
                             + ", but "
                             + other.method
-                            + " gives queue '"
-                            + setting.queue
-                            + "' "
+                            + " gives "
+                            + setting.subject()
+                            + " "
                             + other.value
                             + "; set it in one place");
         }
@@ -73,18 +138,20 @@ final class DeclaredQueues {
     /** Gives the queue the annotation's settings, if it has any. */
     void apply(MpregConsumer annotation, QueueClient queues) {
         // Any method of the queue may be the one that creates it.
-        Declaration replicas = declared.get(new Setting(annotation.queue(), "replicas"));
-        QueueSpec spec =
-                spec(
-                        annotation,
-                        replicas == null
-                                ? OptionalInt.empty()
-                                : OptionalInt.of((Integer) replicas.value));
-        if (spec.equals(QueueSpec.named(spec.name()))) {
+        String queue = annotation.queue();
+        QueueSpec.Builder settings = changeable(annotation);
+        value(new Setting(queue, "retainTime"), Duration.class).ifPresent(settings::retainTime);
+        value(new Setting(queue, "retainBytes"), Long.class).ifPresent(settings::retainBytes);
+        QueueSpec change = settings.build();
+        value(new Setting(queue, "replicas"), Integer.class).ifPresent(settings::replicas);
+        QueueSpec spec = settings.build();
+        if (spec.equals(QueueSpec.named(queue)) && !isStream(queue)) {
             return;
         }
-        Optional<QueueInfo> existing = queues.info(spec.name());
-        QueueSpec change = changeable(annotation).build();
+        Optional<QueueInfo> existing = queues.info(queue);
+        if (isStream(queue) && !spec.isStream()) {
+            requireStream(queue, existing);
+        }
         if (existing.isEmpty()) {
             if (!queues.create(spec)) {
                 queues.configure(change);
@@ -108,6 +175,19 @@ final class DeclaredQueues {
                     "@MpregConsumer has changed queue ''{0}'', which had {1}",
                     spec.name(),
                     differences);
+        }
+    }
+
+    /* Without a retention, the application cannot make the stream itself. A missing one is asked for again. */
+    private static void requireStream(String queue, Optional<QueueInfo> existing) {
+        QueueInfo info =
+                existing.orElseThrow(() -> MpregRequestException.notFound("stream", queue));
+        if (!info.settings().isStream()) {
+            throw MpregRequestException.field(
+                    "queue",
+                    "'"
+                            + queue
+                            + "' is no stream; give @MpregStream a retainTime or retainBytes to make it one");
         }
     }
 
@@ -152,7 +232,7 @@ final class DeclaredQueues {
         return OptionalInt.of(value);
     }
 
-    private static Optional<Duration> duration(String name, String text, long minMillis) {
+    static Optional<Duration> duration(String name, String text, long minMillis) {
         if (text.isBlank()) {
             return Optional.empty();
         }

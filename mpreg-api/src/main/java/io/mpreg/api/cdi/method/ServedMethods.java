@@ -15,6 +15,7 @@ import io.mpreg.api.queue.Delivery;
 import io.mpreg.api.queue.MpregConsumer;
 import io.mpreg.api.queue.MpregReplicas;
 import io.mpreg.api.rpc.MpregFunction;
+import io.mpreg.api.stream.MpregStream;
 import io.mpreg.api.topic.GroupChoice;
 import io.mpreg.api.topic.MpregSubscribe;
 import io.mpreg.api.topic.OnTopic;
@@ -203,6 +204,12 @@ public final class ServedMethods {
             if (annotated.isAnnotationPresent(MpregReplicas.class)) {
                 problems.add(MpregReplicas.class, method, "the method is no @MpregConsumer");
             }
+            if (annotated.isAnnotationPresent(MpregStream.class)) {
+                problems.add(
+                        MpregStream.class,
+                        method,
+                        "the method is no @MpregConsumer; add that annotation, which names the stream");
+            }
             if (annotated.isAnnotationPresent(MpregTransactions.class)
                     && !annotated.isAnnotationPresent(Produces.class)) {
                 problems.add(
@@ -221,6 +228,13 @@ public final class ServedMethods {
                                 consumer,
                                 Annotations.read(annotated, MpregReplicas.class),
                                 DefinitionErrors.name(method)));
+        MpregStream stream = Annotations.read(annotated, MpregStream.class);
+        if (stream != null) {
+            problems.check(
+                    MpregStream.class,
+                    method,
+                    () -> queues.addStream(consumer, stream, DefinitionErrors.name(method)));
+        }
         if (consumer.concurrency() < 1) {
             problems.add(
                     MpregConsumer.class,

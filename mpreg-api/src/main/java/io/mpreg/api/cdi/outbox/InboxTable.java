@@ -21,6 +21,8 @@ import java.util.Optional;
  *
  * <p>{@code RECEIVER} holds the names of queue and group. It holds their digest instead if they do
  * not fit, or if the column's collation takes them for another group's that has the same message.
+ * For a stream, the queue's name is followed by {@code #} and the group's epoch, so that a group
+ * which was moved back processes its messages again.
  *
  * @param clock the wall clock
  * @param retention the time for which a row is kept
@@ -67,6 +69,12 @@ record InboxTable(InstantSource clock, Duration retention) {
 
     private static boolean contains(Connection connection, Key key) throws SQLException {
         return storedReceiver(connection, key).filter(stored -> isSame(stored, key)).isPresent();
+    }
+
+    /** Returns the name that stands for a queue in one epoch of a group; 0 is no epoch. */
+    static String source(String queue, long epoch) {
+        // No queue's name has this sign.
+        return epoch == 0 ? queue : queue + "#" + epoch;
     }
 
     private static String receiver(String queue, String group) {

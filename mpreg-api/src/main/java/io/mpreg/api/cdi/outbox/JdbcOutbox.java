@@ -8,6 +8,7 @@ import io.mpreg.api.Ulid;
 import io.mpreg.api.cdi.config.TransactionSettings;
 import io.mpreg.api.cdi.node.Application;
 import io.mpreg.api.cdi.node.NodeTracker;
+import io.mpreg.api.queue.Delivery;
 import io.mpreg.api.spi.Identity;
 import io.mpreg.api.transaction.DeferredOperation;
 import io.mpreg.api.transaction.TransactionClient;
@@ -133,20 +134,32 @@ public final class JdbcOutbox {
      *
      * @return false if it has done so before; the transaction must then be rolled back
      */
-    public boolean claim(String queue, String group, Ulid messageId) {
+    public boolean claim(Delivery<?> delivery, String group) {
+        String source = InboxTable.source(delivery.queue(), delivery.epoch());
         return database.joined(
                 connection ->
-                        inbox.insert(connection, database.dialect(), queue, group, messageId));
+                        inbox.insert(
+                                connection,
+                                database.dialect(),
+                                source,
+                                group,
+                                delivery.messageId()));
     }
 
     /**
      * Returns whether the caller's transaction still has its {@link #claim}. A database that has
      * rolled back at a deadlock goes on in a new transaction, without it.
      */
-    public boolean hasClaim(String queue, String group, Ulid messageId) {
+    public boolean hasClaim(Delivery<?> delivery, String group) {
+        String source = InboxTable.source(delivery.queue(), delivery.epoch());
         return database.joined(
                 connection ->
-                        inbox.contains(connection, database.dialect(), queue, group, messageId));
+                        inbox.contains(
+                                connection,
+                                database.dialect(),
+                                source,
+                                group,
+                                delivery.messageId()));
     }
 
     private Optional<TransactionClient> reachable(Identity caller) {

@@ -130,7 +130,7 @@ public final class ConsumerTransaction {
 
     private boolean claim(Delivery<?> delivery, String group) {
         Optional<JdbcOutbox> outbox = transactions.outbox();
-        if (outbox.isEmpty() || outbox.get().claim(delivery.queue(), group, delivery.messageId())) {
+        if (outbox.isEmpty() || outbox.get().claim(delivery, group)) {
             return true;
         }
         LOG.log(
@@ -142,9 +142,6 @@ public final class ConsumerTransaction {
     }
 
     private boolean hasClaim(Delivery<?> delivery, String group) {
-        return transactions
-                .outbox()
-                .map(outbox -> outbox.hasClaim(delivery.queue(), group, delivery.messageId()))
-                .orElse(true);
+        return transactions.outbox().map(outbox -> outbox.hasClaim(delivery, group)).orElse(true);
     }
 }

@@ -8,6 +8,7 @@ import io.mpreg.api.queue.Refusal;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -95,6 +96,21 @@ final class TransactedDelivery implements Delivery<Object> {
     @Override
     public Instant timestamp() {
         return delivery.timestamp();
+    }
+
+    @Override
+    public OptionalLong offset() {
+        return delivery.offset();
+    }
+
+    @Override
+    public long epoch() {
+        return delivery.epoch();
+    }
+
+    @Override
+    public long missed() {
+        return delivery.missed();
     }
 
     @Override

@@ -42,6 +42,9 @@ public final class MemoryQueues {
     public final BlockingQueue<Duration> extensions = new LinkedBlockingQueue<>();
     private int number;
 
+    /** The epoch of the next deliveries; 0 as for a queue that is no stream. */
+    public volatile long epoch;
+
     MemoryQueues(MemoryNode node) {
         this.node = node;
     }
@@ -102,6 +105,7 @@ public final class MemoryQueues {
         private final Payload payload;
         private final AtomicBoolean open = new AtomicBoolean(true);
         private Object body = "";
+        private final long groupEpoch = epoch;
 
         Attempt(String queue, Payload payload) {
             this.queue = queue;
@@ -151,6 +155,11 @@ public final class MemoryQueues {
         @Override
         public Instant timestamp() {
             return Instant.EPOCH;
+        }
+
+        @Override
+        public long epoch() {
+            return groupEpoch;
         }
 
         @Override

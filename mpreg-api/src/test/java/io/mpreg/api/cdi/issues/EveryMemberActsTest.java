@@ -25,6 +25,7 @@ import io.mpreg.api.rpc.MpregService;
 import io.mpreg.api.rpc.MpregServices;
 import io.mpreg.api.spi.MpregNode;
 import io.mpreg.api.spi.NodeRegistry;
+import io.mpreg.api.stream.MpregStream;
 import io.mpreg.api.topic.GroupChoice;
 import io.mpreg.api.topic.MpregSubscribe;
 import io.mpreg.api.topic.OnTopic;
@@ -73,6 +74,9 @@ class EveryMemberActsTest {
                     Map.entry("timeout", "5s"),
                     Map.entry("backlog", "5s"),
                     Map.entry("maxDepth", 5),
+                    Map.entry("retainTime", "5s"),
+                    Map.entry("retainBytes", "5k"),
+                    Map.entry("from", "FIRST"),
                     Map.entry("filter", new String[] {"a=b"}),
                     Map.entry("choice", GroupChoice.LEAST_LOADED),
                     Map.entry("onSlow", SlowConsumerPolicy.DROP_NEWEST));
@@ -84,6 +88,12 @@ class EveryMemberActsTest {
                     Map.of("durable", "d"),
                     "durable",
                     Map.of("durable", "d"),
+                    "retainTime",
+                    Map.of("retainTime", "1h"),
+                    "retainBytes",
+                    Map.of("retainTime", "1h"),
+                    "from",
+                    Map.of("retainTime", "1h"),
                     "cacheTags",
                     Map.of("cacheFor", "5s"),
                     "publishTo",
@@ -124,7 +134,7 @@ class EveryMemberActsTest {
                     }
                 } else if (name.equals("run") && !(annotation instanceof MpregTransactions)) {
                     method.add(annotation);
-                    if (annotation instanceof MpregReplicas) {
+                    if (annotation instanceof MpregReplicas || annotation instanceof MpregStream) {
                         method.add(annotation(MpregConsumer.class, Map.of()));
                     }
                     if (annotation instanceof SubscriptionOptions options) {

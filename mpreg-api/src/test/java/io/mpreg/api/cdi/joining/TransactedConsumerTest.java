@@ -16,10 +16,12 @@ import jakarta.transaction.Transactional;
 import jakarta.transaction.UserTransaction;
 import java.io.IOException;
 import java.sql.SQLException;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -111,6 +113,22 @@ class TransactedConsumerTest extends TransactionFixture {
         assertThat(deliver()).isEqualTo("ack 1");
         assertThat(server.sql("SELECT ID FROM INVOICES")).hasSize(1);
         assertThat(atNode.awaitDelivery()).isEqualTo("mail 7");
+    }
+
+    @Test
+    void aStreamsMessageIsProcessedOnceInEachEpoch() throws Exception {
+        startBilling();
+        List<Long> processed = new CopyOnWriteArrayList<>();
+        for (long epoch : new long[] {1, 1, 2, 2, 1}) {
+            node.queues.epoch = epoch;
+            assertThat(deliver(order -> processed.add(order.epoch()))).isEqualTo("ack 1");
+        }
+        node.queues.epoch = 0;
+        deliver(order -> processed.add(order.epoch()));
+
+        assertThat(processed).containsExactly(1L, 2L, 0L);
+        assertThat(server.sql("SELECT RECEIVER FROM MPREG_INBOX"))
+                .containsExactlyInAnyOrder("orders#1", "orders#2", "orders");
     }
 
     @Test

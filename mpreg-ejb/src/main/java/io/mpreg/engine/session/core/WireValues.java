@@ -63,7 +63,11 @@ public final class WireValues {
         if (has instanceof Duration own && asked instanceof Duration wanted) {
             differ(
                     all,
-                    setting.equals("timeToLive") ? "ttlMs" : setting + "Ms",
+                    switch (setting) {
+                        case "timeToLive" -> "ttlMs";
+                        case "retainTime" -> "retainMs";
+                        default -> setting + "Ms";
+                    },
                     own.toMillis(),
                     wanted.toMillis());
         } else {

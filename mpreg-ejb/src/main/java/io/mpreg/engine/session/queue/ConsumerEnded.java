@@ -33,10 +33,15 @@ record ConsumerEnded(ConsumerFeed feed, MpregException why) implements Outgoing 
         out.begin()
                 .field("op", "consumer.ended")
                 .field("consumer", feed.id())
-                .field("reason", why.code() == ErrorCode.CONFLICT ? "DISCONNECTED" : DELETED)
+                .field("reason", isDisconnected() ? "DISCONNECTED" : DELETED)
                 .field("code", why.code().id())
                 .field("message", why.getMessage())
                 .field("details", why.details())
                 .end();
+    }
+
+    /* A consumer that started while its queue had no owner learns only now that its position is refused. */
+    private boolean isDisconnected() {
+        return why.code() == ErrorCode.CONFLICT || why.code() == ErrorCode.BAD_REQUEST;
     }
 }

@@ -12,7 +12,9 @@ import io.mpreg.engine.transport.Outgoing;
 import io.mpreg.engine.transport.SizeEstimate;
 import io.mpreg.wire.Payloads;
 import io.mpreg.wire.bin.BinaryWriter;
+import io.mpreg.wire.bin.Feature;
 import io.mpreg.wire.bin.QueueCodec;
+import io.mpreg.wire.bin.StreamMark;
 import io.mpreg.wire.json.JsonWriter;
 import io.mpreg.wire.text.LogText;
 import java.lang.System.Logger;
@@ -296,13 +298,23 @@ final class ConsumerFeed implements DeliverySink<NodeDelivery> {
                     .field("payload", Payloads.toFrame(delivery.payload()))
                     .field("headers", delivery.headers().values())
                     .field("attempt", delivery.attempt())
-                    .field("timestamp", feed.session.host().timestamps().text(delivery.timestamp()))
-                    .end();
+                    .field(
+                            "timestamp",
+                            feed.session.host().timestamps().text(delivery.timestamp()));
+            StreamMark mark = StreamMark.of(delivery);
+            if (mark != null) {
+                out.field("offset", mark.offset()).field("epoch", mark.epoch());
+                if (mark.missed() > 0) {
+                    out.field("missed", mark.missed());
+                }
+            }
+            out.end();
         }
 
         @Override
         public void write(BinaryWriter out) {
             written = true;
+            StreamMark mark = StreamMark.of(delivery);
             QueueCodec.delivery(
                     out,
                     new QueueCodec.Pushed(
@@ -314,7 +326,8 @@ final class ConsumerFeed implements DeliverySink<NodeDelivery> {
                             delivery.payload(),
                             delivery.headers(),
                             delivery.attempt(),
-                            delivery.timestamp()));
+                            delivery.timestamp(),
+                            mark != null && feed.session.supports(Feature.STREAMS) ? mark : null));
         }
 
         @Override

@@ -22,12 +22,6 @@ import java.util.function.Predicate;
 /** The operations that list and redrive the messages of a queue. */
 public final class MessageOperations {
 
-    /** Allowance for the other fields of a reply. */
-    private static final int ENVELOPE = 1 << 10;
-
-    /** Page size limit. It is below the reply limit because several clients may browse at once. */
-    private static final int PAGE_BYTES = 4 << 20;
-
     private MessageOperations() {}
 
     public static void operations(OperationRows<OperationContext> rows) {
@@ -67,10 +61,7 @@ public final class MessageOperations {
             OperationContext context,
             Form<M> form,
             Function<Predicate<M>, Optional<String>> source) {
-        PageBuffer<M> page =
-                new PageBuffer<>(
-                        form,
-                        Math.min(PAGE_BYTES, context.host().settings().maxReply()) - ENVELOPE);
+        PageBuffer<M> page = PageBuffer.forReply(form, context);
         Optional<String> cursor = source.apply(page::add);
         return new Page<>(page.items(), cursor);
     }

@@ -1,5 +1,6 @@
 package io.mpreg.engine.session.queue;
 
+import io.mpreg.engine.session.core.OperationContext;
 import io.mpreg.engine.transport.SizeEstimate;
 import io.mpreg.wire.form.Form;
 import java.util.ArrayList;
@@ -8,6 +9,12 @@ import java.util.List;
 /** The items of one reply, up to a size in bytes. The first item always fits. Not thread-safe. */
 final class PageBuffer<T> {
 
+    /** Allowance for the other fields of a reply. */
+    private static final int ENVELOPE = 1 << 10;
+
+    /** Page size limit. It is below the reply limit because several clients may browse at once. */
+    private static final int PAGE_BYTES = 4 << 20;
+
     private final Form<T> form;
     private final List<T> items = new ArrayList<>();
     private long left;
@@ -15,6 +22,12 @@ final class PageBuffer<T> {
     PageBuffer(Form<T> form, int bytes) {
         this.form = form;
         this.left = bytes;
+    }
+
+    /** Creates a buffer of the size that the node allows a reply. */
+    static <T> PageBuffer<T> forReply(Form<T> form, OperationContext context) {
+        return new PageBuffer<>(
+                form, Math.min(PAGE_BYTES, context.host().settings().maxReply()) - ENVELOPE);
     }
 
     /** Adds an item, or returns false if it belongs on the next page. */

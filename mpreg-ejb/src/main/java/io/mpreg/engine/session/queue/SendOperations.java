@@ -14,8 +14,10 @@ import io.mpreg.engine.session.core.SessionCore;
 import io.mpreg.engine.session.core.WireValues;
 import io.mpreg.engine.session.spi.SessionClient;
 import io.mpreg.wire.Fields;
+import io.mpreg.wire.bin.Feature;
 import io.mpreg.wire.bin.QueueCodec;
 import io.mpreg.wire.queue.MessageForms;
+import java.util.Arrays;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -63,18 +65,24 @@ public final class SendOperations {
     /** Returns the fields of the reply to {@code queue.send}. */
     public static @Nullable Object[] reply(
             SessionClient client, String queue, SendReceipt receipt) {
-        return PendingReply.marked(
-                client.isProvisionalQueue(queue),
-                "messageId",
-                receipt.messageId(),
-                "correlationId",
-                receipt.correlationId(),
-                "duplicate",
-                receipt.duplicate(),
-                "durability",
-                receipt.durability(),
-                "parked",
-                receipt.parked());
+        @Nullable Object[] fields = {
+            "messageId",
+            receipt.messageId(),
+            "correlationId",
+            receipt.correlationId(),
+            "duplicate",
+            receipt.duplicate(),
+            "durability",
+            receipt.durability(),
+            "parked",
+            receipt.parked()
+        };
+        if (receipt.offset().isPresent()) {
+            fields = Arrays.copyOf(fields, fields.length + 2);
+            fields[fields.length - 2] = "offset";
+            fields[fields.length - 1] = receipt.offset().getAsLong();
+        }
+        return PendingReply.marked(client.isProvisionalQueue(queue), fields);
     }
 
     /** Handles a compact send. */
@@ -94,10 +102,17 @@ public final class SendOperations {
                                             } else {
                                                 session.requests()
                                                         .completed("queue.send", 1, started);
-                                                session.send(new SendReply(number, receipt), true);
+                                                session.send(
+                                                        compactReply(session, number, receipt),
+                                                        true);
                                             }
                                         }),
                 refusal -> session.refuse(number, "queue.send", started, refusal));
+    }
+
+    private static SendReply compactReply(SessionCore session, long number, SendReceipt receipt) {
+        return new SendReply(
+                number, receipt, receipt.offset().isPresent() && session.supports(Feature.STREAMS));
     }
 
     private static void sendVia(SessionCore session, Fields fields, PendingReply answer) {

@@ -10,8 +10,9 @@ import io.mpreg.wire.json.JsonWriter;
  * The reply to a compact send.
  *
  * @param number the request id
+ * @param withOffset whether the receipt has an offset that the client can read
  */
-record SendReply(long number, SendReceipt receipt) implements Outgoing {
+record SendReply(long number, SendReceipt receipt, boolean withOffset) implements Outgoing {
 
     private static final int SIZE = 40;
 
@@ -29,12 +30,15 @@ record SendReply(long number, SendReceipt receipt) implements Outgoing {
                 .field("correlationId", receipt.correlationId())
                 .field("duplicate", receipt.duplicate())
                 .field("durability", receipt.durability().name())
-                .field("parked", receipt.parked())
-                .end();
+                .field("parked", receipt.parked());
+        if (withOffset) {
+            out.field("offset", receipt.offset().orElseThrow());
+        }
+        out.end();
     }
 
     @Override
     public void write(BinaryWriter out) {
-        QueueCodec.sent(out, number, receipt);
+        QueueCodec.sent(out, number, receipt, withOffset);
     }
 }

@@ -33,6 +33,7 @@ final class ConsumerChannel {
     static final int FAILURE = 11;
     static final int RESET = 12;
     static final int RANK = 13;
+    static final int START = 14;
 
     private static final int CONGESTED_FRAMES = 64;
     private final Member to;

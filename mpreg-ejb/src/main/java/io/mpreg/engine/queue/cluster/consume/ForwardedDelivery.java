@@ -16,11 +16,13 @@ import io.mpreg.engine.queue.spi.client.NodeDelivery;
 import io.mpreg.engine.time.Deadlines;
 import io.mpreg.wire.bin.BinaryReader;
 import io.mpreg.wire.bin.BinaryWriter;
+import io.mpreg.wire.bin.StreamMark;
 import io.mpreg.wire.text.LogText;
 import java.lang.System.Logger;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -49,6 +51,7 @@ public final class ForwardedDelivery implements NodeDelivery {
     private final Ulid messageId;
     private final int attempt;
     private final long sentAt;
+    private final @Nullable StreamMark mark;
     private final MessageContent content;
     private final AtomicBoolean settled;
     private volatile @Nullable Object body;
@@ -66,6 +69,7 @@ public final class ForwardedDelivery implements NodeDelivery {
                         Optional.of(in.text()).filter(topic -> !topic.isEmpty()),
                         in.headers(),
                         new Payload(in.text(), in.sized()));
+        this.mark = in.flag() ? StreamMark.read(in) : null;
         this.settled = new AtomicBoolean(timeout == 0);
     }
 
@@ -80,6 +84,11 @@ public final class ForwardedDelivery implements NodeDelivery {
                 .headers(delivery.headers())
                 .text(payload.contentType());
         out.sized(payload.bytes());
+        StreamMark mark = StreamMark.of(delivery);
+        out.flag(mark != null);
+        if (mark != null) {
+            mark.write(out);
+        }
     }
 
     int bytes() {
@@ -191,6 +200,21 @@ public final class ForwardedDelivery implements NodeDelivery {
     @Override
     public Instant timestamp() {
         return Instant.ofEpochMilli(sentAt);
+    }
+
+    @Override
+    public OptionalLong offset() {
+        return mark == null ? OptionalLong.empty() : OptionalLong.of(mark.offset());
+    }
+
+    @Override
+    public long epoch() {
+        return mark == null ? 0 : mark.epoch();
+    }
+
+    @Override
+    public long missed() {
+        return mark == null ? 0 : mark.missed();
     }
 
     @Override

@@ -1,8 +1,10 @@
 package io.mpreg.engine.queue.cluster.consume;
 
+import io.mpreg.api.stream.StreamStart;
 import io.mpreg.engine.cluster.spi.Member;
 import io.mpreg.engine.queue.live.LocalConsumer;
 import io.mpreg.engine.queue.spi.client.ConsumerEnd;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /** The stay of a consumer at one owner of its queue. */
@@ -14,6 +16,9 @@ interface OwnerAttachment {
 
     /** Returns the rank that the owner has given the consumer; 0 if it has not. */
     long rank();
+
+    /** Returns where the group stood in a stream when the owner accepted the consumer. */
+    Optional<StreamStart> start();
 
     /** Returns a future that fails if the owner refuses or ends the consumer. */
     CompletableFuture<Void> ended();
@@ -33,6 +38,11 @@ interface OwnerAttachment {
         @Override
         public long rank() {
             return consumer.rank();
+        }
+
+        @Override
+        public Optional<StreamStart> start() {
+            return consumer.start();
         }
 
         @Override

@@ -2,6 +2,7 @@ package io.mpreg.engine.queue.cluster.consume;
 
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
+import io.mpreg.api.stream.StreamStart;
 import io.mpreg.engine.cluster.spi.ErrorCodec;
 import io.mpreg.engine.cluster.spi.FrameType;
 import io.mpreg.engine.cluster.spi.Member;
@@ -68,6 +69,10 @@ final class OwnerLink {
                 case ConsumerChannel.RANK ->
                         Optional.ofNullable(attachments.get(subject))
                                 .ifPresent(to -> to.ranked(in.number()));
+                case ConsumerChannel.START ->
+                        Optional.ofNullable(attachments.get(subject))
+                                .ifPresent(
+                                        to -> to.started(new StreamStart(in.number(), in.flag())));
                 case ConsumerChannel.ENDED ->
                         Optional.ofNullable(attachments.get(subject))
                                 .ifPresent(to -> to.fail(ErrorCodec.read(in)));

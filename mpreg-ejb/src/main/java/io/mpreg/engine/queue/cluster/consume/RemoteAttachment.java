@@ -1,6 +1,7 @@
 package io.mpreg.engine.queue.cluster.consume;
 
 import io.mpreg.api.MpregException;
+import io.mpreg.api.stream.StreamStart;
 import io.mpreg.concurrent.CooperativeTask;
 import io.mpreg.engine.cluster.spi.ErrorCodec;
 import io.mpreg.engine.cluster.spi.Member;
@@ -12,6 +13,7 @@ import io.mpreg.wire.bin.BinaryReader;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.concurrent.locks.ReentrantLock;
@@ -42,6 +44,7 @@ final class RemoteAttachment implements OwnerAttachment, CooperativeTask {
     private final CompletableFuture<Void> ended = new CompletableFuture<>();
     private volatile boolean accepted;
     private volatile long rank;
+    private volatile Optional<StreamStart> start = Optional.empty();
     private volatile boolean abandoned;
 
     // Guarded by this.
@@ -113,6 +116,15 @@ final class RemoteAttachment implements OwnerAttachment, CooperativeTask {
 
     void ranked(long given) {
         rank = given;
+    }
+
+    @Override
+    public Optional<StreamStart> start() {
+        return start;
+    }
+
+    void started(StreamStart given) {
+        start = Optional.of(given);
     }
 
     @Override

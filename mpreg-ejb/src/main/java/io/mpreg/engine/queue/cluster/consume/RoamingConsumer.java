@@ -3,6 +3,7 @@ package io.mpreg.engine.queue.cluster.consume;
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.MpregRequestException;
+import io.mpreg.api.stream.StreamStart;
 import io.mpreg.engine.cluster.spi.Member;
 import io.mpreg.engine.queue.cluster.consume.AttachmentLifecycle.Event;
 import io.mpreg.engine.queue.cluster.consume.AttachmentLifecycle.State;
@@ -19,6 +20,7 @@ import io.mpreg.engine.time.Deadlines;
 import io.mpreg.engine.time.SerialLoop;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
@@ -59,6 +61,7 @@ public final class RoamingConsumer implements NodeConsumer {
     // Guarded by this.
     private @Nullable Member approached;
     private long rank;
+    private Optional<StreamStart> start = Optional.empty();
 
     RoamingConsumer(
             RoamingConsumers all, OwnerContext context, ConsumerRequest request, String key) {
@@ -75,7 +78,7 @@ public final class RoamingConsumer implements NodeConsumer {
      * Attaches for the first time, or throws the refusal. A consumer that is not exclusive also
      * starts while the queue has no owner.
      */
-    void start() {
+    void begin() {
         loop.wakeHere();
         context.await(started);
     }
@@ -97,6 +100,11 @@ public final class RoamingConsumer implements NodeConsumer {
     @Override
     public CompletionStage<Void> ended() {
         return ended;
+    }
+
+    @Override
+    public synchronized Optional<StreamStart> start() {
+        return start;
     }
 
     public boolean isGone() {
@@ -180,8 +188,10 @@ public final class RoamingConsumer implements NodeConsumer {
     }
 
     private void supervise(OwnerAttachment at, QueueLocation location) {
-        noteRank(at);
-        if (at.isAccepted()) {
+        // Read first, because the rank and the start arrive before the acceptance.
+        boolean accepted = at.isAccepted();
+        note(at);
+        if (accepted) {
             started.complete(true);
         }
         // A deposed leader ends the consumers of its own node itself.
@@ -236,9 +246,12 @@ public final class RoamingConsumer implements NodeConsumer {
         return new Seat(key, rank, context.now() - seatedAt);
     }
 
-    private synchronized void noteRank(OwnerAttachment at) {
+    private synchronized void note(OwnerAttachment at) {
         if (at.rank() > 0) {
             rank = at.rank();
+        }
+        if (start.isEmpty()) {
+            start = at.start();
         }
     }
 
@@ -274,7 +287,7 @@ public final class RoamingConsumer implements NodeConsumer {
     }
 
     private void adopt(OwnerAttachment at) {
-        noteRank(at);
+        note(at);
         life.attach(at);
         loop.wakeWhen(at.ended());
     }
@@ -287,12 +300,17 @@ public final class RoamingConsumer implements NodeConsumer {
         boolean passing =
                 why.code() == ErrorCode.UNAVAILABLE
                         || why.code() == ErrorCode.NOT_FOUND
-                        || (started.isDone() && why.code() != ErrorCode.FORBIDDEN);
+                        || (started.isDone() && !isFinal(why));
         if (passing) {
             loop.wakeAfter(POLL);
         } else {
             fail(why);
         }
+    }
+
+    /* No later owner would decide otherwise. */
+    private static boolean isFinal(MpregException why) {
+        return why.code() == ErrorCode.FORBIDDEN || "from".equals(why.details().get("field"));
     }
 
     private MpregException displaced(MpregException conflict) {

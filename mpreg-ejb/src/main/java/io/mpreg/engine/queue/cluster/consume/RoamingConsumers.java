@@ -98,7 +98,7 @@ public final class RoamingConsumers {
                 Optional.ofNullable(replaced).filter(old -> old.queue().equals(consumer.queue()));
         rival.ifPresent(old -> old.suspend(true));
         try {
-            consumer.start();
+            consumer.begin();
         } catch (MpregException e) {
             rival.ifPresent(old -> old.suspend(false));
             throw e;

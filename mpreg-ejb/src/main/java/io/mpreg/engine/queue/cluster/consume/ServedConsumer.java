@@ -63,6 +63,13 @@ final class ServedConsumer {
                         this::pass);
         long rank = consumer.rank();
         channel.write(ConsumerChannel.RANK, attachment, out -> out.number(rank));
+        consumer.start()
+                .ifPresent(
+                        start ->
+                                channel.write(
+                                        ConsumerChannel.START,
+                                        attachment,
+                                        out -> out.number(start.offset()).flag(start.adjusted())));
         consumer.ended()
                 .whenComplete(
                         (none, failure) ->

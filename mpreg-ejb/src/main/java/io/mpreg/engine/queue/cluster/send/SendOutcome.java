@@ -25,6 +25,7 @@ record SendOutcome(
     private static final int DUPLICATE = 1;
     private static final int REFUSED = 2;
     private static final int OPEN = 3;
+    private static final int APPENDED = 4;
     private static final List<Durability> LEVELS =
             List.of(Durability.DISK, Durability.OS, Durability.MEMORY);
 
@@ -43,7 +44,11 @@ record SendOutcome(
     }
 
     void write(BinaryWriter out) {
-        if (receipt != null) {
+        if (receipt != null && !receipt.duplicate() && receipt.offset().isPresent()) {
+            out.octet(APPENDED)
+                    .octet(LEVELS.indexOf(receipt.durability()))
+                    .number(receipt.offset().getAsLong());
+        } else if (receipt != null) {
             out.octet(receipt.duplicate() ? DUPLICATE : STORED)
                     .octet(LEVELS.indexOf(receipt.durability()));
             if (receipt.duplicate()) {
@@ -59,6 +64,8 @@ record SendOutcome(
     static SendOutcome read(BinaryReader in, QueueSend send) {
         return switch (in.octet()) {
             case STORED -> of(send.receipt(LEVELS.get(in.octet()), false));
+            case APPENDED ->
+                    of(send.receipt(LEVELS.get(in.octet()), false).withOffset(in.number()));
             case DUPLICATE -> {
                 Durability level = LEVELS.get(in.octet());
                 yield of(new SendReceipt(in.ulid(), in.text(), true, level));

@@ -2,12 +2,14 @@ package io.mpreg.engine.queue.cluster.consume;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.mpreg.api.stream.StreamStart;
 import io.mpreg.engine.cluster.spi.Member;
 import io.mpreg.engine.queue.cluster.consume.AttachmentLifecycle.Event;
 import io.mpreg.engine.queue.cluster.consume.AttachmentLifecycle.State;
 import io.mpreg.engine.queue.spi.client.ConsumerEnd;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
@@ -32,6 +34,11 @@ class AttachmentLifecycleTest {
         @Override
         public boolean isAccepted() {
             return true;
+        }
+
+        @Override
+        public Optional<StreamStart> start() {
+            return Optional.empty();
         }
 
         @Override

@@ -1,0 +1,50 @@
+package io.mpreg.engine.session.queue;
+
+import static io.mpreg.engine.gate.Action.ADMINISTER;
+import static io.mpreg.engine.gate.Action.BROWSE;
+import static io.mpreg.engine.session.core.Threading.WORKER;
+
+import io.mpreg.api.queue.QueueClient;
+import io.mpreg.api.stream.StreamMessage;
+import io.mpreg.api.stream.StreamPage;
+import io.mpreg.engine.session.core.OperationContext;
+import io.mpreg.engine.session.core.OperationRows;
+import io.mpreg.wire.queue.StreamForms;
+
+/** The operations that read a stream, and move and remove its groups. */
+public final class StreamOperations {
+
+    private StreamOperations() {}
+
+    public static void operations(OperationRows<OperationContext> rows) {
+        rows.add(StreamForms.READ, BROWSE, WORKER, StreamOperations::read);
+
+        // Like a purge, these take messages from every consumer of the group, whoever runs it.
+        OperationRows<QueueClient> queues = rows.on(context -> context.client().queues());
+        queues.add(
+                StreamForms.SEEK,
+                ADMINISTER,
+                WORKER,
+                (on, q) -> on.seek(q.queue(), q.group(), q.from()));
+        queues.add(
+                StreamForms.DELETE_GROUP,
+                ADMINISTER,
+                WORKER,
+                (on, q) -> on.deleteGroup(q.queue(), q.group()));
+    }
+
+    private static StreamPage read(OperationContext context, StreamForms.Read read) {
+        QueueClient queues = context.client().queues();
+        StreamPage page =
+                read.pattern().isPresent()
+                        ? queues.read(read.queue(), read.from(), read.limit(), read.pattern().get())
+                        : queues.read(read.queue(), read.from(), read.limit());
+        PageBuffer<StreamMessage> reply = PageBuffer.forReply(StreamForms.MESSAGE, context);
+        for (StreamMessage message : page.messages()) {
+            if (!reply.add(message)) {
+                return new StreamPage(reply.items(), message.offset(), page.adjusted());
+            }
+        }
+        return page;
+    }
+}
