@@ -157,9 +157,25 @@ export const controlTopics = Object.freeze({
  * @property {Record<string, string>} headers
  * @property {number} attempt 1 for the first one
  * @property {string} timestamp
+ * @property {number} [offset] its place in a stream
+ * @property {number} [epoch] in a stream, a number that changes when the group is moved: a repeat within one epoch is a redelivery
+ * @property {number} missed the messages of a stream that the group has lost since its last delivery; 0 if none
  * @property {() => Promise<boolean>} ack acknowledges it; false if it was settled before
  * @property {(refusal?: {action?: "REQUEUE"|"DELAY"|"DEAD_LETTER", delayMs?: number, reason?: string}) => Promise<any>} nack rejects it
  * @property {(ms: number) => Promise<any>} extend allows more time
+ */
+
+/**
+ * A place in a stream. One outside the retained messages becomes the nearest, and the result has `adjusted: true`.
+ *
+ * @typedef {"FIRST" | "NEXT" | {offset: number} | {time: Date | string | number}} Position
+ */
+
+/**
+ * @typedef {object} StreamPage
+ * @property {{offset: number, messageId: string, topic?: string, payload: any, headers: Record<string, string>, timestamp: string}[]} messages
+ * @property {number} next the offset at which the following page begins
+ * @property {boolean} adjusted
  */
 
 /**
@@ -571,7 +587,7 @@ export class Mpreg {
   // ---- queues
 
   /**
-   * Creates a queue; false if it exists already.
+   * Creates a queue; false if it exists already. Either of the settings `retainMs` and `retainBytes` makes it a stream.
    *
    * @param {string} queue
    * @param {Record<string, any>} [settings] see `queue.create`
@@ -587,7 +603,7 @@ export class Mpreg {
    * @param {string} queue
    * @param {any} payload
    * @param {Record<string, any>} [options] see `queue.send`
-   * @returns {Promise<{messageId: string, duplicate: boolean, durability: string}>}
+   * @returns {Promise<{messageId: string, duplicate: boolean, durability: string, offset?: number}>} with `offset` for a stream
    */
   send(queue, payload = null, options = {}) {
     return this.request("queue.send", { ...options, queue, payload });
@@ -608,12 +624,14 @@ export class Mpreg {
   /**
    * Consumes from a queue. Each delivery is to be settled by `ack` or `nack`, unless `autoAck` is set; one whose callback
    * throws is rejected. A closed consumer may still settle its deliveries. `ended` resolves when the consumer ends: with null
-   * if you closed or replaced it, with an error if its queue was deleted.
+   * if you closed or replaced it, with an error if its queue was deleted. In a stream, `from` is where a new group begins,
+   * `"NEXT"` unless set, and `start` is where the group stood.
    *
    * @param {string} queue
    * @param {(delivery: Delivery) => any} callback
-   * @param {{consumer?: string, group?: string, prefetch?: number, autoAck?: boolean}} [options]
-   * @returns {Promise<Registration & {request: (n: number) => Promise<any>, ended: Promise<MpregError|null>}>}
+   * @param {{consumer?: string, group?: string, prefetch?: number, autoAck?: boolean, from?: Position}} [options]
+   * @returns {Promise<Registration & {request: (n: number) => Promise<any>, ended: Promise<MpregError|null>,
+   *   start?: {offset: number, adjusted: boolean}}>}
    */
   async consume(queue, callback, options = {}) {
     const id = options.consumer ?? this.#name("k");
@@ -621,8 +639,9 @@ export class Mpreg {
     const ended = new Promise((resolve) => (consumer.resolve = resolve));
     const before = this.#consumers.get(id);
     this.#consumers.set(id, consumer);
+    let reply;
     try {
-      await this.request("queue.consume", consumer.fields);
+      reply = await this.request("queue.consume", consumer.fields);
     } catch (failure) {
       this.#putBack(this.#consumers, id, consumer, before);
       throw failure;
@@ -631,6 +650,7 @@ export class Mpreg {
     return {
       id,
       ended,
+      start: reply.offset === undefined ? undefined : { offset: reply.offset, adjusted: reply.adjusted },
       request: (n) => this.request("credit", { consumer: id, n }),
       close: async () => {
         if (this.#consumers.get(id) !== consumer) {
@@ -642,6 +662,43 @@ export class Mpreg {
         return true;
       },
     };
+  }
+
+  /**
+   * Reads a page of a stream, without a group. A short or empty page is not the end; the end is where `next` stays the same.
+   *
+   * @param {string} queue
+   * @param {Position} [from]
+   * @param {{limit?: number, pattern?: string}} [options] at most 100 messages of any topic unless set
+   * @returns {Promise<StreamPage>}
+   */
+  async read(queue, from = "FIRST", options = {}) {
+    const { messages, next, adjusted } = await this.request("queue.read", { ...options, queue, from });
+    return { messages, next, adjusted };
+  }
+
+  /**
+   * Moves a group of a stream, also backwards and while it consumes.
+   *
+   * @param {string} queue
+   * @param {string} group empty for the default group
+   * @param {Position} from
+   * @returns {Promise<{offset: number, adjusted: boolean}>} where the group goes on
+   */
+  async seek(queue, group, from) {
+    const { offset, adjusted } = await this.request("queue.seek", { queue, group, from });
+    return { offset, adjusted };
+  }
+
+  /**
+   * Removes a group of a stream; rejects while it has a consumer.
+   *
+   * @param {string} queue
+   * @param {string} group empty for the default group
+   * @returns {Promise<boolean>} whether the group existed
+   */
+  async deleteGroup(queue, group) {
+    return (await this.request("queue.deleteGroup", { queue, group })).deleted;
   }
 
   // ---- cache
@@ -1483,6 +1540,7 @@ export class Mpreg {
     const id = frame.delivery;
     const nack = (refusal = {}) => this.request("queue.nack", { ...refusal, delivery: id });
     const delivery = {
+      missed: 0,
       ...frame,
       ack: async () => (await this.request("queue.ack", { delivery: id })).acknowledged > 0,
       nack,

@@ -331,6 +331,41 @@ test("settles deliveries", async () => {
   mpreg.close();
 });
 
+test("a consumer of a stream knows its start, and where each delivery stands", async () => {
+  const it = node({ "queue.consume": ({ queue }) => (queue === "stream" ? { offset: 0, adjusted: true } : {}) });
+  const mpreg = await it.connect();
+  const places = [];
+  const note = ({ offset, epoch, missed }) => places.push([offset, epoch, missed]);
+  const consumer = await mpreg.consume("stream", note, { consumer: "k", from: { time: new Date(0) } });
+  assert.deepEqual(it.of("queue.consume")[0].from, { time: "1970-01-01T00:00:00.000Z" });
+  assert.deepEqual(consumer.start, { offset: 0, adjusted: true });
+  assert.equal((await mpreg.consume("plain", note)).start, undefined);
+  it.last().push({ op: "delivery", consumer: "k", offset: 0, epoch: 1 });
+  it.last().push({ op: "delivery", consumer: "k", offset: 8, epoch: 1, missed: 7 });
+  await mpreg.request("ping");
+  assert.deepEqual(places, [[0, 1, 0], [8, 1, 7]]);
+});
+
+test("reads a stream, and moves and deletes its groups", async () => {
+  const page = { messages: [{ offset: 3, payload: "p" }], next: 4, adjusted: false };
+  const it = node({
+    "queue.read": () => page,
+    "queue.seek": () => ({ offset: 3, adjusted: true }),
+    "queue.deleteGroup": () => ({ deleted: false }),
+  });
+  const mpreg = await it.connect();
+  assert.deepEqual(await mpreg.read("s"), page);
+  await mpreg.read("s", { offset: 4 }, { limit: 5, pattern: "a.#" });
+  assert.deepEqual(await mpreg.seek("s", "g", { offset: 0 }), { offset: 3, adjusted: true });
+  assert.equal(await mpreg.deleteGroup("s", "g"), false);
+  assert.deepEqual(it.seen.slice(-4).map(({ id, ...frame }) => frame), [
+    { op: "queue.read", queue: "s", from: "FIRST" },
+    { op: "queue.read", queue: "s", from: { offset: 4 }, limit: 5, pattern: "a.#" },
+    { op: "queue.seek", queue: "s", group: "g", from: { offset: 0 } },
+    { op: "queue.deleteGroup", queue: "s", group: "g" },
+  ]);
+});
+
 test("answers invocations, reports failures, and aborts cancelled ones", async () => {
   const it = node({ "rpc.register": (frame) => ({ provider: frame.function }) });
   const mpreg = await it.connect();
