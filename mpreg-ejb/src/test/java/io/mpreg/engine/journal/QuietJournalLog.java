@@ -7,7 +7,7 @@ import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
 /** Keeps the journal's warnings out of the output of tests that cause thousands. */
-final class QuietJournalLog implements BeforeAllCallback, AfterAllCallback {
+public final class QuietJournalLog implements BeforeAllCallback, AfterAllCallback {
 
     private final Logger logger = Logger.getLogger("io.mpreg.engine.journal");
 

@@ -1,9 +1,11 @@
 package io.mpreg.engine.journal;
 
-import io.mpreg.engine.journal.disk.Disk;
 import io.mpreg.engine.journal.disk.DiskFile;
+import io.mpreg.engine.journal.disk.DiskTree;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.NoSuchFileException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -14,9 +16,9 @@ import java.util.TreeMap;
 /**
  * An in-memory disk that can fill up, fail, or crash at any operation. A crash loses any subset of
  * unforced writes or sectors. After a failed force it behaves like Linux: the data stays readable,
- * but no later force persists it.
+ * but no later force persists it. A file in a subfolder has the name {@code folder/file}.
  */
-final class SimDisk implements Disk {
+public final class SimDisk implements DiskTree {
 
     private static final int SECTOR = 512;
 
@@ -24,6 +26,7 @@ final class SimDisk implements Disk {
     private final List<Map<String, Node>> unforcedNames = new ArrayList<>();
     private final List<String> trace = new ArrayList<>();
     private boolean locked;
+    private int openFiles;
     private long operations;
     private long reads;
     private long bytesRead;
@@ -33,7 +36,7 @@ final class SimDisk implements Disk {
     private String failure = "Input/output error";
     private boolean copiesOnWrite;
 
-    SimDisk() {
+    public SimDisk() {
         this(new TreeMap<>());
     }
 
@@ -43,54 +46,54 @@ final class SimDisk implements Disk {
     }
 
     /** Stops before the operation of that number, and does nothing from then on. */
-    void crashAt(long operation) {
+    public void crashAt(long operation) {
         crashAt = operation;
     }
 
     /** Lets one operation fail. */
-    void failAt(long operation) {
+    public void failAt(long operation) {
         failAt = operation;
     }
 
     /** Lets one operation fail for a reason. */
-    void failAt(long operation, String reason) {
+    public void failAt(long operation, String reason) {
         failAt = operation;
         failure = reason;
     }
 
     /** Makes overwrites need free space. */
-    void copyOnWrite() {
+    public void copyOnWrite() {
         copiesOnWrite = true;
     }
 
     /** Has room for that many bytes. */
-    void capacity(long bytes) {
+    public void capacity(long bytes) {
         capacity = bytes;
     }
 
     /** Returns the number of modifying operations. */
-    long operations() {
+    public long operations() {
         return operations;
     }
 
-    long reads() {
+    public long reads() {
         return reads;
     }
 
-    long bytesRead() {
+    public long bytesRead() {
         return bytesRead;
     }
 
-    boolean crashed() {
+    public boolean crashed() {
         return operations >= crashAt;
     }
 
-    List<String> trace() {
+    public List<String> trace() {
         return trace;
     }
 
     /** Returns the disk after a power loss. */
-    SimDisk afterPowerLoss(Random random) {
+    public SimDisk afterPowerLoss(Random random) {
         Map<String, Node> left = unforcedNames.get(random.nextInt(unforcedNames.size()));
         int mood = random.nextInt(4);
         Map<String, Node> survived = new TreeMap<>();
@@ -99,7 +102,7 @@ final class SimDisk implements Disk {
     }
 
     /** Returns the disk after a kill; unforced writes stay unforced. */
-    SimDisk afterKill() {
+    public SimDisk afterKill() {
         SimDisk after = new SimDisk(names);
         after.unforcedNames.clear();
         after.unforcedNames.addAll(unforcedNames);
@@ -109,23 +112,23 @@ final class SimDisk implements Disk {
     }
 
     /** Returns an independent copy. */
-    SimDisk copy() {
+    public SimDisk copy() {
         Map<String, Node> copies = new TreeMap<>();
         names.forEach((name, node) -> copies.put(name, new Node(node.current.clone())));
         return new SimDisk(copies);
     }
 
     /** The bytes of a file, to be damaged. */
-    byte[] bytes(String file) {
+    public byte[] bytes(String file) {
         return names.get(file).current;
     }
 
-    void replace(String file, byte[] bytes) {
+    public void replace(String file, byte[] bytes) {
         names.put(file, new Node(bytes));
         unforcedNames.set(unforcedNames.size() - 1, new TreeMap<>(names));
     }
 
-    void remove(String file) {
+    public void remove(String file) {
         names.remove(file);
         unforcedNames.clear();
         unforcedNames.add(new TreeMap<>(names));
@@ -146,7 +149,7 @@ final class SimDisk implements Disk {
     }
 
     /** The names of all files. */
-    List<String> files() {
+    public List<String> files() {
         return List.copyOf(names.keySet());
     }
 
@@ -170,6 +173,80 @@ final class SimDisk implements Disk {
         names.put(file, node);
         unforcedNames.add(new TreeMap<>(names));
         return new SimFile(file, node);
+    }
+
+    @Override
+    public DiskFile create(String file) throws IOException {
+        step("create " + file);
+        if (names.containsKey(file)) {
+            throw new FileAlreadyExistsException(file);
+        }
+        if (free() <= 0) {
+            throw new IOException("No space left on device");
+        }
+        names.put(file, new Node(new byte[0]));
+        unforcedNames.add(new TreeMap<>(names));
+        return open(file);
+    }
+
+    @Override
+    public void truncate(String file, long bytes) throws IOException {
+        step("truncate " + file + " " + bytes);
+        Node node = node(file);
+        node.force();
+        node.unforced.clear();
+        node.current = Arrays.copyOf(node.current, (int) bytes);
+        node.forced = Arrays.copyOf(node.forced, (int) bytes);
+        node.forcedSize = (int) bytes;
+    }
+
+    @Override
+    public List<String> folders() {
+        return names.keySet().stream()
+                .filter(name -> name.endsWith("/"))
+                .map(name -> name.substring(0, name.length() - 1))
+                .toList();
+    }
+
+    @Override
+    public DiskTree folder(String name) {
+        return new SimFolder(this, name + "/");
+    }
+
+    @Override
+    public void createFolder(String name) throws IOException {
+        if (!names.containsKey(name + "/")) {
+            create(name + "/").close();
+        }
+    }
+
+    @Override
+    public void renameFolder(String from, String to) throws IOException {
+        step("rename " + from + " " + to);
+        if (names.containsKey(to + "/")) {
+            throw new FileAlreadyExistsException(to);
+        }
+        for (String name : files()) {
+            if (name.startsWith(from + "/")) {
+                names.put(to + name.substring(from.length()), names.remove(name));
+            }
+        }
+        unforcedNames.add(new TreeMap<>(names));
+    }
+
+    @Override
+    public void deleteFolder(String name) throws IOException {
+        List<String> all = files();
+        for (int i = all.size() - 1; i >= 0; i--) {
+            if (all.get(i).startsWith(name + "/")) {
+                delete(all.get(i));
+            }
+        }
+    }
+
+    /** Returns the number of files that were opened and not closed. */
+    public int openFiles() {
+        return openFiles;
     }
 
     @Override
@@ -210,7 +287,7 @@ final class SimDisk implements Disk {
     private Node node(String file) throws IOException {
         Node node = names.get(file);
         if (node == null) {
-            throw new IOException("no file " + file);
+            throw new NoSuchFileException(file);
         }
         return node;
     }
@@ -230,17 +307,20 @@ final class SimDisk implements Disk {
     private static final class Node {
         private byte[] forced;
         private byte[] current;
+        private int forcedSize;
         private final List<Write> unforced = new ArrayList<>();
 
         Node(byte[] bytes) {
             forced = bytes.clone();
             current = bytes;
+            forcedSize = bytes.length;
         }
 
         /*
          * Persists only the writes since the last force.
          */
         void force() {
+            forcedSize = forced.length;
             for (Write write : unforced) {
                 System.arraycopy(write.bytes, 0, forced, write.offset, write.bytes.length);
             }
@@ -258,6 +338,9 @@ final class SimDisk implements Disk {
                     at = next;
                 }
             }
+            if (forcedSize < left.length && random.nextBoolean()) {
+                left = Arrays.copyOf(left, forcedSize + random.nextInt(left.length - forcedSize));
+            }
             return new Node(left);
         }
 
@@ -273,6 +356,7 @@ final class SimDisk implements Disk {
         SimFile(String name, Node node) {
             this.name = name;
             this.node = node;
+            openFiles++;
         }
 
         @Override
@@ -293,6 +377,16 @@ final class SimDisk implements Disk {
             if (copiesOnWrite && free() < from.remaining()) {
                 throw new IOException("No space left on device");
             }
+            long growth = offset + from.remaining() - size();
+            if (growth > 0 && growth > free()) {
+                long fits = from.remaining() - growth + Math.max(0, free());
+                store(from.slice(from.position(), (int) Math.max(0, fits)), offset);
+                throw new IOException("No space left on device");
+            }
+            store(from, offset);
+        }
+
+        private void store(ByteBuffer from, long offset) {
             byte[] bytes = new byte[from.remaining()];
             from.get(bytes);
             if (offset + bytes.length > node.current.length) {
@@ -323,6 +417,8 @@ final class SimDisk implements Disk {
         }
 
         @Override
-        public void close() {}
+        public void close() {
+            openFiles--;
+        }
     }
 }

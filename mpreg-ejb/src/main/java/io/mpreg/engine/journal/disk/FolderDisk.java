@@ -1,6 +1,7 @@
 package io.mpreg.engine.journal.disk;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.AsynchronousFileChannel;
 import java.nio.file.AccessDeniedException;
@@ -8,12 +9,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A folder of the file system. */
-public final class FolderDisk implements Disk {
+public final class FolderDisk implements DiskTree {
 
     private static final int CHUNK = 1 << 20;
 
@@ -88,6 +90,57 @@ public final class FolderDisk implements Disk {
             }
         }
         return made;
+    }
+
+    @Override
+    public DiskFile create(String file) throws IOException {
+        return ChannelFile.create(folder.resolve(file));
+    }
+
+    @Override
+    public void truncate(String file, long bytes) throws IOException {
+        try (AsynchronousFileChannel channel =
+                UninterruptibleChannels.open(folder.resolve(file), StandardOpenOption.WRITE)) {
+            channel.truncate(bytes);
+            channel.force(true);
+        }
+    }
+
+    @Override
+    public List<String> folders() throws IOException {
+        return list().stream().filter(name -> Files.isDirectory(folder.resolve(name))).toList();
+    }
+
+    @Override
+    public DiskTree folder(String name) {
+        return new FolderDisk(folder.resolve(name));
+    }
+
+    @Override
+    public void createFolder(String name) throws IOException {
+        Path made = folder.resolve(name);
+        if (!Files.isDirectory(made)) {
+            Files.createDirectory(made, FilePermissions.ownFolder(made));
+        }
+    }
+
+    @Override
+    public void renameFolder(String from, String to) throws IOException {
+        Files.move(folder.resolve(from), folder.resolve(to), StandardCopyOption.ATOMIC_MOVE);
+    }
+
+    @Override
+    public void deleteFolder(String name) throws IOException {
+        if (!Files.exists(folder.resolve(name))) {
+            return;
+        }
+        try (Stream<Path> all = Files.walk(folder.resolve(name))) {
+            for (Path path : all.sorted(Comparator.reverseOrder()).toList()) {
+                Files.deleteIfExists(path);
+            }
+        } catch (UncheckedIOException e) {
+            throw new IOException(e.getMessage(), e);
+        }
     }
 
     @Override
