@@ -162,6 +162,7 @@ public final class DeferredSends {
         }
         try {
             placement.parking().checkRoom(queue);
+            destination.writer().checkGuarantee(message.guarantee());
             return reservation.take(destination, reservation.content.size(), false);
         } finally {
             destination.unpin();

@@ -2,11 +2,16 @@ package io.mpreg.engine.queue;
 
 import io.mpreg.api.queue.QueueInfo;
 import io.mpreg.api.queue.WaitingMessage;
+import io.mpreg.api.stream.StreamInfo;
+import io.mpreg.api.stream.StreamMessage;
+import io.mpreg.api.stream.StreamPage;
+import io.mpreg.api.stream.StreamPosition;
 import io.mpreg.engine.queue.live.LiveQueue;
 import io.mpreg.engine.queue.spi.BrowsePosition;
 import io.mpreg.engine.queue.spi.MessageContent;
 import io.mpreg.engine.queue.state.Copy;
 import io.mpreg.engine.queue.state.QueueReadings;
+import io.mpreg.engine.queue.stream.LiveStream;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -18,6 +23,9 @@ final class QueueInspector {
 
     /** The maximum number of messages selected in one step under the lock. */
     private static final int TOGETHER = 1_000;
+
+    /** The maximum size of the messages read from a stream at once. */
+    private static final int STREAM_BYTES = 1 << 20;
 
     private final LiveQueue queue;
 
@@ -35,11 +43,13 @@ final class QueueInspector {
                                 QueueReadings.stats(state),
                                 state.groups().isPaused(),
                                 node,
-                                replicas.stream().sorted().toList()));
+                                replicas.stream().sorted().toList(),
+                                QueueReadings.stream(state)));
     }
 
     /**
-     * Lists a page of waiting messages.
+     * Lists a page of waiting messages. A stream's own follow the others, from its slowest group
+     * on.
      *
      * @param after the end of the previous page
      * @param sink returns false if the message does not fit on the page
@@ -48,6 +58,7 @@ final class QueueInspector {
     Optional<BrowsePosition> browse(
             int limit, BrowsePosition after, Predicate<? super WaitingMessage> sink) {
         BrowsePosition last = after;
+        int listed = 0;
         for (int left = limit; left > 0; left -= TOGETHER) {
             int count = Math.min(left, TOGETHER);
             BrowsePosition from = last;
@@ -63,12 +74,54 @@ final class QueueInspector {
                     return Optional.of(last);
                 }
                 last = found.getKey();
+                listed++;
             }
             if (next.isComplete()) {
-                return Optional.empty();
+                return browseStream(limit - listed, last, sink);
             }
         }
         return Optional.of(last);
+    }
+
+    private Optional<BrowsePosition> browseStream(
+            int limit, BrowsePosition after, Predicate<? super WaitingMessage> sink) {
+        LiveStream stream = queue.stream().orElse(null);
+        if (stream == null) {
+            return Optional.empty();
+        }
+        StreamInfo info = stream.info();
+        long next =
+                info.groups().stream()
+                        .mapToLong(StreamInfo.Group::offset)
+                        .min()
+                        .orElse(info.firstOffset());
+        next = after.isInStream() ? Math.max(next, after.order() + 1) : next;
+        BrowsePosition last = after;
+        int left = limit;
+        while (left > 0 && next < info.nextOffset()) {
+            StreamPage page =
+                    stream.read(StreamPosition.offset(next), left, Optional.empty(), STREAM_BYTES);
+            for (StreamMessage one : page.messages()) {
+                if (!sink.test(message(one))) {
+                    return Optional.of(last);
+                }
+                last = BrowsePosition.inStream(one.offset());
+                left--;
+            }
+            next = page.next();
+        }
+        return next < info.nextOffset() ? Optional.of(last) : Optional.empty();
+    }
+
+    private static WaitingMessage message(StreamMessage one) {
+        return new WaitingMessage(
+                one.messageId(),
+                one.topic(),
+                one.payload(),
+                one.headers(),
+                one.priority(),
+                0,
+                one.timestamp());
     }
 
     private static WaitingMessage message(Copy copy, MessageContent content) {

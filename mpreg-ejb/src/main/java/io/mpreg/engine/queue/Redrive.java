@@ -1,6 +1,7 @@
 package io.mpreg.engine.queue;
 
 import io.mpreg.api.ErrorCode;
+import io.mpreg.api.Guarantee;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.queue.SendReceipt;
 import io.mpreg.concurrent.Futures;
@@ -295,8 +296,10 @@ final class Redrive implements Runnable, DeadLetterJob {
 
     private static DeliveryTerms terms(Copy copy, long due, long expires) {
         DeliveryTerms terms = copy.terms();
+        // Only a stream keeps a FIRE_AND_FORGET message. Its dead letter must not get lost now.
+        boolean unkept = terms.guarantee() == Guarantee.FIRE_AND_FORGET;
         return new DeliveryTerms(
-                        terms.guarantee(),
+                        unkept ? Guarantee.AT_LEAST_ONCE : terms.guarantee(),
                         terms.priority(),
                         due,
                         expires,
@@ -320,7 +323,9 @@ final class Redrive implements Runnable, DeadLetterJob {
         boolean home = target == queue && copy.group() >= 0;
         long groups = home ? 1L << copy.group() : target.receivers();
         StoredHead head = new StoredHead(target.number(), copy.id(), now, again, groups);
-        if (target.shared().store != shared.store) {
+        // An append to a stream cannot take the place of a dead letter in the same write.
+        if (target.shared().store != shared.store
+                || (target != queue && target.stream().isPresent())) {
             return removing(
                     dead, target.writer().resendOnce(new StoredMessage(head, content), key(dead)));
         }

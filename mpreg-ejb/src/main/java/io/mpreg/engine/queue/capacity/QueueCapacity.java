@@ -45,6 +45,15 @@ public final class QueueCapacity {
         return bytes;
     }
 
+    /**
+     * Removes the limits on messages and bytes, for a stream. Its messages count while the store,
+     * which bounds them, writes them, and without their bytes while they are in a group's window.
+     */
+    public void liftLimits() {
+        messages.limit(Long.MAX_VALUE);
+        bytes.limit(Long.MAX_VALUE);
+    }
+
     /** Returns whether the memory budget covers all counted messages. */
     public boolean hasMemory() {
         return heap.tryCover(messages.taken());

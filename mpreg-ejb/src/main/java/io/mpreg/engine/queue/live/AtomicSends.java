@@ -4,9 +4,11 @@ import io.mpreg.api.Guarantee;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.queue.Durability;
 import io.mpreg.api.queue.SendReceipt;
+import io.mpreg.engine.queue.dedupe.Deduplication;
 import io.mpreg.engine.queue.spi.DedupeKey;
 import io.mpreg.engine.queue.spi.StoredMessage;
-import io.mpreg.engine.queue.state.Deduplication;
+import io.mpreg.engine.queue.spi.StreamStore;
+import io.mpreg.engine.queue.stream.LiveStream;
 import io.mpreg.wire.text.LogText;
 import java.lang.System.Logger;
 import java.util.ArrayList;
@@ -43,17 +45,31 @@ public final class AtomicSends {
      * @param deadReason if not null, the message becomes a dead letter for this reason
      */
     public record Member(LiveQueue queue, StoredMessage message, @Nullable String deadReason) {
-        boolean isUrgent() {
+        /**
+         * Returns the stream to append to; null for an ordinary write. A BROADCAST or QUORUM whose
+         * queue has become a stream since the send is an ordinary message, since a commit cannot
+         * refuse.
+         */
+        @Nullable LiveStream stream() {
+            return deadReason != null || message.head().terms().isDirected()
+                    ? null
+                    : queue.streamOrNull();
+        }
+
+        boolean isFireAndForget() {
             return deadReason == null
                     && message.head().terms().guarantee() == Guarantee.FIRE_AND_FORGET;
         }
     }
 
     /**
-     * A member with its claims; {@code send} is null for a duplicate and for a FIRE_AND_FORGET
-     * message.
+     * A member with its claims.
+     *
+     * @param stream null for an ordinary write
+     * @param send null for a duplicate, and for a FIRE_AND_FORGET message that is not stored
      */
-    private record Claimed(Member member, @Nullable PendingSend send) {}
+    private record Claimed(
+            Member member, @Nullable LiveStream stream, @Nullable PendingSend send) {}
 
     /**
      * Stores the messages and the note, makes the messages deliverable, and returns the note's
@@ -62,13 +78,22 @@ public final class AtomicSends {
     public long send(List<Member> members, byte[] note) {
         List<Claimed> claimed = new ArrayList<>(members.size());
         List<StoredMessage> messages = new ArrayList<>(members.size());
+        List<StreamStore.Append> appends = new ArrayList<>(0);
         long[] refs;
         try {
             claimAll(members, claimed);
             Durability level = Durability.OS;
             for (Claimed one : claimed) {
                 if (one.send != null) {
-                    messages.add(one.send.message);
+                    if (one.stream == null) {
+                        messages.add(one.send.message);
+                    } else {
+                        appends.add(
+                                new StreamStore.Append(
+                                        one.stream.store(),
+                                        one.send.message,
+                                        one.member.queue.writer().marks(one.send)));
+                    }
                     level =
                             one.member.queue.settings().durability() == Durability.DISK
                                     ? Durability.DISK
@@ -77,7 +102,7 @@ public final class AtomicSends {
             }
             refs =
                     shared.store.putAll(
-                            shared.random.nextLong() | 1, messages, List.of(note), level);
+                            shared.random.nextLong() | 1, messages, List.of(note), appends, level);
         } catch (MpregException e) {
             for (Claimed one : claimed) {
                 if (one.send != null) {
@@ -87,7 +112,7 @@ public final class AtomicSends {
             }
             throw e;
         }
-        shared.batches.during(() -> accept(claimed, refs));
+        shared.batches.during(() -> accept(claimed, refs, messages.size() + 1));
         return refs[messages.size()];
     }
 
@@ -95,7 +120,13 @@ public final class AtomicSends {
         Set<Deduplication.FirstSend> own = new HashSet<>();
         try {
             for (Member member : members) {
-                into.add(new Claimed(member, member.isUrgent() ? null : claim(member, own)));
+                LiveStream stream = member.stream();
+                boolean urgent = stream == null && member.isFireAndForget();
+                into.add(
+                        new Claimed(
+                                member,
+                                stream,
+                                urgent ? null : claim(member, stream != null, own)));
             }
         } finally {
             if (claiming.isHeldByCurrentThread()) {
@@ -105,18 +136,19 @@ public final class AtomicSends {
     }
 
     /** Returns the send of a member, or null if it is a duplicate. */
-    private @Nullable PendingSend claim(Member member, Set<Deduplication.FirstSend> own) {
+    private @Nullable PendingSend claim(
+            Member member, boolean appended, Set<Deduplication.FirstSend> own) {
         LiveQueue queue = member.queue;
         StoredMessage message = member.message;
         queue.admit();
         List<DedupeKey> keys = member.deadReason == null ? queue.writer().keys(message) : List.of();
-        PendingSend send = new PendingSend(queue, message, message.content().size(), keys, null);
+        PendingSend send = new PendingSend(queue, message, appended, keys, null);
         if (!keys.isEmpty()) {
             if (!claiming.isHeldByCurrentThread()) {
                 claiming.lock();
             }
             Deduplication.FirstSend first;
-            while ((first = queue.writer().claim(message, keys, send.first(), false)) != null) {
+            while ((first = queue.writer().claim(send, false)) != null) {
                 if (own.contains(first) || succeeds(first.outcome())) {
                     return null;
                 }
@@ -136,20 +168,23 @@ public final class AtomicSends {
         return outcome.handle((receipt, failure) -> failure == null).join();
     }
 
-    private void accept(List<Claimed> claimed, long[] refs) {
+    private void accept(List<Claimed> claimed, long[] refs, int firstOffset) {
         int next = 0;
+        int nextOffset = firstOffset;
         for (Claimed one : claimed) {
             LiveQueue queue = one.member.queue;
             StoredMessage message = one.member.message;
             String deadReason = one.member.deadReason;
             if (one.send != null && deadReason == null) {
-                one.send.reached(refs[next++], queue.settings().durability());
+                one.send.reached(
+                        refs[one.stream == null ? next++ : nextOffset++],
+                        queue.settings().durability());
                 continue;
             }
             queue.writer().releaseCapacity(message.content().size());
             if (deadReason != null) {
                 queue.writer().acceptDead(refs[next++], message, deadReason);
-            } else if (one.member.isUrgent()) {
+            } else if (one.stream == null && one.member.isFireAndForget()) {
                 sendUrgent(queue, message);
             }
         }

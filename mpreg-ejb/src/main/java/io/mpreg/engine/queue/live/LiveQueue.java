@@ -3,34 +3,38 @@ package io.mpreg.engine.queue.live;
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.MpregRequestException;
-import io.mpreg.api.MpregStorageException;
 import io.mpreg.api.queue.ConsumerSpec;
 import io.mpreg.api.queue.QueueBinding;
 import io.mpreg.api.queue.QueueSettings;
 import io.mpreg.api.queue.QueueSpec;
-import io.mpreg.api.queue.SendReceipt;
+import io.mpreg.api.stream.StreamPosition;
+import io.mpreg.api.stream.StreamStart;
 import io.mpreg.engine.monitor.Activity;
 import io.mpreg.engine.queue.capacity.QueueCapacity;
-import io.mpreg.engine.queue.spi.ConsumerName;
-import io.mpreg.engine.queue.spi.DeadLetterCause;
+import io.mpreg.engine.queue.dedupe.Deduplication;
 import io.mpreg.engine.queue.spi.MessageContent;
 import io.mpreg.engine.queue.spi.QueueStore;
 import io.mpreg.engine.queue.spi.StoredQueue;
+import io.mpreg.engine.queue.spi.StreamStore;
 import io.mpreg.engine.queue.spi.client.DeliverySink;
-import io.mpreg.engine.queue.state.ConsumerGroup;
 import io.mpreg.engine.queue.state.ConsumerState;
-import io.mpreg.engine.queue.state.Deduplication;
+import io.mpreg.engine.queue.state.Copy;
 import io.mpreg.engine.queue.state.DeliveryState;
 import io.mpreg.engine.queue.state.QueueEffects;
+import io.mpreg.engine.queue.state.QueueEffects.StreamEffects;
 import io.mpreg.engine.queue.state.QueueState;
+import io.mpreg.engine.queue.stream.LiveStream;
+import io.mpreg.engine.queue.stream.StreamContext;
+import io.mpreg.engine.queue.stream.StreamHost;
 import io.mpreg.engine.time.Deadlines;
-import io.mpreg.wire.text.LogText;
-import java.lang.System.Logger;
+import io.mpreg.engine.time.TickTimer;
 import java.lang.reflect.Type;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.ReentrantLock;
@@ -46,9 +50,7 @@ import org.jspecify.annotations.Nullable;
  * <p><b>Threads.</b> Thread-safe. One lock guards the state. It is held briefly, and never while
  * the store or application code runs.
  */
-public final class LiveQueue {
-
-    private static final Logger LOG = System.getLogger(LiveQueue.class.getName());
+public final class LiveQueue implements StreamHost {
 
     /** The approximate heap size of an empty queue. */
     public static final long BYTES = 6 << 10;
@@ -64,33 +66,30 @@ public final class LiveQueue {
 
     private final QueueState state;
     private final QueueCapacity capacity;
-    private final QueueTimer timer;
+    private final TickTimer timer;
     private final FullQueueRefusals refusals;
     private final ReentrantLock lock = new ReentrantLock();
     private final QueueBindings bindings;
-    private final ReentrantLock saving = new ReentrantLock();
+    private final DefinitionWriter definition;
     private final AcknowledgeRate rate;
     private final QueueWriter writer;
     private final Settlements settlements;
     private final AtomicInteger pins = new AtomicInteger();
     private final AtomicInteger jobs = new AtomicInteger();
-    private volatile StoredQueue definition;
+    private volatile @Nullable LiveStream stream;
     private volatile boolean leaving;
-    private volatile boolean frozen;
+
     private volatile boolean closed;
 
     /** The refusal of a queue that this node no longer leads. */
     private volatile @Nullable MpregException deposed;
-
-    /** True if the store had no space for the current definition. */
-    private volatile boolean unsaved;
 
     LiveQueue(QueueContext shared, StoredQueue stored) {
         this.shared = shared;
         this.number = stored.number();
         this.name = stored.name();
         this.owner = stored.owner();
-        this.definition = stored;
+        this.definition = new DefinitionWriter(this, stored);
         this.settings = stored.settings();
         this.topics = new QueueTopics(name, shared.router);
         this.capacity =
@@ -103,25 +102,56 @@ public final class LiveQueue {
                         capacity,
                         shared.now(),
                         shared.random.nextLong(1L << 40));
-        this.timer = new QueueTimer(shared, this::tick);
+        this.timer = new TickTimer(shared.workers, shared.platform.clock(), this::tick);
         this.bindings = new QueueBindings(shared.routes(name) ? shared.router : null, name);
         this.rate = new AcknowledgeRate(shared);
         this.refusals = new FullQueueRefusals(this, capacity);
         this.writer = new QueueWriter(this, capacity, refusals);
         this.settlements = new Settlements(this);
+        if (settings.isStream()) {
+            beginStream(shared.store.stream(stored)).watch();
+        }
+    }
+
+    private LiveStream beginStream(StreamStore log) {
+        LiveStream begun =
+                new LiveStream(
+                        new StreamContext(
+                                this, shared.store, log, shared.workers, shared.platform.clock()));
+        state.beginStream(log);
+        stream = begun;
+        return begun;
     }
 
     /** Stores and opens a new queue. */
     public static LiveQueue create(QueueContext shared, StoredQueue stored) {
+        if (stored.settings().isStream()) {
+            // A stream that cannot be opened must leave no definition.
+            shared.store.stream(stored);
+        }
         shared.store.save(stored);
         LiveQueue queue = new LiveQueue(shared, stored);
         stored.bindings().forEach(queue.bindings::bind);
         return queue;
     }
 
-    /** Returns the definition as it was last saved. */
+    @Override
     public StoredQueue definition() {
-        return definition;
+        return definition.last();
+    }
+
+    /** Returns the running stream; empty for an ordinary queue. */
+    public Optional<LiveStream> stream() {
+        return Optional.ofNullable(stream);
+    }
+
+    /** Returns the running stream, or refuses an operation on an ordinary queue. */
+    public LiveStream stream(String operation) {
+        return stream().orElseThrow(() -> QueueArguments.noStream("queue", name, operation));
+    }
+
+    @Nullable LiveStream streamOrNull() {
+        return stream;
     }
 
     /**
@@ -172,9 +202,11 @@ public final class LiveQueue {
         jobs.decrementAndGet();
     }
 
-    /** Returns whether a job or a delivery is unfinished. */
+    /** Returns whether a job, a delivery or a stream's write is unfinished. */
     public boolean isAtWork() {
-        return jobs.get() > 0 || call(s -> s.deliveries().unsettled()) > 0;
+        return jobs.get() > 0
+                || stream().filter(LiveStream::isAtWork).isPresent()
+                || call(s -> s.deliveries().unsettled()) > 0;
     }
 
     /** Returns the refusal of a request that has had no effect, because the queue is moving. */
@@ -194,13 +226,14 @@ public final class LiveQueue {
         leaving = true;
     }
 
+    @Override
     public boolean isLeaving() {
         return leaving;
     }
 
     /** Stops the deliveries of a leaving queue. Its definition does not change any more. */
     public void freeze() {
-        frozen = true;
+        definition.freeze();
         run(s -> s.groups().pause(true));
     }
 
@@ -222,10 +255,12 @@ public final class LiveQueue {
         return owner;
     }
 
+    @Override
     public String name() {
         return name;
     }
 
+    @Override
     public QueueSettings settings() {
         return settings;
     }
@@ -255,7 +290,7 @@ public final class LiveQueue {
         return rate;
     }
 
-    /** Runs one step of the state machine under the lock, then carries out its effects. */
+    @Override
     public void run(Consumer<QueueState> command) {
         beginStep();
         try {
@@ -265,18 +300,18 @@ public final class LiveQueue {
         }
     }
 
-    /** Runs a step that has a result. */
+    @Override
     public <T> T call(Function<QueueState, T> command) {
         return call(QueueStore.Progress.IGNORED, command);
     }
 
-    /** Runs a step, and notifies {@code progress} when its store writes are durable. */
+    @Override
     public <T> T call(QueueStore.Progress progress, Function<QueueState, T> command) {
         long millis = shared.millis();
         return callAt(shared.platform.clock().nanos(), millis, progress, command);
     }
 
-    /** Runs such a step with the caller's readings of the monotonic clock and the wall clock. */
+    /** Runs a step with the caller's readings of the monotonic clock and the wall clock. */
     <T> T callAt(
             long nanos,
             long millis,
@@ -311,13 +346,19 @@ public final class LiveQueue {
             lock.unlock();
         }
         try {
-            effects.writeTo(shared.store, settings.durability(), progress);
+            StreamEffects onStream = effects.onStream();
+            effects.writeTo(
+                    shared.store,
+                    settings.durability(),
+                    onStream == null
+                            ? progress
+                            : Objects.requireNonNull(stream).carryOut(onStream, progress));
             if (effects.savesQueue()) {
                 save();
             }
             // A failure is reported before the redelivery that it causes.
             for (int i = 0; i < sequences.length; i++) {
-                report(effects.failures().get(i), sequences[i]);
+                settlements.report(effects.failures().get(i), sequences[i]);
             }
         } finally {
             if (effects.nextTick() != Deadlines.NEVER) {
@@ -334,85 +375,23 @@ public final class LiveQueue {
         beginStep();
         try {
             for (int i = 0; i < sends.size(); i++) {
-                PendingSend send = sends.get(i);
-                state.intake()
-                        .accept(send.ref, send.message, send.size, send.since, send.addressees);
+                sends.get(i).enter(state, capacity);
             }
         } finally {
             endStep(QueueStore.Progress.IGNORED);
         }
         for (int i = 0; i < sends.size(); i++) {
-            PendingSend send = sends.get(i);
-            send.outcome.complete(
-                    new SendReceipt(
-                            send.message.head().id(),
-                            QueueEvents.correlation(send.message),
-                            false,
-                            send.durability));
+            sends.get(i).confirm();
+        }
+        LiveStream appended = stream;
+        if (appended != null) {
+            appended.watch();
         }
     }
 
-    /**
-     * Stores the queue's definition. On a full disk the change takes effect anyway and is stored
-     * before the next message is accepted, because attaching consumers and resuming the queue is
-     * the way to free space.
-     */
+    @Override
     public void save() {
-        try {
-            store();
-        } catch (MpregStorageException e) {
-            if (e.code() != ErrorCode.STORAGE_FULL) {
-                throw e;
-            }
-            if (!unsaved) {
-                LOG.log(
-                        Logger.Level.WARNING,
-                        "a change of queue ''{0}'' will be stored when there is space: {1}",
-                        name,
-                        e.getMessage());
-            }
-            unsaved = true;
-            shared.workers.after(RETRY, this::saveAgain);
-        }
-    }
-
-    private void saveAgain() {
-        if (unsaved && !closed) {
-            save();
-        }
-    }
-
-    private void store() {
-        saving.lock();
-        try {
-            StoredQueue current =
-                    call(
-                            s ->
-                                    new StoredQueue(
-                                            number,
-                                            name,
-                                            settings,
-                                            s.groups().isPaused(),
-                                            s.groups().stored(),
-                                            bindings.all(),
-                                            owner,
-                                            definition.created(),
-                                            "",
-                                            definition.id()));
-            if (frozen) {
-                return;
-            }
-            if (!closed) {
-                definition = current;
-                shared.definitionChanged(name);
-            }
-            if (!closed || deposed != null) {
-                shared.store.save(current);
-            }
-            unsaved = false;
-        } finally {
-            saving.unlock();
-        }
+        definition.save();
     }
 
     /** Returns the groups that get a message sent now, one bit each. */
@@ -420,8 +399,25 @@ public final class LiveQueue {
         return state.groups().mask();
     }
 
+    /** Reads the content of the message that a {@link Copy#ref} refers to. */
     public MessageContent read(long ref) {
-        return shared.store.read(ref);
+        return ref > 0 ? shared.store.read(ref) : Objects.requireNonNull(stream).content(~ref);
+    }
+
+    /** Creates a missing group ahead of its consumers. It gets the messages from now on. */
+    public void join(String group) {
+        joinOrdinary(group).ifPresent(live -> live.reserve(group, StreamPosition.NEXT));
+    }
+
+    /* One step, so that a queue which becomes a stream has the group before or gets it after. */
+    private Optional<LiveStream> joinOrdinary(String group) {
+        return call(
+                s -> {
+                    if (stream == null) {
+                        s.groups().join(group);
+                    }
+                    return stream();
+                });
     }
 
     public LocalConsumer attach(
@@ -431,28 +427,26 @@ public final class LiveQueue {
             Type type,
             DeliverySink<? super LocalDelivery> listener) {
         checkOpen();
-        String groupName = spec.group().orElse("");
-        // Store the group before it gets a delivery.
-        run(s -> s.groups().join(groupName));
+        String group = spec.group().orElse("");
+        StreamPosition from = spec.from().orElse(StreamPosition.NEXT);
+        if (stream == null && !from.equals(StreamPosition.NEXT)) {
+            throw QueueArguments.noStream("from", name, "a start at " + from);
+        }
+        LocalConsumer.Request request = new LocalConsumer.Request(spec, id, client, type, listener);
+        // The group is stored before it gets a delivery.
+        return joinOrdinary(group)
+                .map(live -> live.attach(group, from, start -> seat(request, Optional.of(start))))
+                .orElseGet(() -> seat(request, Optional.empty()));
+    }
+
+    private LocalConsumer seat(LocalConsumer.Request request, Optional<StreamStart> start) {
         List<ConsumerState> earlier = new ArrayList<>(0);
         LocalConsumer attached =
                 call(
                         s -> {
                             checkOpen();
-                            ConsumerGroup group = s.groups().join(groupName);
-                            LocalConsumer consumer =
-                                    new LocalConsumer(
-                                            this,
-                                            group,
-                                            s.nameFor(
-                                                    new ConsumerName(groupName, id),
-                                                    client.idOwner()),
-                                            id,
-                                            spec,
-                                            client,
-                                            type,
-                                            listener);
-                            s.attach(consumer, client.seat()).ifPresent(earlier::add);
+                            LocalConsumer consumer = new LocalConsumer(this, s, request, start);
+                            s.attach(consumer, request.client().seat()).ifPresent(earlier::add);
                             return consumer;
                         });
         earlier.forEach(stay -> ((LocalConsumer) stay).superseded());
@@ -486,37 +480,52 @@ public final class LiveQueue {
      * stored.
      */
     public QueueSettings configure(QueueSpec spec) {
-        saving.lock();
-        try {
-            checkOpen();
-            QueueSettings changed = QueueArguments.changed(spec, settings);
-            if (!changed.equals(settings)) {
-                settings = changed;
-                run(s -> s.configure(changed, shared.settings.maxBackoff()));
-                save();
-            }
-            return changed;
-        } finally {
-            saving.unlock();
-        }
+        return definition.inTurn(
+                () -> {
+                    checkOpen();
+                    QueueSettings changed = QueueArguments.changed(spec, settings);
+                    if (!changed.equals(settings)) {
+                        change(changed, () -> {});
+                    }
+                    return changed;
+                });
     }
 
     /** Takes the settings and bindings that the cluster has agreed on, and stores them. */
     public void conform(QueueSettings agreed, List<QueueBinding> bound) {
-        saving.lock();
-        try {
-            checkOpen();
-            QueueSettings changed = QueueArguments.changed(agreed, settings);
-            if (!changed.equals(settings)) {
-                settings = changed;
-                run(s -> s.configure(changed, shared.settings.maxBackoff()));
-            }
-            bindings.clear();
-            bound.forEach(bindings::bind);
-            save();
-        } finally {
-            saving.unlock();
+        definition.inTurn(
+                () -> {
+                    checkOpen();
+                    change(
+                            QueueArguments.changed(agreed, settings),
+                            () -> {
+                                bindings.clear();
+                                bound.forEach(bindings::bind);
+                            });
+                    return true;
+                });
+    }
+
+    /* A stream takes no write before its definition is saved. Sends until then are ordinary ones. */
+    private void change(QueueSettings changed, Runnable beforeSave) {
+        StreamStore log =
+                changed.isStream() && stream == null
+                        ? shared.store.stream(definition.last().withSettings(changed))
+                        : null;
+        if (!changed.equals(settings)) {
+            settings = changed;
+            run(s -> s.configure(changed, shared.settings.maxBackoff()));
         }
+        beforeSave.run();
+        save();
+        if (log != null) {
+            run(
+                    s -> {
+                        beginStream(log);
+                        s.streamGroups().beginAtZero();
+                    });
+        }
+        stream().ifPresent(LiveStream::watch);
     }
 
     public void pause(boolean paused) {
@@ -529,6 +538,7 @@ public final class LiveQueue {
         closed = true;
         run(s -> s.groups().pause(true));
         timer.off();
+        stream().ifPresent(LiveStream::close);
         shared.definitionChanged(name);
         bindings.clear();
     }
@@ -544,8 +554,13 @@ public final class LiveQueue {
         run(s -> capacity.close());
     }
 
+    @Override
     public boolean isClosed() {
         return closed;
+    }
+
+    boolean isDeposed() {
+        return deposed != null;
     }
 
     public List<LocalConsumer> consumers() {
@@ -559,7 +574,7 @@ public final class LiveQueue {
     }
 
     /* The state machine holds no other consumers and deliveries than those that this class gave it. */
-    private static LocalDelivery local(DeliveryState delivery) {
+    static LocalDelivery local(DeliveryState delivery) {
         return (LocalDelivery) delivery;
     }
 
@@ -575,35 +590,8 @@ public final class LiveQueue {
         }
     }
 
-    private void report(QueueEffects.FailedDelivery failure, long sequence) {
-        LocalDelivery delivery = local(failure.delivery());
-        MessageContent content;
-        try {
-            content = delivery.content();
-        } catch (MpregException e) {
-            LOG.log(
-                    Logger.Level.DEBUG,
-                    "no event is reported for an unreadable message",
-                    LogText.of(e));
-            return;
-        }
-        if (failure.error().isEmpty()) {
-            shared.events.returned(topics, delivery, content, sequence);
-            return;
-        }
-        String error = failure.error().get();
-        boolean dead = failure.cause().isPresent();
-        if (!dead) {
-            shared.events.requeued(topics, delivery, content, error, sequence);
-        }
-        shared.events.failed(topics, delivery, content, error);
-        if (dead && settings.deadLetter()) {
-            DeadLetterCause cause = failure.cause().get();
-            shared.events.deadLettered(topics, delivery.messageId(), content, cause, sequence);
-        }
-    }
-
-    void checkOpen() {
+    @Override
+    public void checkOpen() {
         if (closed) {
             MpregException reason = deposed;
             throw reason != null ? reason : MpregRequestException.notFound("queue", name);
@@ -613,9 +601,7 @@ public final class LiveQueue {
     /** Checks that the queue is open, and stores its definition if that is overdue. */
     void admit() {
         checkOpen();
-        if (unsaved) {
-            // A message may be for a consumer group that the store does not know.
-            store();
-        }
+        // A message may be for a consumer group that the store does not know.
+        definition.storeOverdue();
     }
 }

@@ -7,6 +7,7 @@ import io.mpreg.api.Payload;
 import io.mpreg.api.queue.ConsumerSpec;
 import io.mpreg.api.queue.Refusal;
 import io.mpreg.api.spi.TraceScope;
+import io.mpreg.api.stream.StreamStart;
 import io.mpreg.concurrent.CooperativeTask;
 import io.mpreg.engine.gate.Action;
 import io.mpreg.engine.gate.Caller;
@@ -19,10 +20,11 @@ import io.mpreg.engine.queue.spi.StoredMessage;
 import io.mpreg.engine.queue.spi.client.ConsumerEnd;
 import io.mpreg.engine.queue.spi.client.DeliverySink;
 import io.mpreg.engine.queue.spi.client.NodeConsumer;
-import io.mpreg.engine.queue.state.ConsumerGroup;
 import io.mpreg.engine.queue.state.ConsumerState;
 import io.mpreg.engine.queue.state.ConsumerState.Seat;
 import io.mpreg.engine.queue.state.Copy;
+import io.mpreg.engine.queue.state.Deliveries;
+import io.mpreg.engine.queue.state.QueueState;
 import io.mpreg.engine.route.TrafficClass;
 import io.mpreg.engine.time.Deadlines;
 import io.mpreg.wire.text.LogText;
@@ -53,6 +55,7 @@ public final class LocalConsumer extends ConsumerState implements NodeConsumer, 
     private final String id;
 
     private final ConsumerSpec spec;
+    private final Optional<StreamStart> start;
     private final ClientContext context;
     private final Completions completions;
     private final Optional<String> otherNode;
@@ -71,32 +74,39 @@ public final class LocalConsumer extends ConsumerState implements NodeConsumer, 
 
     private @Nullable Thread runner;
 
-    LocalConsumer(
-            LiveQueue live,
-            ConsumerGroup group,
-            ConsumerName name,
-            String id,
+    /** Creates a consumer within a step. It joins its group, and is not attached yet. */
+    LocalConsumer(LiveQueue live, QueueState state, Request request, Optional<StreamStart> start) {
+        super(
+                state.groups().join(request.group()),
+                state.nameFor(
+                        new ConsumerName(request.group(), request.id), request.client.idOwner()),
+                request.spec.id().map(ConsumerIdKind::of).orElse(ConsumerIdKind.NONE),
+                request.spec.exclusive(),
+                prefetch(request.spec, live.shared().settings));
+        this.live = live;
+        this.bytesLeft = request.client.maxUnsettledBytes();
+        this.id = request.id;
+        this.spec = request.spec;
+        this.start = start;
+        this.context = request.client.context();
+        this.completions = request.client.completions();
+        this.otherNode = request.client.otherNode();
+        this.type = request.type;
+        this.listener = request.listener;
+        this.ahead = new ReadAhead(live, BATCH);
+        this.details = Map.of("queue", live.name(), "consumer", id);
+    }
+
+    /** The arguments of {@link LiveQueue#attach}. */
+    record Request(
             ConsumerSpec spec,
+            String id,
             Client client,
             Type type,
             DeliverySink<? super LocalDelivery> listener) {
-        super(
-                group,
-                name,
-                spec.id().map(ConsumerIdKind::of).orElse(ConsumerIdKind.NONE),
-                spec.exclusive(),
-                prefetch(spec, live.shared().settings));
-        this.live = live;
-        this.bytesLeft = client.maxUnsettledBytes();
-        this.id = id;
-        this.spec = spec;
-        this.context = client.context();
-        this.completions = client.completions();
-        this.otherNode = client.otherNode();
-        this.type = type;
-        this.listener = listener;
-        this.ahead = new ReadAhead(live.shared(), BATCH);
-        this.details = Map.of("queue", live.name(), "consumer", id);
+        String group() {
+            return spec.group().orElse("");
+        }
     }
 
     /** The client that owns a consumer. */
@@ -135,6 +145,11 @@ public final class LocalConsumer extends ConsumerState implements NodeConsumer, 
     @Override
     public String queue() {
         return live.name();
+    }
+
+    @Override
+    public Optional<StreamStart> start() {
+        return start;
     }
 
     @Override
@@ -264,6 +279,11 @@ public final class LocalConsumer extends ConsumerState implements NodeConsumer, 
             if (count == 0) {
                 return false;
             }
+            if (count == Deliveries.LOAD) {
+                live.stream().orElseThrow().load(this);
+                left -= BATCH;
+                continue;
+            }
             setRunner(Thread.currentThread());
             try {
                 ahead.read(batch, count);
@@ -300,6 +320,10 @@ public final class LocalConsumer extends ConsumerState implements NodeConsumer, 
         try {
             content = delivery.content();
         } catch (MpregException e) {
+            if (delivery.isLost(e)) {
+                live.run(s -> s.streamFeeds().lost(delivery));
+                return;
+            }
             LOG.log(
                     Logger.Level.WARNING,
                     "message " + delivery.messageId() + " is unreadable",

@@ -1,6 +1,8 @@
 package io.mpreg.engine.queue.live;
 
+import io.mpreg.api.ErrorCode;
 import io.mpreg.api.Headers;
+import io.mpreg.api.MpregException;
 import io.mpreg.api.Payload;
 import io.mpreg.api.Ulid;
 import io.mpreg.api.queue.Refusal;
@@ -18,6 +20,7 @@ import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
@@ -150,6 +153,11 @@ public final class LocalDelivery extends DeliveryState implements NodeDelivery {
         content();
     }
 
+    /** Returns whether a failed read means that the message's stream no longer has it. */
+    boolean isLost(MpregException failure) {
+        return copy().isStreamed() && failure.code() == ErrorCode.NOT_FOUND;
+    }
+
     /** Returns whether the payload was unloaded. */
     boolean isBare() {
         return bare;
@@ -208,6 +216,23 @@ public final class LocalDelivery extends DeliveryState implements NodeDelivery {
     @Override
     public int attempt() {
         return attempt;
+    }
+
+    @Override
+    public OptionalLong offset() {
+        return hasCopy() && copy().isStreamed()
+                ? OptionalLong.of(copy().offset())
+                : OptionalLong.empty();
+    }
+
+    @Override
+    public long epoch() {
+        return hasCopy() ? copy().epoch() : 0;
+    }
+
+    @Override
+    public long missed() {
+        return hasCopy() ? copy().missed() : 0;
     }
 
     @Override

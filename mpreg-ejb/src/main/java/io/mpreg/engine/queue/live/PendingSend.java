@@ -3,11 +3,13 @@ package io.mpreg.engine.queue.live;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.queue.Durability;
 import io.mpreg.api.queue.SendReceipt;
+import io.mpreg.engine.queue.capacity.QueueCapacity;
+import io.mpreg.engine.queue.dedupe.Deduplication;
 import io.mpreg.engine.queue.spi.DedupeKey;
 import io.mpreg.engine.queue.spi.QueueStore;
 import io.mpreg.engine.queue.spi.StoredMessage;
-import io.mpreg.engine.queue.state.Deduplication;
-import io.mpreg.engine.queue.state.PendingAddressees;
+import io.mpreg.engine.queue.state.MessageIntake.PendingAddressees;
+import io.mpreg.engine.queue.state.QueueState;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
@@ -39,7 +41,10 @@ final class PendingSend implements QueueStore.Progress {
     /** Null unless the message is a BROADCAST or QUORUM. */
     @Nullable PendingAddressees addressees;
 
-    // Set when the store confirms the message.
+    /** True if the message goes to a stream's log. */
+    final boolean appended;
+
+    // Set when the store confirms the message. The reference of an appended one is its offset.
     long ref;
     Durability durability = Durability.MEMORY;
 
@@ -49,14 +54,15 @@ final class PendingSend implements QueueStore.Progress {
     PendingSend(
             LiveQueue queue,
             StoredMessage message,
-            int size,
+            boolean appended,
             List<DedupeKey> keys,
             @Nullable Runnable onStored) {
         this.queue = queue;
         this.since = queue.shared().now();
         this.onStored = onStored;
         this.message = message;
-        this.size = size;
+        this.size = message.content().size();
+        this.appended = appended;
         this.keys = keys;
     }
 
@@ -79,6 +85,25 @@ final class PendingSend implements QueueStore.Progress {
         queue.shared().batches.add(queue, this);
     }
 
+    /** Makes the stored message deliverable, within a step. */
+    void enter(QueueState state, QueueCapacity capacity) {
+        if (appended) {
+            capacity.release(size);
+            state.streamFeeds().appended(ref);
+        } else {
+            state.intake().accept(ref, message, size, since, addressees);
+        }
+    }
+
+    /** Gives the sender of the deliverable message its receipt. */
+    void confirm() {
+        outcome.complete(appended ? receipt(durability).withOffset(ref) : receipt(durability));
+    }
+
+    private SendReceipt receipt(Durability level) {
+        return new SendReceipt(message.head().id(), QueueEvents.correlation(message), false, level);
+    }
+
     @Override
     public void failed(MpregException reason) {
         queue.writer().abandon(this);
@@ -88,11 +113,12 @@ final class PendingSend implements QueueStore.Progress {
     @Override
     public void storedBefore() {
         queue.writer().abandon(this);
-        outcome.complete(
-                new SendReceipt(
-                        message.head().id(),
-                        QueueEvents.correlation(message),
-                        false,
-                        Durability.DISK));
+        outcome.complete(receipt(Durability.DISK));
+    }
+
+    @Override
+    public void storedBefore(long offset) {
+        queue.writer().abandon(this);
+        outcome.complete(receipt(Durability.DISK).withOffset(offset));
     }
 }

@@ -3,6 +3,7 @@ package io.mpreg.engine.queue.live;
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.MpregRequestException;
+import io.mpreg.api.queue.Durability;
 import io.mpreg.api.queue.QueueSettings;
 import io.mpreg.api.queue.QueueSpec;
 import io.mpreg.api.queue.QueueType;
@@ -11,11 +12,15 @@ import io.mpreg.wire.name.NameGrammar;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /** Validates the names, settings and durations that clients pass. */
 public final class QueueArguments {
 
     private static final Duration MAX_DURATION = Duration.ofMillis(Long.MAX_VALUE);
+
+    private static final String STAYS =
+            "; leave it out for an ordinary queue, which a stream cannot become again";
 
     private QueueArguments() {}
 
@@ -50,6 +55,10 @@ public final class QueueArguments {
 
     /** Returns a queue's settings with those of others that can change. */
     public static QueueSettings changed(QueueSettings wanted, QueueSettings current) {
+        // A stream stays one, and only a queue that can be a stream becomes one.
+        boolean streams =
+                current.type() == QueueType.FIFO && current.durability() != Durability.MEMORY;
+        QueueSettings retention = wanted.isStream() && streams ? wanted : current;
         return new QueueSettings(
                 current.type(),
                 wanted.maxDepth(),
@@ -63,7 +72,9 @@ public final class QueueArguments {
                 current.durability(),
                 current.singleActive(),
                 wanted.delay(),
-                current.replicas());
+                current.replicas(),
+                retention.retainTime(),
+                retention.retainBytes());
     }
 
     private static void requireUnchanged(
@@ -94,19 +105,72 @@ public final class QueueArguments {
                 spec.timeToLive().isPresent()
                         ? lifetime(spec.timeToLive().get())
                         : defaults.timeToLive();
-        return new QueueSettings(
-                type,
-                maxDepth,
-                maxRetries,
-                positive("ackTimeoutMs", spec.ackTimeout().orElse(defaults.ackTimeout())),
-                life,
-                notNegative("backoffMs", spec.backoff().orElse(defaults.backoff())),
-                spec.duplicates().orElse(defaults.dedupe()),
-                notNegative("dedupeWindowMs", spec.dedupeWindow().orElse(defaults.dedupeWindow())),
-                spec.keepsDead().orElse(defaults.deadLetter()),
-                spec.durability().orElse(defaults.durability()),
-                singleActive,
-                notNegative("delayMs", spec.delay().orElse(defaults.delay())));
+        QueueSettings settings =
+                new QueueSettings(
+                        type,
+                        maxDepth,
+                        maxRetries,
+                        positive("ackTimeoutMs", spec.ackTimeout().orElse(defaults.ackTimeout())),
+                        life,
+                        notNegative("backoffMs", spec.backoff().orElse(defaults.backoff())),
+                        spec.duplicates().orElse(defaults.dedupe()),
+                        notNegative(
+                                "dedupeWindowMs",
+                                spec.dedupeWindow().orElse(defaults.dedupeWindow())),
+                        spec.keepsDead().orElse(defaults.deadLetter()),
+                        spec.durability().orElse(defaults.durability()),
+                        singleActive,
+                        notNegative("delayMs", spec.delay().orElse(defaults.delay())));
+        return spec.isStream() || defaults.isStream() ? stream(spec, settings, defaults) : settings;
+    }
+
+    /** Adds the retention to the other settings of a stream. */
+    private static QueueSettings stream(
+            QueueSpec spec, QueueSettings settings, QueueSettings before) {
+        Optional<Duration> time =
+                spec.retainTime().map(asked -> retainTime(asked)).or(before::retainTime);
+        OptionalLong bytes =
+                spec.retainBytes().isPresent() ? spec.retainBytes() : before.retainBytes();
+        if (bytes.orElse(1) < 1) {
+            throw MpregRequestException.field(
+                    "retainBytes", "it must be at least 1, was " + bytes.getAsLong() + STAYS);
+        }
+        if (settings.type() != QueueType.FIFO) {
+            throw MpregRequestException.field(
+                    "type",
+                    "a stream keeps the order of sending, so it cannot be "
+                            + settings.type()
+                            + "; use FIFO, or leave out retainMs and retainBytes");
+        }
+        if (settings.durability() == Durability.MEMORY) {
+            throw MpregRequestException.field(
+                    "durability",
+                    "a stream is kept on disk, so it cannot be MEMORY; use OS or DISK");
+        }
+        if (spec.maxDepth().isPresent()) {
+            throw MpregRequestException.field(
+                    "maxDepth",
+                    "a stream has no limit of depth; leave it out, and limit it by retainBytes");
+        }
+        return settings.withRetention(time, bytes);
+    }
+
+    private static Duration retainTime(Duration time) {
+        if (Deadlines.millis(time) < 1) {
+            throw MpregRequestException.field(
+                    "retainMs", "it must be at least 1 ms, was " + time + STAYS);
+        }
+        return bounded(time);
+    }
+
+    /** Returns the refusal of something that only a stream can do. */
+    static MpregRequestException noStream(String field, String queue, String operation) {
+        return MpregRequestException.field(
+                field,
+                operation
+                        + " needs a stream, but queue '"
+                        + queue
+                        + "' keeps no acknowledged messages; configure it with retainMs or retainBytes");
     }
 
     /** Validates a time to live; zero means no expiry. */

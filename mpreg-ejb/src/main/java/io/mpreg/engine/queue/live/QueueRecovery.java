@@ -2,6 +2,7 @@ package io.mpreg.engine.queue.live;
 
 import io.mpreg.api.Guarantee;
 import io.mpreg.api.queue.QueueBinding;
+import io.mpreg.engine.queue.dedupe.Deduplication;
 import io.mpreg.engine.queue.spi.ContentFingerprint;
 import io.mpreg.engine.queue.spi.DedupeKey;
 import io.mpreg.engine.queue.spi.QueueStore;
@@ -10,7 +11,6 @@ import io.mpreg.engine.queue.spi.StoredHead;
 import io.mpreg.engine.queue.spi.StoredMark;
 import io.mpreg.engine.queue.spi.StoredNote;
 import io.mpreg.engine.queue.spi.StoredQueue;
-import io.mpreg.engine.queue.state.Deduplication;
 import io.mpreg.engine.time.Deadlines;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -69,6 +69,14 @@ public final class QueueRecovery implements QueueStore.Recovery {
         byNumber.put(stored.number(), queue);
         highest = Math.max(highest, stored.number());
         return queue;
+    }
+
+    @Override
+    public void cursor(int number, int bit, byte[] state) {
+        LiveQueue queue = byNumber.get(number);
+        if (queue != null && queue.stream().isPresent()) {
+            queue.run(s -> s.streamGroups().restore(bit, state));
+        }
     }
 
     @Override

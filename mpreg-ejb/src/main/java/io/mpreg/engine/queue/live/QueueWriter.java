@@ -3,12 +3,14 @@ package io.mpreg.engine.queue.live;
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.Guarantee;
 import io.mpreg.api.MpregException;
+import io.mpreg.api.MpregRequestException;
 import io.mpreg.api.Ulid;
 import io.mpreg.api.queue.Dedupe;
 import io.mpreg.api.queue.Durability;
 import io.mpreg.api.queue.SendReceipt;
 import io.mpreg.api.spi.RefusedStage;
 import io.mpreg.engine.queue.capacity.QueueCapacity;
+import io.mpreg.engine.queue.dedupe.Deduplication.FirstSend;
 import io.mpreg.engine.queue.spi.DeadLetterCause;
 import io.mpreg.engine.queue.spi.DedupeKey;
 import io.mpreg.engine.queue.spi.DeliveryTerms;
@@ -16,8 +18,8 @@ import io.mpreg.engine.queue.spi.MessageContent;
 import io.mpreg.engine.queue.spi.StoredHead;
 import io.mpreg.engine.queue.spi.StoredMark;
 import io.mpreg.engine.queue.spi.StoredMessage;
-import io.mpreg.engine.queue.state.Deduplication.FirstSend;
-import io.mpreg.engine.queue.state.PendingAddressees;
+import io.mpreg.engine.queue.state.MessageIntake.PendingAddressees;
+import io.mpreg.engine.queue.stream.LiveStream;
 import io.mpreg.engine.time.Deadlines;
 import java.lang.System.Logger;
 import java.util.ArrayList;
@@ -115,13 +117,16 @@ public final class QueueWriter {
             boolean drive) {
         queue.admit();
         StoredHead head = message.head();
-        if (head.terms().guarantee() == Guarantee.FIRE_AND_FORGET) {
+        // A dead letter that returns to its own group gets no new offset.
+        LiveStream stream = message.replaced().isPresent() ? null : queue.streamOrNull();
+        if (stream != null) {
+            checkGuarantee(head.terms().guarantee());
+        } else if (head.terms().guarantee() == Guarantee.FIRE_AND_FORGET) {
             return sendUrgent(message, keys);
         }
-        PendingSend pending =
-                new PendingSend(queue, message, message.content().size(), keys, onStored);
+        PendingSend pending = new PendingSend(queue, message, stream != null, keys, onStored);
         if (!keys.isEmpty()) {
-            FirstSend first = claim(message, keys, pending.first(), onStored != null);
+            FirstSend first = claim(pending, onStored != null);
             if (first != null) {
                 return first.outcome().thenApply(sent -> duplicate(message, first));
             }
@@ -142,7 +147,9 @@ public final class QueueWriter {
             pending.address(queue.call(s -> s.intake().address()));
         }
         try {
-            if (drive) {
+            if (stream != null) {
+                stream.store().append(message, marks(pending), durability, pending, drive);
+            } else if (drive) {
                 shared.store.putAndDrive(pending.message, durability, pending);
             } else {
                 shared.store.put(pending.message, durability, pending);
@@ -153,6 +160,32 @@ public final class QueueWriter {
             throw e;
         }
         return pending.outcome;
+    }
+
+    /** Refuses a guarantee that the queue cannot give. */
+    public void checkGuarantee(Guarantee guarantee) {
+        if (queue.streamOrNull() != null
+                && (guarantee == Guarantee.BROADCAST || guarantee == Guarantee.QUORUM)) {
+            throw MpregRequestException.field(
+                    "guarantee",
+                    "stream '"
+                            + queue.name()
+                            + "' takes no "
+                            + guarantee
+                            + " message; give each consumer a group of its own");
+        }
+    }
+
+    /** Returns the marks of an appended message, whose window counts from the send. */
+    List<StoredMark> marks(PendingSend pending) {
+        if (pending.keys.isEmpty()) {
+            return List.of();
+        }
+        long until = Deadlines.after(shared.millis(), queue.settings().dedupeWindow());
+        Ulid id = pending.message.head().id();
+        return pending.keys.stream()
+                .map(key -> new StoredMark(queue.number(), key, id, until))
+                .toList();
     }
 
     /** Undoes a send that the store has refused or failed. */
@@ -203,7 +236,11 @@ public final class QueueWriter {
                                 Durability.MEMORY));
         if (!keys.isEmpty()) {
             FirstSend first =
-                    claim(message, keys, new FirstSend(message.head().id(), outcome), false);
+                    claim(
+                            keys,
+                            keys,
+                            lasting(message),
+                            new FirstSend(message.head().id(), outcome));
             if (first != null) {
                 return first.outcome().thenApply(sent -> duplicate(message, first));
             }
@@ -223,16 +260,21 @@ public final class QueueWriter {
     }
 
     /* Returns the earlier send with one of the keys, or registers this send and returns null. */
-    @Nullable FirstSend claim(
-            StoredMessage message, List<DedupeKey> keys, FirstSend mine, boolean redriven) {
-        List<DedupeKey> lasting = lasting(message);
+    @Nullable FirstSend claim(PendingSend send, boolean redriven) {
+        List<DedupeKey> keys = send.keys;
+        List<DedupeKey> lasting = lasting(send.message);
         List<DedupeKey> checked =
                 redriven ? keys.stream().filter(key -> !lasting.contains(key)).toList() : keys;
+        return claim(keys, checked, send.appended ? List.of() : lasting, send.first());
+    }
+
+    private @Nullable FirstSend claim(
+            List<DedupeKey> keys, List<DedupeKey> checked, List<DedupeKey> pinned, FirstSend mine) {
         return queue.call(
                         s -> {
                             FirstSend known = s.deduplication().find(checked, s.now());
                             if (known == null) {
-                                s.deduplication().add(keys, lasting, mine, s.now());
+                                s.deduplication().add(keys, pinned, mine, s.now());
                             }
                             return Optional.ofNullable(known);
                         })
@@ -260,8 +302,15 @@ public final class QueueWriter {
     }
 
     private static SendReceipt duplicate(StoredMessage message, FirstSend first) {
-        Durability reached = first.outcome().join().durability();
-        return new SendReceipt(first.id(), QueueEvents.correlation(message), true, reached);
+        SendReceipt original = first.outcome().join();
+        return new SendReceipt(
+                first.id(),
+                QueueEvents.correlation(message),
+                true,
+                original.durability(),
+                false,
+                false,
+                original.offset());
     }
 
     /** Takes the capacity of a message even beyond the limits. */

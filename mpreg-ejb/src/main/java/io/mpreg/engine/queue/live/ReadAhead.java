@@ -2,6 +2,7 @@ package io.mpreg.engine.queue.live;
 
 import io.mpreg.api.MpregException;
 import io.mpreg.engine.queue.spi.MessageContent;
+import io.mpreg.engine.queue.state.Copy;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.util.Arrays;
@@ -19,14 +20,16 @@ final class ReadAhead {
 
     private static final Logger LOG = System.getLogger(ReadAhead.class.getName());
 
+    private final LiveQueue queue;
     private final QueueContext shared;
     private final @Nullable LocalDelivery[] wanting;
     private final long[] refs;
     private final @Nullable MessageContent[] contents;
     private long held;
 
-    ReadAhead(QueueContext shared, int batchSize) {
-        this.shared = shared;
+    ReadAhead(LiveQueue queue, int batchSize) {
+        this.queue = queue;
+        this.shared = queue.shared();
         this.wanting = new @Nullable LocalDelivery[batchSize];
         this.refs = new long[batchSize];
         this.contents = new @Nullable MessageContent[batchSize];
@@ -35,22 +38,32 @@ final class ReadAhead {
     /** Loads the content of the first {@code count} deliveries. */
     void read(LocalDelivery[] deliveries, int count) {
         int wanted = 0;
+        boolean streamed = false;
         for (int i = 0; i < count; i++) {
             LocalDelivery delivery = deliveries[i];
-            if (!delivery.isLoaded() && shared.readAhead.take(delivery.copy().size())) {
-                held += delivery.copy().size();
-                refs[wanted] = delivery.copy().ref();
+            // One read serves either a stream's messages or ordinary ones.
+            if (!delivery.isLoaded()
+                    && (wanted == 0 || streamed == delivery.copy().isStreamed())
+                    && shared.readAhead.take(delivery.copy().size())) {
+                Copy copy = delivery.copy();
+                streamed = copy.isStreamed();
+                held += copy.size();
+                refs[wanted] = streamed ? copy.offset() : copy.ref();
                 wanting[wanted++] = delivery;
             }
         }
         if (wanted > 1) {
-            read(wanted);
+            read(wanted, streamed);
         }
     }
 
-    private void read(int wanted) {
+    private void read(int wanted, boolean streamed) {
         try {
-            shared.store.readTogether(refs, wanted, contents);
+            if (streamed) {
+                queue.stream().orElseThrow().contents(refs, wanted, contents);
+            } else {
+                shared.store.readTogether(refs, wanted, contents);
+            }
             for (int i = 0; i < wanted; i++) {
                 MessageContent content = contents[i];
                 if (content != null) {

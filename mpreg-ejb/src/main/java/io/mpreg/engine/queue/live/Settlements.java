@@ -4,10 +4,15 @@ import io.mpreg.api.MpregException;
 import io.mpreg.api.MpregRequestException;
 import io.mpreg.api.queue.Durability;
 import io.mpreg.api.queue.Refusal;
+import io.mpreg.engine.queue.spi.DeadLetterCause;
+import io.mpreg.engine.queue.spi.MessageContent;
 import io.mpreg.engine.queue.spi.QueueStore;
 import io.mpreg.engine.queue.state.Deliveries;
+import io.mpreg.engine.queue.state.QueueEffects;
 import io.mpreg.engine.time.Deadlines;
 import io.mpreg.wire.rpc.CallDenial;
+import io.mpreg.wire.text.LogText;
+import java.lang.System.Logger;
 import java.time.Duration;
 import java.util.BitSet;
 import java.util.List;
@@ -20,6 +25,8 @@ import org.jspecify.annotations.Nullable;
  * <p><b>Threads.</b> Thread-safe.
  */
 public final class Settlements {
+
+    private static final Logger LOG = System.getLogger(Settlements.class.getName());
 
     private final LiveQueue queue;
     private final QueueContext shared;
@@ -48,7 +55,13 @@ public final class Settlements {
      */
     private void prepare(LocalDelivery delivery) {
         if (delivery.isBare() && queue.topics().completed.reachesAnyone()) {
-            delivery.reload();
+            try {
+                delivery.reload();
+            } catch (MpregException e) {
+                if (!delivery.isLost(e)) {
+                    throw e;
+                }
+            }
         }
     }
 
@@ -145,6 +158,36 @@ public final class Settlements {
         QueueArguments.notNegative("ms", time);
         return CompletableFuture.completedFuture(
                 queue.call(s -> s.deliveries().extend(delivery, time)));
+    }
+
+    /** Publishes the events of a delivery that has ended without an acknowledgement. */
+    void report(QueueEffects.FailedDelivery failure, long sequence) {
+        LocalDelivery delivery = LiveQueue.local(failure.delivery());
+        MessageContent content;
+        try {
+            content = delivery.content();
+        } catch (MpregException e) {
+            LOG.log(
+                    Logger.Level.DEBUG,
+                    "no event is reported for an unreadable message",
+                    LogText.of(e));
+            return;
+        }
+        if (failure.error().isEmpty()) {
+            shared.events.returned(queue.topics(), delivery, content, sequence);
+            return;
+        }
+        String error = failure.error().get();
+        boolean dead = failure.cause().isPresent();
+        if (!dead) {
+            shared.events.requeued(queue.topics(), delivery, content, error, sequence);
+        }
+        shared.events.failed(queue.topics(), delivery, content, error);
+        if (dead && queue.settings().deadLetter()) {
+            DeadLetterCause cause = failure.cause().get();
+            shared.events.deadLettered(
+                    queue.topics(), delivery.messageId(), content, cause, sequence);
+        }
     }
 
     /** Completes when a settlement is durable. */

@@ -24,6 +24,16 @@ public record BrowsePosition(boolean delayed, long rank, long order)
                     .thenComparingLong(place -> place.delayed ? place.rank : -place.rank)
                     .thenComparingLong(BrowsePosition::order);
 
+    /** Returns the position of a stream's message. These follow all other messages. */
+    public static BrowsePosition inStream(long offset) {
+        return new BrowsePosition(true, Long.MAX_VALUE, offset);
+    }
+
+    /** Returns whether this is the position of a stream's message, whose offset is its order. */
+    public boolean isInStream() {
+        return delayed && rank == Long.MAX_VALUE;
+    }
+
     /** Parses a cursor. */
     public static BrowsePosition of(Optional<String> cursor) {
         if (cursor.isEmpty()) {

@@ -1,6 +1,9 @@
 package io.mpreg.engine.queue.spi;
 
+import io.mpreg.api.stream.StreamInfo;
 import io.mpreg.engine.time.DurationHistogram;
+import java.util.Map;
+import java.util.Optional;
 
 /**
  * The figures of a queue that cost the same however many messages it has. A message counts once for
@@ -8,6 +11,7 @@ import io.mpreg.engine.time.DurationHistogram;
  *
  * @param oldestMs the age of the oldest message that is next in a group
  * @param work the times from delivery to acknowledgement
+ * @param stream present for a stream, to which no limit of depth applies
  */
 public record QueueGauges(
         boolean paused,
@@ -18,7 +22,18 @@ public record QueueGauges(
         long oldestMs,
         int consumers,
         Counts counts,
-        DurationHistogram work) {
+        DurationHistogram work,
+        Optional<Stream> stream) {
+
+    /**
+     * The figures of a stream.
+     *
+     * @param missedHere the messages that each group has missed since this node began to serve it
+     * @param fullWindows the number of times that a group began to wait, because too many of its
+     *     messages were unsettled
+     */
+    public record Stream(StreamInfo info, Map<String, Long> missedHere, long fullWindows) {}
+
     /** The counts since the node's start, and the rates of the last ten seconds. */
     public record Counts(
             long sent,

@@ -73,17 +73,12 @@ public record StoredQueue(
     }
 
     public StoredQueue withReplicas(int replicas) {
+        return withSettings(settings.withReplicas(replicas));
+    }
+
+    public StoredQueue withSettings(QueueSettings changed) {
         return new StoredQueue(
-                number,
-                name,
-                settings.withReplicas(replicas),
-                paused,
-                groups,
-                bindings,
-                owner,
-                created,
-                movedTo,
-                id);
+                number, name, changed, paused, groups, bindings, owner, created, movedTo, id);
     }
 
     /** Returns the names of the consumer groups. */

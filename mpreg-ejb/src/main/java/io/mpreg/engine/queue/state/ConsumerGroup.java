@@ -1,5 +1,6 @@
 package io.mpreg.engine.queue.state;
 
+import io.mpreg.engine.queue.cursor.GroupFeed;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,6 +25,19 @@ public final class ConsumerGroup {
     /** The monotonic time at which the last consumer left. */
     long emptySince;
 
+    /**
+     * The group's way through a stream; null in an ordinary queue, and before the first position.
+     */
+    @Nullable GroupFeed feed;
+
+    /**
+     * True while the definition must not name a stream's group, because its cursor is not stored.
+     */
+    boolean unlisted;
+
+    /** The messages that the group has missed since this node began to serve the stream. */
+    long missedHere;
+
     private int turn;
 
     ConsumerGroup(int bit, boolean byPriority, @Nullable String name, long now) {
@@ -32,6 +46,11 @@ public final class ConsumerGroup {
         this.ready = new ReadyCopies(byPriority);
         this.name = name;
         this.emptySince = now;
+    }
+
+    /** Returns whether a consumer would find a copy to take, or messages to load. */
+    boolean hasWork() {
+        return ready.deliverable() > 0 || (feed != null && feed.canLoad());
     }
 
     /** Marks the next idle consumer as busy and returns it. */

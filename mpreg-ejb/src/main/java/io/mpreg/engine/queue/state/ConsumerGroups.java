@@ -4,6 +4,7 @@ import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.MpregLimitException;
 import io.mpreg.api.queue.QueueType;
+import io.mpreg.engine.queue.cursor.GroupFeed;
 import io.mpreg.engine.queue.spi.StoredQueue;
 import io.mpreg.engine.queue.state.ConsumerState.Seat;
 import io.mpreg.engine.time.Deadlines;
@@ -34,6 +35,7 @@ public final class ConsumerGroups {
     private final List<ConsumerGroup> all = new ArrayList<>(1);
     private volatile long mask;
     private boolean paused;
+    private boolean stream;
     private long highestRank;
 
     /** The number of open roll calls, which may overlap. */
@@ -87,7 +89,10 @@ public final class ConsumerGroups {
 
     public List<StoredQueue.StoredGroup> stored() {
         return all.stream()
-                .map(g -> new StoredQueue.StoredGroup(g.bit, Optional.ofNullable(g.name)))
+                .map(
+                        g ->
+                                new StoredQueue.StoredGroup(
+                                        g.bit, Optional.ofNullable(g.unlisted ? null : g.name)))
                 .toList();
     }
 
@@ -96,7 +101,8 @@ public final class ConsumerGroups {
      * untouched message whose groups are all gone.
      */
     long receivers(long bits, long finished) {
-        if ((bits & mask) == 0) {
+        // A stream's dead letter is for no group; without its cause it is an unfinished write.
+        if ((bits & mask) == 0 && !(stream && bits == 0)) {
             return finished == 0 ? 1L << all.get(0).bit : 0;
         }
         return bits & mask & ~finished;
@@ -112,16 +118,44 @@ public final class ConsumerGroups {
         if (known.isPresent()) {
             return known.get();
         }
-        for (ConsumerGroup group : all) {
-            if (group.name == null) {
-                step.effects().saveQueue();
-                group.name = name;
-                return group;
-            }
+        ConsumerGroup group = create(name);
+        feedFromZero(group);
+        step.effects().saveQueue();
+        return group;
+    }
+
+    /** Returns the named group of a stream. A new one stays out of the definition for now. */
+    ConsumerGroup reserve(String name) {
+        Optional<ConsumerGroup> known = find(name);
+        ConsumerGroup group = known.orElseGet(() -> create(name));
+        group.unlisted |= known.isEmpty();
+        return group;
+    }
+
+    Optional<ConsumerGroup> unnamed() {
+        return all.stream().filter(g -> g.name == null).findFirst();
+    }
+
+    /** Makes these the groups of a stream, which never expire. */
+    void beginStream() {
+        stream = true;
+        all.forEach(this::feedFromZero);
+    }
+
+    private void feedFromZero(ConsumerGroup group) {
+        if (stream && group.name != null && group.feed == null) {
+            group.feed = GroupFeed.withoutCursor(group.name);
+        }
+    }
+
+    private ConsumerGroup create(String name) {
+        Optional<ConsumerGroup> first = unnamed();
+        if (first.isPresent()) {
+            first.get().name = name;
+            return first.get();
         }
         for (int bit = 0; bit < MAX_GROUPS; bit++) {
             if (byBit[bit] == null) {
-                step.effects().saveQueue();
                 add(bit, name, step.now());
                 return at(bit);
             }
@@ -153,7 +187,8 @@ public final class ConsumerGroups {
     List<ConsumerGroup> abandoned(long now, long time) {
         List<ConsumerGroup> over = new ArrayList<>(0);
         for (ConsumerGroup group : all) {
-            if (group.consumers.isEmpty()
+            if (!stream
+                    && group.consumers.isEmpty()
                     && now - group.emptySince >= time
                     && over.size() + 1 < all.size()) {
                 over.add(group);
@@ -166,7 +201,7 @@ public final class ConsumerGroups {
     long nextEnd(long time) {
         long next = Deadlines.NEVER;
         for (ConsumerGroup group : all) {
-            if (group.consumers.isEmpty() && all.size() > 1) {
+            if (!stream && group.consumers.isEmpty() && all.size() > 1) {
                 next = Math.min(next, Deadlines.after(group.emptySince, time));
             }
         }
@@ -211,7 +246,7 @@ public final class ConsumerGroups {
             return;
         }
         consumer.markAvailable(step.now());
-        boolean work = consumer.group.ready.deliverable() > 0 && isActive(consumer);
+        boolean work = consumer.group.hasWork() && isActive(consumer);
         if (!paused && (work || consumer.ready.deliverable() > 0)) {
             consumer.activity = ConsumerState.Activity.BUSY;
             step.effects().wake(consumer);
@@ -244,11 +279,19 @@ public final class ConsumerGroups {
         }
     }
 
-    /** Wakes one idle consumer for each deliverable copy of a group. */
+    /** Wakes an idle consumer if its group can load messages from the stream. */
+    void wakeToLoad(ConsumerGroup group) {
+        if (group.feed != null && !group.idle.isEmpty() && group.feed.canLoad()) {
+            wakeOne(group);
+        }
+    }
+
+    /** Wakes one idle consumer for each deliverable copy of a group, and one to load more. */
     void wakeAll(ConsumerGroup group) {
         for (int i = Math.min(group.ready.deliverable(), group.idle.size()); i > 0; i--) {
             wakeOne(group);
         }
+        wakeToLoad(group);
     }
 
     private void wakeAll() {
@@ -264,11 +307,16 @@ public final class ConsumerGroups {
 
     /** Joins a group, and throws if a new consumer could not take the place of {@code replaced}. */
     public void admitReplacement(String name, boolean exclusive, ConsumerState replaced) {
-        ConsumerGroup group = join(name);
-        admit(
-                group,
-                group.consumers.stream().filter(other -> other != replaced).toList(),
-                exclusive);
+        // A stream's group comes with its position.
+        Optional<ConsumerGroup> joined = stream ? find(name) : Optional.of(join(name));
+        joined.ifPresent(
+                group ->
+                        admit(
+                                group,
+                                group.consumers.stream()
+                                        .filter(other -> other != replaced)
+                                        .toList(),
+                                exclusive));
     }
 
     /** Ranks a consumer, or throws if it is new and has to wait for the roll call. */

@@ -1,6 +1,7 @@
 package io.mpreg.engine.queue.state;
 
 import io.mpreg.api.Ulid;
+import io.mpreg.engine.queue.cursor.GroupFeed;
 import io.mpreg.engine.queue.spi.Addressee;
 import io.mpreg.engine.queue.spi.ConsumerName;
 import io.mpreg.engine.queue.spi.DeliveryTerms;
@@ -87,6 +88,8 @@ public sealed class Copy {
         FOUND_BACKING_OFF,
         /** Recovery has found a dead letter. */
         FOUND_DEAD,
+        /** A stream's copy leaves the heap, and its feed decides about the offset. */
+        DROP,
         /** The copy has expired, was purged or redriven, or is no longer needed. */
         DISCARD
     }
@@ -163,6 +166,7 @@ public sealed class Copy {
      */
     boolean isPackable() {
         return cached == null
+                && !isStreamed()
                 && terms.isPlain()
                 && siblings == null
                 && failed == 0
@@ -183,7 +187,27 @@ public sealed class Copy {
         return new Ulid(idHigh, idLow);
     }
 
-    /** Returns the store's reference to the message. */
+    /** Returns whether the message is one of a stream, and has an {@link #offset}. */
+    public final boolean isStreamed() {
+        return ref < 0;
+    }
+
+    /** Returns the offset of a stream's message; negative for any other. */
+    public final long offset() {
+        return ~ref;
+    }
+
+    /** Returns the epoch of a stream's group in which the copy was loaded; 0 for any other copy. */
+    public long epoch() {
+        return 0;
+    }
+
+    /** Returns the number of missed messages that the deliveries of this copy report. */
+    public long missed() {
+        return 0;
+    }
+
+    /** Returns the store's reference to the message, or the complement of its offset. */
     public long ref() {
         return ref;
     }
@@ -253,6 +277,38 @@ public sealed class Copy {
 
         int active() {
             return waiting + inFlight;
+        }
+    }
+
+    /**
+     * A copy that a group has loaded from its stream. Its state is stored in the group's cursor.
+     */
+    public static final class Streamed extends Copy {
+        final GroupFeed feed;
+        private volatile long missed;
+
+        Streamed(StreamFeeds.Retained message, long since, int group, GroupFeed feed) {
+            super(~message.offset(), message.head(), message.content().size(), since, group);
+            this.feed = feed;
+        }
+
+        /** Takes on the missed messages that no delivery of the group reports yet. */
+        @SuppressWarnings("NonAtomicVolatileUpdate") // Written under the queue's lock.
+        void tellMissed() {
+            long news = feed.tell();
+            if (news > 0) {
+                missed += news;
+            }
+        }
+
+        @Override
+        public long epoch() {
+            return feed.cursor().epoch();
+        }
+
+        @Override
+        public long missed() {
+            return missed;
         }
     }
 

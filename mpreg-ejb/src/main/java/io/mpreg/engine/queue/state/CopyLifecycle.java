@@ -7,6 +7,7 @@ import static io.mpreg.engine.queue.state.Copy.Event.BACK_OFF;
 import static io.mpreg.engine.queue.state.Copy.Event.DELAY;
 import static io.mpreg.engine.queue.state.Copy.Event.DELIVER;
 import static io.mpreg.engine.queue.state.Copy.Event.DISCARD;
+import static io.mpreg.engine.queue.state.Copy.Event.DROP;
 import static io.mpreg.engine.queue.state.Copy.Event.FAN_OUT;
 import static io.mpreg.engine.queue.state.Copy.Event.FOUND_BACKING_OFF;
 import static io.mpreg.engine.queue.state.Copy.Event.FOUND_DEAD;
@@ -49,10 +50,12 @@ import io.mpreg.api.queue.QueueSettings;
 import io.mpreg.concurrent.TransitionTable;
 import io.mpreg.concurrent.TransitionTable.Transition;
 import io.mpreg.engine.queue.capacity.QueueCapacity;
+import io.mpreg.engine.queue.dedupe.Deduplication;
 import io.mpreg.engine.queue.spi.ConsumerName;
 import io.mpreg.engine.queue.spi.DeadLetterCause;
 import io.mpreg.engine.queue.spi.Failures;
 import io.mpreg.engine.queue.spi.MessageContent;
+import io.mpreg.engine.queue.spi.StoredMark;
 import io.mpreg.engine.queue.state.Copy.Event;
 import io.mpreg.engine.queue.state.Copy.State;
 import java.util.ArrayList;
@@ -117,6 +120,11 @@ final class CopyLifecycle {
                                     KEEP_DEAD),
                             on(BACKOFF, DISCARD, DONE, CANCEL_TIMER, FREE_KEY, RELEASE, STORE_DONE),
                             on(DEAD, DISCARD, DONE, STORE_DONE),
+                            // A stream's copies only.
+                            on(SCHEDULED, DROP, DONE, CANCEL_TIMER, RELEASE),
+                            on(READY, DROP, DONE, DEQUEUE, RELEASE),
+                            on(DELIVERED, DROP, DONE, FREE_KEY, RELEASE),
+                            on(BACKOFF, DROP, DONE, CANCEL_TIMER, FREE_KEY, RELEASE),
                             // BROADCAST and QUORUM only: the copy for an addressee that is away,
                             // then the original.
                             on(NEW, AWAIT, AWAY, PARK),
@@ -184,7 +192,7 @@ final class CopyLifecycle {
     private final QueueCounters counters;
     private final QueueCapacity capacity;
 
-    /** The number of messages with at least one waiting copy. */
+    /** The number of messages with at least one waiting copy, apart from those of a stream. */
     private int depth;
 
     private int waitingCopies;
@@ -220,6 +228,15 @@ final class CopyLifecycle {
         all.addAll(away.all());
         all.addAll(schedule.allDelayed());
         return all;
+    }
+
+    /** Returns a new list of a group's own waiting copies. */
+    List<Copy> waiting(ConsumerGroup group) {
+        List<Copy> waiting = group.ready.all();
+        schedule.allDelayed().stream()
+                .filter(copy -> copy.group == group.bit)
+                .forEach(waiting::add);
+        return waiting;
     }
 
     /** Returns the number of waiting copies that are not delayed. */
@@ -306,7 +323,12 @@ final class CopyLifecycle {
 
     /** Makes a copy a dead letter, or discards it if the queue keeps no dead letters. */
     void giveUp(Copy copy, DeadLetterCause cause) {
-        if (keepsDead) {
+        if (keepsDead && copy instanceof Copy.Streamed streamed) {
+            fire(copy, DROP);
+            streamed.feed.addDying(1);
+            step.effects().stream()
+                    .bury(new StreamFeeds.Dying(groups.at(copy.group), streamed, cause));
+        } else if (keepsDead) {
             fire(copy, GIVE_UP, cause);
         } else {
             fire(copy, DISCARD);
@@ -348,7 +370,7 @@ final class CopyLifecycle {
         waitingCopies += copy.isWaiting() ? change : 0;
         Copy.Siblings all = copy.siblings;
         if (all == null) {
-            depth += copy.isWaiting() ? change : 0;
+            depth += copy.isWaiting() && !copy.isStreamed() ? change : 0;
         } else if (copy.isWaiting()) {
             depth += Integer.signum(all.waiting + change) - Integer.signum(all.waiting);
             all.waiting += change;
@@ -414,6 +436,8 @@ final class CopyLifecycle {
         if (copy instanceof Copy.Directed directed) {
             copy.fanOut().remove(directed);
             directed.target.copies.remove(directed);
+        } else if (copy.isStreamed()) {
+            capacity.release(0);
         } else if (endsMessage(copy)) {
             releaseMessage(copy, acknowledged);
         }
@@ -436,7 +460,10 @@ final class CopyLifecycle {
 
     private void storeFailures(Copy copy, long retryAge) {
         Failures failures = new Failures(copy.failed, retryAge);
-        if (!(copy instanceof Copy.Directed directed)) {
+        if (copy instanceof Copy.Streamed streamed) {
+            streamed.feed.failed(copy.offset(), failures);
+            step.effects().storeCursors();
+        } else if (!(copy instanceof Copy.Directed directed)) {
             step.effects().failed(copy.ref, copy.group, failures);
         } else if (copy.fanOut().remember(directed.target.name, failures)) {
             step.effects().failed(copy.ref, directed.target.name, failures);
@@ -444,12 +471,21 @@ final class CopyLifecycle {
     }
 
     private void storeDone(Copy copy) {
-        if (endsMessage(copy) && (copy.siblings == null || copy.siblings.dead == 0)) {
-            step.effects()
-                    .finish(copy.ref, deduplication.marks(queue, copy, step.now(), step.millis()));
+        if (copy instanceof Copy.Streamed streamed) {
+            streamed.feed.close(copy.offset(), copy.missed());
+            step.effects().storeCursors();
+            groups.wakeToLoad(groups.at(copy.group));
+        } else if (endsMessage(copy) && (copy.siblings == null || copy.siblings.dead == 0)) {
+            step.effects().finish(copy.ref, marks(copy));
         } else if (!(copy instanceof Copy.Personal)) {
             step.effects().finish(copy.ref, copy.group);
         }
+    }
+
+    private List<StoredMark> marks(Copy copy) {
+        return deduplication.givesKeys(copy.terms)
+                ? deduplication.marks(queue, copy.terms, copy.id(), step.now(), step.millis())
+                : List.of();
     }
 
     /** Copies that wait for consumers that are away. */

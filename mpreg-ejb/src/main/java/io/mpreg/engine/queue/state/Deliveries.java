@@ -2,6 +2,7 @@ package io.mpreg.engine.queue.state;
 
 import io.mpreg.api.queue.QueueSettings;
 import io.mpreg.engine.queue.capacity.QueueMemory;
+import io.mpreg.engine.queue.cursor.GroupFeed;
 import io.mpreg.engine.queue.spi.DeadLetterCause;
 import io.mpreg.engine.queue.spi.StoredMessage;
 import io.mpreg.engine.queue.state.Copy.Event;
@@ -21,6 +22,9 @@ public final class Deliveries {
 
     /** The pause that stands for the queue's own backoff. */
     public static final long DEFAULT_PAUSE = -1;
+
+    /** The result of a {@link #take} after which the consumer has to load from its stream. */
+    public static final int LOAD = -1;
 
     final AckTimeouts inFlight = new AckTimeouts();
 
@@ -81,7 +85,8 @@ public final class Deliveries {
     /**
      * Fills a consumer's batch, within its credit and its fair share of the group's copies.
      *
-     * @return the number of deliveries; after 0 the consumer waits until it is woken
+     * @return the number of deliveries, or {@link #LOAD}; after 0 the consumer waits until it is
+     *     woken
      */
     public int take(ConsumerState consumer, DeliveryState[] into) {
         int count = 0;
@@ -110,13 +115,23 @@ public final class Deliveries {
                     into[count++] = deliver(copy, consumer);
                 }
             }
+            if (count == 0 && active && group.feed != null && mustLoad(consumer, group.feed)) {
+                return LOAD;
+            }
         }
         if (count == 0) {
             groups.suspend(consumer);
-        } else if (group.ready.deliverable() > 0) {
+        } else if (group.hasWork()) {
             groups.wakeOne(group);
         }
         return count;
+    }
+
+    private boolean mustLoad(ConsumerState consumer, GroupFeed feed) {
+        if (consumer.credit() > 0 && feed.beginsToWait()) {
+            counters.fullWindows++;
+        }
+        return consumer.credit() > 0 && feed.canLoad();
     }
 
     private @Nullable DeliveryState pollUrgent(ConsumerState consumer) {
@@ -129,6 +144,9 @@ public final class Deliveries {
 
     private DeliveryState deliver(Copy copy, ConsumerState consumer) {
         copies.fire(copy, Event.DELIVER);
+        if (copy instanceof Copy.Streamed streamed) {
+            streamed.tellMissed();
+        }
         consumer.unsettled++;
         consumer.bytesLeft -= copy.size;
         counters.delivered(step.now());
@@ -256,7 +274,8 @@ public final class Deliveries {
         return true;
     }
 
-    private boolean settle(DeliveryState delivery) {
+    /** Ends a delivery, and leaves its copy to the caller. */
+    boolean settle(DeliveryState delivery) {
         if (!delivery.hasCopy() || delivery.settled) {
             return false;
         }
@@ -335,6 +354,11 @@ public final class Deliveries {
     void expire(Copy copy, Event event) {
         counters.expired++;
         fanOut.discard(copy, event);
+    }
+
+    /** Returns the deliveries in flight of a group's own copies. */
+    List<DeliveryState> of(ConsumerGroup group) {
+        return inFlight.select(delivery -> delivery.copy().group == group.bit);
     }
 
     /** Returns the number of deliveries in flight. */

@@ -1,6 +1,9 @@
 package io.mpreg.engine.queue.state;
 
 import io.mpreg.engine.queue.capacity.QueueCapacity;
+import io.mpreg.engine.queue.cursor.GroupFeed;
+import io.mpreg.engine.queue.spi.Addressee;
+import io.mpreg.engine.queue.spi.ConsumerName;
 import io.mpreg.engine.queue.spi.DeadLetterCause;
 import io.mpreg.engine.queue.spi.Failures;
 import io.mpreg.engine.queue.spi.MessageContent;
@@ -9,6 +12,8 @@ import io.mpreg.engine.queue.spi.StoredCopies;
 import io.mpreg.engine.queue.spi.StoredHead;
 import io.mpreg.engine.queue.spi.StoredMessage;
 import io.mpreg.engine.queue.state.Copy.Event;
+import java.util.ArrayList;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -81,8 +86,22 @@ public final class MessageIntake {
 
     /** Adds a stored message directly to the dead letters. */
     public void acceptDead(long ref, StoredMessage message, DeadLetterCause cause) {
-        Copy copy = new Copy(ref, message.head(), message.content().size(), step.now(), 0);
+        acceptDead(ref, message, 0, cause);
+    }
+
+    void acceptDead(long ref, StoredMessage message, int group, DeadLetterCause cause) {
+        Copy copy = new Copy(ref, message.head(), message.content().size(), step.now(), group);
         copies.fire(copy, Event.GIVE_UP, cause);
+    }
+
+    /** Adds a message that a group has loaded from its stream. */
+    void acceptStreamed(ConsumerGroup group, GroupFeed feed, StreamFeeds.Retained message) {
+        // Only the wall clock gives the age, and it may have been set back.
+        long since = step.now() - Math.max(0, step.millis() - message.head().sentAt());
+        Copy copy = new Copy.Streamed(message, since, group.bit, feed);
+        copy.order = nextOrder++;
+        capacity.force(0);
+        start(copy, message.content(), feed.cursor().failures(message.offset()));
     }
 
     private void add(
@@ -160,9 +179,42 @@ public final class MessageIntake {
         enqueue(copy);
     }
 
+    boolean isClosed() {
+        return deleted;
+    }
+
     /** Finishes all later messages at once, because the queue is deleted. */
     void close() {
         deleted = true;
         capacity.close();
+    }
+
+    /**
+     * The addressees of a message that is being stored. Guarded by the queue's lock, except for
+     * {@link #all}.
+     */
+    public static final class PendingAddressees {
+
+        private final List<Addressee> all;
+        private final List<ConsumerName> closed = new ArrayList<>(0);
+
+        PendingAddressees(List<Addressee> all) {
+            this.all = all;
+        }
+
+        public List<Addressee> all() {
+            return all;
+        }
+
+        /** Returns the addressees whose consumers were closed in the meantime. */
+        List<ConsumerName> closed() {
+            return closed;
+        }
+
+        void close(ConsumerName name) {
+            if (!closed.contains(name) && all.stream().anyMatch(one -> one.name().equals(name))) {
+                closed.add(name);
+            }
+        }
     }
 }

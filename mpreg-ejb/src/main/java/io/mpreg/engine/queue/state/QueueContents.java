@@ -1,6 +1,7 @@
 package io.mpreg.engine.queue.state;
 
 import io.mpreg.api.Ulid;
+import io.mpreg.engine.queue.dedupe.Deduplication;
 import io.mpreg.engine.queue.spi.Addressee;
 import io.mpreg.engine.queue.spi.ConsumerName;
 import io.mpreg.engine.queue.spi.DeadLetterCause;
@@ -24,7 +25,7 @@ import java.util.stream.Stream;
 
 /**
  * The messages of a queue as a whole, for moving them to another node. Its methods run within a
- * step.
+ * step. They leave out the retained messages of a stream, which move as files.
  *
  * @param messages the unfinished messages and the dead letters, in the order of delivery
  * @param marks the deduplication keys whose window is open, apart from those of the messages
@@ -122,8 +123,10 @@ public record QueueContents(List<Held> messages, List<StoredMark> marks) {
 
     private static Stream<Copy> active(QueueState state) {
         return Stream.concat(
-                state.copies.waiting().stream(),
-                state.deliveries().inFlight.select(any -> true).stream().map(DeliveryState::copy));
+                        state.copies.waiting().stream(),
+                        state.deliveries().inFlight.select(any -> true).stream()
+                                .map(DeliveryState::copy))
+                .filter(copy -> !copy.isStreamed());
     }
 
     /** Returns the given ids that are in the queue, each with its reference. */
@@ -220,6 +223,7 @@ public record QueueContents(List<Held> messages, List<StoredMark> marks) {
 
     /** Returns whether the queue has neither messages nor dead letters. */
     public static boolean isEmpty(QueueState state) {
-        return all(state).findAny().isEmpty();
+        return all(state).findAny().isEmpty()
+                && (state.feeds == null || state.feeds.store.first() == state.feeds.store.next());
     }
 }

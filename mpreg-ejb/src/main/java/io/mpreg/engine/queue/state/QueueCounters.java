@@ -24,6 +24,9 @@ final class QueueCounters {
     long requeued;
     long deadLettered;
 
+    /** The number of times that a stream's group began to wait for room in its window. */
+    long fullWindows;
+
     final EventRate sending;
     final EventRate delivering;
     final EventRate acknowledging;

@@ -31,6 +31,7 @@ public final class QueueEffects {
 
     private @Nullable List<FailedDelivery> failures;
 
+    private @Nullable StreamEffects stream;
     private boolean savesQueue;
     private long nextTick = Deadlines.NEVER;
 
@@ -43,6 +44,23 @@ public final class QueueEffects {
     /** Returns whether the queue's definition has to be stored again. */
     public boolean savesQueue() {
         return savesQueue;
+    }
+
+    /** Requests a write of the stream's changed cursors. */
+    void storeCursors() {
+        stream();
+    }
+
+    StreamEffects stream() {
+        if (stream == null) {
+            stream = new StreamEffects();
+        }
+        return stream;
+    }
+
+    /** Returns the effects on the queue's stream; null if there are none. */
+    public @Nullable StreamEffects onStream() {
+        return stream;
     }
 
     void tickAt(long due) {
@@ -157,6 +175,48 @@ public final class QueueEffects {
         } else {
             moreChanges = moreChanges == null ? new ArrayList<>() : moreChanges;
             moreChanges.add(next);
+        }
+    }
+
+    /** The effects of a step on a stream. Each of them includes a write of the changed cursors. */
+    public static final class StreamEffects {
+        private List<StreamFeeds.Dying> dying = List.of();
+        private List<String> overtaken = List.of();
+        private long trimsTo = -1;
+
+        void bury(StreamFeeds.Dying copy) {
+            dying = with(dying, copy);
+        }
+
+        /** Returns the copies whose dead letters have to be stored. */
+        public List<StreamFeeds.Dying> dying() {
+            return dying;
+        }
+
+        void report(String group) {
+            overtaken = with(overtaken, group);
+        }
+
+        /** Returns the groups that have begun to miss messages. */
+        public List<String> overtaken() {
+            return overtaken;
+        }
+
+        void trim(long first) {
+            trimsTo = first;
+        }
+
+        /**
+         * Returns the offset up to which to trim after the cursors are stored; negative for none.
+         */
+        public long trimsTo() {
+            return trimsTo;
+        }
+
+        private static <T> List<T> with(List<T> some, T next) {
+            List<T> more = some.isEmpty() ? new ArrayList<>() : some;
+            more.add(next);
+            return more;
         }
     }
 

@@ -1,13 +1,20 @@
 package io.mpreg.engine.queue.state;
 
 import io.mpreg.api.queue.QueueStats;
+import io.mpreg.api.stream.StreamInfo;
+import io.mpreg.engine.queue.cursor.GroupFeed;
 import io.mpreg.engine.queue.spi.BrowsePosition;
 import io.mpreg.engine.queue.spi.QueueGauges;
+import io.mpreg.engine.queue.spi.StreamStore;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /**
@@ -18,7 +25,7 @@ public final class QueueReadings {
 
     private QueueReadings() {}
 
-    /** Selects the waiting messages that follow a position. */
+    /** Selects the waiting messages that follow a position, apart from those of a stream. */
     public static Selection browse(QueueState state, int limit, BrowsePosition after) {
         Selection next = new Selection(limit, after, state.groups.byPriority);
         if (!after.delayed()) {
@@ -39,24 +46,80 @@ public final class QueueReadings {
         if (!state.copies.unclaimed.isEmpty()) {
             next.add(state.copies.unclaimed.iterator().next());
         }
-        long oldest = 0;
+        long oldest = unloadedAge(state);
         for (Copy copy : next) {
             oldest = Math.max(oldest, copy.age(state.step.now(), state.step.millis()));
         }
         return new QueueGauges(
                 state.groups.isPaused(),
-                state.copies.readyCopies(),
+                saturated(state.copies.readyCopies() + unloaded(state)),
                 state.deliveries().unsettled(),
                 state.copies.schedule.delayed(),
                 state.copies.dead.size(),
                 oldest,
                 state.groups.consumers().size(),
                 state.counters.counts(state.step.now()),
-                state.counters.work);
+                state.counters.work,
+                stream(state).map(info -> streamGauges(state, info)));
+    }
+
+    private static QueueGauges.Stream streamGauges(QueueState state, StreamInfo info) {
+        Map<String, Long> missed = new TreeMap<>();
+        forEachFeed(state, (group, feed) -> missed.put(group.name, group.missedHere));
+        return new QueueGauges.Stream(info, missed, state.counters.fullWindows);
+    }
+
+    /** Returns the retained messages and the groups of a stream; empty for an ordinary queue. */
+    public static Optional<StreamInfo> stream(QueueState state) {
+        if (state.feeds == null) {
+            return Optional.empty();
+        }
+        StreamStore store = state.feeds.store;
+        long first = store.first();
+        long next = store.next();
+        List<StreamInfo.Group> groups = new ArrayList<>();
+        forEachFeed(
+                state,
+                (group, feed) ->
+                        groups.add(
+                                new StreamInfo.Group(
+                                        Objects.requireNonNull(group.name),
+                                        feed.cursor().lowest(first),
+                                        feed.cursor().unsettled(first, next),
+                                        feed.missed(first))));
+        groups.sort(Comparator.comparing(StreamInfo.Group::group));
+        return Optional.of(new StreamInfo(first, next, store.bytes(), groups, store.damaged()));
+    }
+
+    private static void forEachFeed(QueueState state, BiConsumer<ConsumerGroup, GroupFeed> sink) {
+        for (ConsumerGroup group : state.groups.all()) {
+            if (group.name != null && group.feed != null) {
+                sink.accept(group, group.feed);
+            }
+        }
+    }
+
+    /** Returns the number of messages that a stream's groups have yet to load. */
+    private static long unloaded(QueueState state) {
+        long[] sum = {0};
+        if (state.feeds != null) {
+            StreamStore store = state.feeds.store;
+            forEachFeed(
+                    state, (group, feed) -> sum[0] += feed.unloaded(store.first(), store.next()));
+        }
+        return sum[0];
+    }
+
+    private static long unloadedAge(QueueState state) {
+        return state.feeds == null ? 0 : state.feeds.oldestAge();
+    }
+
+    private static int saturated(long count) {
+        return (int) Math.min(Integer.MAX_VALUE, count);
     }
 
     public static QueueStats stats(QueueState state) {
-        long[] oldest = {0};
+        long[] oldest = {unloadedAge(state)};
         Consumer<Copy> measure =
                 copy ->
                         oldest[0] =
@@ -74,8 +137,17 @@ public final class QueueReadings {
         state.copies.schedule.forEachDelayed(measure);
         state.copies.unclaimed.forEach(measure);
         state.copies.away.all().forEach(measure);
+        long lag =
+                stream(state).stream()
+                        .flatMap(info -> info.groups().stream())
+                        .mapToLong(StreamInfo.Group::lag)
+                        .max()
+                        .orElse(0);
         return state.counters.stats(
-                state.step.now(), state.copies.depth(), state.deliveries().unsettled(), oldest[0]);
+                state.step.now(),
+                saturated(state.copies.depth() + lag),
+                state.deliveries().unsettled(),
+                oldest[0]);
     }
 
     /**
@@ -115,7 +187,7 @@ public final class QueueReadings {
         }
 
         boolean offer(BrowsePosition place, Copy copy) {
-            if (place.compareTo(after) <= 0) {
+            if (copy.isStreamed() || place.compareTo(after) <= 0) {
                 return true;
             }
             if (entries.size() >= limit && place.compareTo(entries.lastKey()) > 0) {

@@ -2,10 +2,12 @@ package io.mpreg.engine.queue.state;
 
 import io.mpreg.api.queue.QueueSettings;
 import io.mpreg.engine.queue.capacity.QueueCapacity;
+import io.mpreg.engine.queue.dedupe.Deduplication;
 import io.mpreg.engine.queue.spi.ConsumerName;
 import io.mpreg.engine.queue.spi.DeadLetterCause;
 import io.mpreg.engine.queue.spi.QueueEngineSettings;
 import io.mpreg.engine.queue.spi.StoredQueue;
+import io.mpreg.engine.queue.spi.StreamStore;
 import io.mpreg.engine.queue.spi.client.ConsumerEnd;
 import io.mpreg.engine.queue.state.ConsumerState.Seat;
 import io.mpreg.engine.queue.state.Copy.Event;
@@ -13,7 +15,9 @@ import io.mpreg.engine.queue.state.Copy.State;
 import io.mpreg.engine.time.Deadlines;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The state machine of one queue. It takes the commands about consumers, time and the queue as a
@@ -35,6 +39,11 @@ public final class QueueState {
     final ConsumerGroups groups;
     final QueueCounters counters;
 
+    // Null unless the queue is a stream.
+    @Nullable StreamFeeds feeds;
+    private @Nullable StreamGroups streamGroups;
+
+    private final String name;
     private final Duration groupTime;
     private final long groupTimeout;
     private final QueueCapacity capacity;
@@ -56,6 +65,7 @@ public final class QueueState {
             long now,
             long seed) {
         QueueSettings settings = queue.settings();
+        this.name = queue.name();
         this.groupTime = limits.groupTime();
         this.groupTimeout = Deadlines.millis(groupTime);
         this.capacity = capacity;
@@ -123,6 +133,22 @@ public final class QueueState {
 
     public DeadLetters deadLetters() {
         return copies.dead;
+    }
+
+    /** Makes the queue a stream, to which no limit of depth or bytes applies. */
+    public void beginStream(StreamStore store) {
+        feeds = new StreamFeeds(this, store);
+        streamGroups = new StreamGroups(name, this, feeds);
+        groups.beginStream();
+        capacity.liftLimits();
+    }
+
+    public StreamFeeds streamFeeds() {
+        return Objects.requireNonNull(feeds, "the queue is no stream");
+    }
+
+    public StreamGroups streamGroups() {
+        return Objects.requireNonNull(streamGroups, "the queue is no stream");
     }
 
     // Consumers
@@ -219,17 +245,13 @@ public final class QueueState {
     }
 
     private void removeGroup(ConsumerGroup group) {
-        if (!deliveries.inFlight.select(d -> d.copy().group == group.bit).isEmpty()) {
+        if (!deliveries.of(group).isEmpty()) {
             // A closed consumer is still working on one of the group's copies.
             group.emptySince = step.now();
             return;
         }
-        List<Copy> waiting = group.ready.all();
-        copies.schedule.allDelayed().stream()
-                .filter(copy -> copy.group == group.bit)
-                .forEach(waiting::add);
         String reason = "nobody consumed for group '" + group.name + "' for " + groupTime;
-        for (Copy copy : waiting) {
+        for (Copy copy : copies.waiting(group)) {
             copies.giveUp(copy, new DeadLetterCause(reason, copy.failed, "", step.millis()));
         }
         groups.remove(group);
@@ -240,13 +262,15 @@ public final class QueueState {
 
     public void configure(QueueSettings changed, Duration maxBackoff) {
         deliveries.configure(changed, maxBackoff);
-        capacity.messages().limit(changed.maxDepth());
+        if (feeds == null) {
+            capacity.messages().limit(changed.maxDepth());
+        }
         copies.configure(changed);
     }
 
-    /** Discards all waiting copies and returns the number of their messages. */
+    /** Discards all waiting copies and a stream's retained messages, and counts the messages. */
     public long purge() {
-        long before = copies.depth();
+        long before = copies.depth() + (streamGroups == null ? 0 : streamGroups.purge());
         copies.waiting().forEach(copy -> fanOut.discard(copy, Event.DISCARD));
         return before - copies.depth();
     }
@@ -271,7 +295,11 @@ public final class QueueState {
         intake.close();
         List<Copy> all = copies.waiting();
         copies.dead.all().forEach(dead -> all.add(dead.copy()));
-        return all.stream().mapToLong(Copy::ref).distinct().toArray();
+        return all.stream()
+                .filter(copy -> !copy.isStreamed())
+                .mapToLong(Copy::ref)
+                .distinct()
+                .toArray();
     }
 
     /** Returns the name under which messages wait for a consumer. Each owner has its own ids. */

@@ -49,14 +49,19 @@ final class ReadyCopies {
     void add(Copy copy) {
         // Without consumers nothing takes the expired copies from the head.
         if (held - deliverable > deliverable + FEW_ENDED) {
-            ready.removeEnded();
-            held = deliverable;
+            removeEnded();
         }
         if (claimKey(copy)) {
             insert(copy);
         } else {
             behind++;
         }
+    }
+
+    /** Frees the heap of the copies that have ended. */
+    void removeEnded() {
+        ready.removeEnded();
+        held = deliverable;
     }
 
     /** Gives a copy its ordering key; returns false if it has to wait for its turn. */

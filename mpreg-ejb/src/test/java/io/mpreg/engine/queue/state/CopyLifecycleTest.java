@@ -71,7 +71,10 @@ class CopyLifecycleTest {
                     row,
                     row.event() == Event.RETRY || row.event() == Event.BACK_OFF,
                     Action.STORE_FAILURES);
-            expect(row, to == State.DONE && from != State.AWAY, Action.STORE_DONE);
+            expect(
+                    row,
+                    to == State.DONE && from != State.AWAY && row.event() != Event.DROP,
+                    Action.STORE_DONE);
         }
     }
 

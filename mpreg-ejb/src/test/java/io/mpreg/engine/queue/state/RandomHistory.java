@@ -25,6 +25,7 @@ import io.mpreg.engine.queue.spi.StoredMessage;
 import io.mpreg.engine.queue.spi.StoredQueue;
 import io.mpreg.engine.queue.spi.client.ConsumerEnd;
 import io.mpreg.engine.queue.state.ConsumerState.Seat;
+import io.mpreg.engine.queue.state.MessageIntake.PendingAddressees;
 import io.mpreg.engine.time.Deadlines;
 import java.lang.reflect.Proxy;
 import java.time.Duration;

@@ -1,6 +1,7 @@
 package io.mpreg.engine.queue.cluster.directory;
 
 import io.mpreg.api.MpregException;
+import io.mpreg.api.stream.StreamPosition;
 import io.mpreg.engine.queue.live.LiveQueue;
 import io.mpreg.engine.queue.live.QueueRecovery;
 import io.mpreg.engine.queue.live.WriteResult;
@@ -26,6 +27,12 @@ record GroupInheritance(OwnerContext context, LiveQueue queue) {
             // until the queue has it.
             context.awaitDone(context.workers().until(() -> !queue.isPinned(), WRITES), WRITES);
         }
+        queue.stream()
+                .ifPresent(
+                        stream ->
+                                stream.reserve(
+                                        group,
+                                        new StreamPosition(StreamPosition.Kind.TIME, since)));
         List<QueueContents.Held> lacking =
                 queue.call(state -> QueueContents.lacking(state, queue.number(), group, since));
         Map<QueueContents.Held, WriteResult> batch = new LinkedHashMap<>();

@@ -333,7 +333,7 @@ public final class QueueKeeper {
                 registry.lapsedAt()
                         .ifPresentOrElse(
                                 since -> new GroupInheritance(context, queue).join(group, since),
-                                () -> queue.run(state -> state.groups().join(group)));
+                                () -> queue.join(group));
             }
         }
         inherited.compute(name, (same, earlier) -> heirs.isEmpty() ? null : heirs);

@@ -1,4 +1,4 @@
-package io.mpreg.engine.queue.state;
+package io.mpreg.engine.queue.dedupe;
 
 import io.mpreg.api.Guarantee;
 import io.mpreg.api.Ulid;
@@ -24,13 +24,14 @@ import org.jspecify.annotations.Nullable;
 /**
  * The deduplication keys of a queue. Guarded by the queue's lock.
  *
- * <p>The keys of an EXACTLY_ONCE message are pinned while it is in the queue. Other keys last for
- * the window, unless their message is discarded; beyond {@link #MAX_KEYS} of them the oldest go
- * first.
+ * <p>The keys of an EXACTLY_ONCE message are pinned while it is in the queue, unless that is a
+ * stream. Other keys last for the window, unless their message is discarded; beyond {@link
+ * #MAX_KEYS} of them the oldest go first.
  */
 public final class Deduplication {
 
-    static final int MAX_KEYS = 100_000;
+    /** The maximum number of keys that are not pinned. */
+    public static final int MAX_KEYS = 100_000;
 
     private volatile Dedupe dedupe;
     private long window;
@@ -40,14 +41,19 @@ public final class Deduplication {
     /** The fingerprints by message id, since a copy has no field for one. */
     private final Map<Ulid, DedupeKey> prints = new HashMap<>(0);
 
-    Deduplication(QueueSettings settings) {
+    public Deduplication(QueueSettings settings) {
         this.dedupe = settings.dedupe();
         this.window = Deadlines.millis(settings.dedupeWindow());
     }
 
-    void configure(QueueSettings settings) {
+    public void configure(QueueSettings settings) {
         dedupe = settings.dedupe();
         window = Deadlines.millis(settings.dedupeWindow());
+    }
+
+    /** Returns whether a message with these terms has any keys. */
+    public boolean givesKeys(DeliveryTerms terms) {
+        return dedupe != Dedupe.OFF || terms.guarantee() == Guarantee.EXACTLY_ONCE;
     }
 
     /** Returns the keys of a message. A match on any of them makes it a duplicate. */
@@ -128,7 +134,7 @@ public final class Deduplication {
     }
 
     /** Unpins the keys of an acknowledged message and starts their window. */
-    void release(DeliveryTerms terms, Ulid id, long now) {
+    public void release(DeliveryTerms terms, Ulid id, long now) {
         for (DedupeKey key : pinnable(terms, id)) {
             if (unpin(key, id)) {
                 add(key, FirstSend.known(id), Deadlines.after(now, window), now);
@@ -137,19 +143,19 @@ public final class Deduplication {
     }
 
     /** Unpins the keys of a message that has ended without an acknowledgement. */
-    void remove(DeliveryTerms terms, Ulid id) {
+    public void remove(DeliveryTerms terms, Ulid id) {
         pinnable(terms, id).forEach(key -> unpin(key, id));
     }
 
     /** Removes the unpinned keys of a discarded message, so that it can be sent again. */
-    void forget(DeliveryTerms terms, Ulid id) {
+    public void forget(DeliveryTerms terms, Ulid id) {
         if (!recent.isEmpty()) {
             windowed(terms, id).forEach(key -> removeRecent(key, id));
         }
     }
 
     /** Returns the keys that any mode gives a message for the window. */
-    List<DedupeKey> windowed(DeliveryTerms terms, Ulid id) {
+    public List<DedupeKey> windowed(DeliveryTerms terms, Ulid id) {
         DedupeKey given = terms.givenKey(id);
         DedupeKey print = prints.get(id);
         return print == null ? List.of(given) : List.of(given, print);
@@ -190,13 +196,10 @@ public final class Deduplication {
      * @param now the monotonic time
      * @param millis the same moment in milliseconds since 1970
      */
-    List<StoredMark> marks(int queue, Copy copy, long now, long millis) {
-        if (dedupe == Dedupe.OFF && copy.terms.guarantee() != Guarantee.EXACTLY_ONCE) {
-            return List.of();
-        }
-        Ulid id = copy.id();
+    public List<StoredMark> marks(int queue, DeliveryTerms terms, Ulid id, long now, long millis) {
+
         List<StoredMark> marks = new ArrayList<>(2);
-        for (DedupeKey key : keys(copy.terms, id, prints.get(id))) {
+        for (DedupeKey key : keys(terms, id, prints.get(id))) {
             Mark mark = recent.get(key);
             if (mark != null && mark.first.id().equals(id) && mark.until > now) {
                 marks.add(mark.stored(queue, key, now, millis));
@@ -206,7 +209,7 @@ public final class Deduplication {
     }
 
     /** Returns a mark for each key whose window is open, the oldest first. */
-    List<StoredMark> openMarks(int queue, long now, long millis) {
+    public List<StoredMark> openMarks(int queue, long now, long millis) {
         forget(now);
         List<StoredMark> marks = new ArrayList<>(recent.size());
         recent.forEach((key, mark) -> marks.add(mark.stored(queue, key, now, millis)));

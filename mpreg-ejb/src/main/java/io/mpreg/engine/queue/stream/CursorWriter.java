@@ -1,0 +1,159 @@
+package io.mpreg.engine.queue.stream;
+
+import io.mpreg.api.MpregException;
+import io.mpreg.api.queue.Durability;
+import io.mpreg.engine.queue.spi.QueueStore.Progress;
+import io.mpreg.engine.queue.state.StreamGroups;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Stores the changed cursors of a stream in <i>rounds</i>. One thread at a time encodes and passes
+ * them on, so no older state overtakes a newer one. A round begins when the one before it is
+ * stored, so all settlements during a force share one encoding.
+ *
+ * <p><b>Threads.</b> Thread-safe. No method blocks.
+ */
+final class CursorWriter {
+
+    private final StreamHost queue;
+    private final StreamContext context;
+
+    // Guarded by this.
+    private List<Progress> waiting = new ArrayList<>();
+    private boolean due;
+    private boolean writing;
+    private int rounds;
+    private boolean closing;
+
+    CursorWriter(StreamContext context) {
+        this.queue = context.queue();
+        this.context = context;
+    }
+
+    /** Notifies {@code progress} when the changes of all earlier steps are stored. */
+    void write(Progress progress) {
+        synchronized (this) {
+            if (progress != Progress.IGNORED) {
+                waiting.add(progress);
+            }
+            due = true;
+        }
+        writeDue();
+    }
+
+    /** Stops waiting for earlier rounds, because the store may close before they end. */
+    void hurry() {
+        synchronized (this) {
+            closing = true;
+        }
+        writeDue();
+    }
+
+    synchronized boolean isAtWork() {
+        return due || rounds > 0;
+    }
+
+    private void writeDue() {
+        while (true) {
+            Round round;
+            boolean overlaps;
+            synchronized (this) {
+                if (!due || writing || (rounds > 0 && !closing)) {
+                    return;
+                }
+                overlaps = rounds++ > 0;
+                due = false;
+                writing = true;
+                round = new Round(waiting);
+                waiting = new ArrayList<>();
+            }
+            try {
+                // A change that this round confirms may be part of the unfinished one.
+                round.begin(queue.call(state -> state.streamGroups().takeChanged(overlaps)));
+            } finally {
+                synchronized (this) {
+                    writing = false;
+                }
+            }
+        }
+    }
+
+    /** The cursors of one encoding, and the callers that wait for them. */
+    private final class Round implements Progress {
+        private final List<Progress> confirmed;
+        private final Durability level = queue.settings().durability();
+
+        // Guarded by this.
+        private List<StreamGroups.Write> writes = List.of();
+        private int open;
+        private @Nullable MpregException failure;
+
+        Round(List<Progress> confirmed) {
+            this.confirmed = confirmed;
+        }
+
+        void begin(List<StreamGroups.Write> changed) {
+            synchronized (this) {
+                writes = changed;
+                open = changed.size() + 1;
+            }
+            for (StreamGroups.Write write : changed) {
+                context.log().putCursor(write.number(), write.state(), level, this);
+            }
+            arrived(null);
+        }
+
+        @Override
+        public void reached(long ref, Durability reached) {
+            arrived(null);
+        }
+
+        @Override
+        public void failed(MpregException reason) {
+            arrived(reason);
+        }
+
+        private void arrived(@Nullable MpregException reason) {
+            List<StreamGroups.Write> all;
+            MpregException why;
+            synchronized (this) {
+                failure = failure == null ? reason : failure;
+                if (--open > 0) {
+                    return;
+                }
+                all = writes;
+                why = failure;
+            }
+            record(all, why == null);
+            synchronized (CursorWriter.this) {
+                rounds--;
+            }
+            try {
+                confirm(why);
+            } finally {
+                writeDue();
+            }
+        }
+
+        /* Failed cursors go with the next round, which a settlement or the tick begins. */
+        private void record(List<StreamGroups.Write> all, boolean stored) {
+            if (!stored) {
+                queue.run(state -> all.forEach(write -> write.feed().notWritten()));
+            } else if (all.stream().anyMatch(StreamGroups.Write::isFirst)) {
+                queue.run(state -> state.streamGroups().stored(all));
+            }
+        }
+
+        private void confirm(@Nullable MpregException why) {
+            for (Progress progress : confirmed) {
+                if (why == null) {
+                    progress.reached(0, level);
+                } else {
+                    progress.failed(why);
+                }
+            }
+        }
+    }
+}

@@ -1,0 +1,165 @@
+package io.mpreg.engine.queue.stream;
+
+import io.mpreg.api.MpregException;
+import io.mpreg.engine.queue.spi.QueueStore.Progress;
+import io.mpreg.engine.queue.spi.StoredHead;
+import io.mpreg.engine.queue.spi.StoredMessage;
+import io.mpreg.engine.queue.state.StreamFeeds.Dying;
+import io.mpreg.engine.queue.state.StreamFeeds.Retained;
+import io.mpreg.wire.text.LogText;
+import java.lang.System.Logger;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Stores the dead letters of a stream as ordinary messages, so that they outlive the retention.
+ *
+ * <p>Three writes follow each other: the message, its cause, and the cursor. The message is for no
+ * group, so a start drops it unless it finds the cause. Until the third write the offset is open,
+ * and a crash delivers the message again. The windows bound the letters that wait here.
+ *
+ * <p><b>Threads.</b> Thread-safe. One worker at a time reads and writes.
+ */
+final class LetterWriter {
+
+    private static final Logger LOG = System.getLogger(LetterWriter.class.getName());
+    private static final Duration RETRY = Duration.ofSeconds(1);
+
+    private final StreamContext context;
+    private final StreamHost queue;
+    private final StreamReader reader;
+    private final AtomicInteger unfinished = new AtomicInteger();
+
+    // Guarded by this.
+    private final ArrayDeque<Letter> waiting = new ArrayDeque<>(0);
+    private boolean scheduled;
+    private boolean refused;
+
+    /** A dying message, and the caller that waits for the end of its three writes. */
+    private record Letter(Dying dying, Progress caller) {}
+
+    LetterWriter(StreamContext context, StreamReader reader) {
+        this.context = context;
+        this.queue = context.queue();
+        this.reader = reader;
+    }
+
+    /**
+     * Stores a dead letter. If the store refuses it, the caller is told, and the attempts go on.
+     */
+    void write(Dying dying, Progress caller) {
+        unfinished.incrementAndGet();
+        if (add(new Letter(dying, caller))) {
+            context.workers().execute(this::writeWaiting);
+        }
+    }
+
+    boolean isAtWork() {
+        return unfinished.get() > 0;
+    }
+
+    private synchronized boolean add(Letter letter) {
+        waiting.addLast(letter);
+        boolean starts = !scheduled;
+        scheduled = true;
+        return starts;
+    }
+
+    private synchronized @Nullable Letter poll() {
+        scheduled = !waiting.isEmpty();
+        return waiting.pollFirst();
+    }
+
+    private void writeWaiting() {
+        Letter letter;
+        while ((letter = poll()) != null) {
+            try {
+                queue.checkOpen();
+                put(letter);
+            } catch (MpregException e) {
+                pause(letter, e);
+                return;
+            }
+        }
+    }
+
+    /* The later letters would meet the same refusal. */
+    private void pause(Letter first, MpregException why) {
+        List<Letter> all;
+        synchronized (this) {
+            waiting.addFirst(first);
+            all = List.copyOf(waiting);
+            waiting.clear();
+            scheduled = !queue.isClosed();
+            if (scheduled) {
+                all.forEach(one -> waiting.addLast(new Letter(one.dying, Progress.IGNORED)));
+                context.workers().after(RETRY, this::writeWaiting);
+                warnOnce(why);
+            }
+        }
+        all.forEach(one -> one.caller.failed(why));
+    }
+
+    private synchronized void warnOnce(MpregException why) {
+        if (!refused) {
+            LOG.log(
+                    Logger.Level.WARNING,
+                    "the dead letters of stream ''{0}'' wait until they can be stored: {1}",
+                    queue.name(),
+                    LogText.of(why.getMessage()));
+        }
+        refused = true;
+    }
+
+    private void put(Letter letter) {
+        Optional<Retained> found = reader.find(letter.dying.copy().offset());
+        if (found.isEmpty()) {
+            end(letter, false);
+            return;
+        }
+        StoredHead head = found.get().head();
+        StoredMessage message =
+                new StoredMessage(
+                        new StoredHead(head.queue(), head.id(), head.sentAt(), head.terms(), 0),
+                        found.get().content());
+        context.queues()
+                .put(
+                        message,
+                        queue.settings().durability(),
+                        new Continuation(ref -> list(letter, ref, message), e -> retry(letter, e)));
+    }
+
+    private void retry(Letter letter, MpregException why) {
+        letter.caller.failed(why);
+        if (add(new Letter(letter.dying, Progress.IGNORED))) {
+            context.workers().after(RETRY, this::writeWaiting);
+        }
+    }
+
+    /* A store fails the cause only when it has ended. The offset stays open for the next one. */
+    private void list(Letter letter, long ref, StoredMessage message) {
+        synchronized (this) {
+            refused = false;
+        }
+        queue.call(
+                new Continuation(any -> end(letter, true), letter.caller::failed),
+                state -> {
+                    state.streamFeeds().bury(letter.dying, ref, message);
+                    return true;
+                });
+    }
+
+    private void end(Letter letter, boolean lettered) {
+        queue.call(
+                letter.caller,
+                state -> {
+                    state.streamFeeds().died(letter.dying, lettered);
+                    return true;
+                });
+        unfinished.decrementAndGet();
+    }
+}
