@@ -50,7 +50,7 @@ public final class LiveStream {
     private final StreamContext context;
     private final StreamHost queue;
     private final StreamReader reader;
-    private final CursorWriter cursors;
+    private final CursorRounds cursors;
     private final LetterWriter letters;
     private final Retention retention;
     private final ReentrantLock changing = new ReentrantLock();
@@ -59,7 +59,7 @@ public final class LiveStream {
         this.context = context;
         this.queue = context.queue();
         this.reader = new StreamReader(context.log());
-        this.cursors = new CursorWriter(context);
+        this.cursors = new CursorRounds(context);
         this.letters = new LetterWriter(context, reader);
         this.retention = new Retention(context, reader);
     }

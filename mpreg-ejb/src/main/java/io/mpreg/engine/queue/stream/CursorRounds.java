@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p><b>Threads.</b> Thread-safe. No method blocks.
  */
-final class CursorWriter {
+final class CursorRounds {
 
     private final StreamHost queue;
     private final StreamContext context;
@@ -27,7 +27,7 @@ final class CursorWriter {
     private int rounds;
     private boolean closing;
 
-    CursorWriter(StreamContext context) {
+    CursorRounds(StreamContext context) {
         this.queue = context.queue();
         this.context = context;
     }
@@ -127,7 +127,7 @@ final class CursorWriter {
                 why = failure;
             }
             record(all, why == null);
-            synchronized (CursorWriter.this) {
+            synchronized (CursorRounds.this) {
                 rounds--;
             }
             try {
