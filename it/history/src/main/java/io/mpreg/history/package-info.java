@@ -1,6 +1,7 @@
 /**
  * Recorded histories of concurrent operations, and their checks. The engine's simulations and the
- * fault rig use them. Start at {@link io.mpreg.history.DeliveryAudit} for messages, and at {@link
+ * fault rig use them. Start at {@link io.mpreg.history.DeliveryAudit} for messages, at {@link
+ * io.mpreg.history.StreamAudit} for offsets, and at {@link
  * io.mpreg.history.Linearizability} for other objects.
  */
 @NullMarked

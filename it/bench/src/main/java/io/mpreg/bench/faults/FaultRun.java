@@ -6,6 +6,7 @@ import io.mpreg.bench.rig.Fault;
 import io.mpreg.bench.rig.Rig;
 import io.mpreg.bench.rig.RigNode;
 import io.mpreg.history.DeliveryAudit;
+import io.mpreg.history.StreamAudit;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -23,14 +24,16 @@ final class FaultRun implements AutoCloseable {
     private final RecordedLoad load;
     private int rounds;
 
-    FaultRun(Rig rig, int rate, long seed) {
+    /** Starts the servers, whose build decides the flows. */
+    FaultRun(Rig rig, int rate, long seed) throws IOException, InterruptedException {
         this.rig = rig;
+        RecordedLoad.checkRate(rate);
+        rig.makeWhole();
         load = new RecordedLoad(rig, audit, RecordedLoad.allFlows(rig, audit, seed), rate);
     }
 
-    /** Starts the servers and the load. */
-    void start() throws IOException, InterruptedException {
-        rig.makeWhole();
+    /** Starts the load. */
+    void start() throws InterruptedException {
         audit.phase("start");
         load.start();
     }
@@ -91,6 +94,10 @@ final class FaultRun implements AutoCloseable {
 
     DeliveryAudit.Findings findings() {
         return audit.check();
+    }
+
+    List<StreamAudit> streams() {
+        return load.streams();
     }
 
     @Override

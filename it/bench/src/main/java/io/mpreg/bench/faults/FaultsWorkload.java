@@ -10,6 +10,7 @@ import io.mpreg.bench.rig.RigNode;
 import io.mpreg.bench.rig.RigPlan;
 import io.mpreg.history.DeliveryAudit.Findings;
 import io.mpreg.history.DeliveryAudit.Kind;
+import io.mpreg.history.StreamAudit;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -21,7 +22,8 @@ import java.util.stream.Stream;
 
 /**
  * A check: a cluster goes through rolling restarts and seeded random faults under a recorded load.
- * No message may be lost, doubled, reordered or falsely confirmed.
+ * No message may be lost, doubled, reordered or falsely confirmed, and all readers of a stream
+ * must see the same offsets without a gap.
  */
 public final class FaultsWorkload implements Workload {
     /** The number of rounds from which an archive of classes pays. */
@@ -72,19 +74,30 @@ public final class FaultsWorkload implements Workload {
                         "restarts", restarts,
                         "rounds", count,
                         "seed", seed);
-        try (Rig rig = new Rig(root, plan);
-                FaultRun run = new FaultRun(rig, options.number("rate", 15), seed)) {
+        try (Rig rig = new Rig(root, plan)) {
             if (rounds.size() >= ARCHIVE_FROM) {
                 rig.archiveClasses();
             }
             lines.progress("starting " + plan.nodes() + " nodes on " + plan.on());
-            run.start();
-            play(rounds, rig.nodes(), run, lines);
-            Map<String, String> backlog = run.drain();
-            AuditReport.print(run.findings(), lines, settings);
-            if (!backlog.isEmpty()) {
-                throw new IllegalStateException("queues have not become empty: " + backlog);
+            try (FaultRun run = new FaultRun(rig, options.number("rate", 15), seed)) {
+                run.start();
+                play(rounds, rig.nodes(), run, lines);
+                judge(run, lines, settings);
             }
+        }
+    }
+
+    private static void judge(FaultRun run, Lines lines, Map<String, ?> settings)
+            throws InterruptedException {
+        Map<String, String> backlog = run.drain();
+        List<StreamAudit.Violation> ofStreams = AuditReport.print(run.streams(), lines, settings);
+        AuditReport.print(run.findings(), lines, settings);
+        if (!ofStreams.isEmpty()) {
+            throw new IllegalStateException(
+                    ofStreams.size() + " violations of offsets; " + ofStreams.get(0).text());
+        }
+        if (!backlog.isEmpty()) {
+            throw new IllegalStateException("queues have not become empty: " + backlog);
         }
     }
 

@@ -4,6 +4,8 @@ import io.mpreg.bench.report.Lines;
 import io.mpreg.bench.report.Series;
 import io.mpreg.history.DeliveryAudit.Findings;
 import io.mpreg.history.DeliveryAudit.Kind;
+import io.mpreg.history.StreamAudit;
+import java.util.List;
 import java.util.Map;
 
 /** The result lines of an audit. */
@@ -11,6 +13,25 @@ public final class AuditReport {
     private static final int EXAMPLES = 20;
 
     private AuditReport() {}
+
+    /** Prints the counts of streams and the first violations of each kind, and returns all. */
+    public static List<StreamAudit.Violation> print(
+            List<StreamAudit> streams, Lines lines, Map<String, ?> settings) {
+        if (streams.isEmpty()) {
+            lines.skipped("streams", "this build has none");
+            return List.of();
+        }
+        List<StreamAudit.Violation> all =
+                streams.stream().flatMap(stream -> stream.check().stream()).toList();
+        lines.result(
+                "offsets", Series.of(streams.stream().mapToLong(StreamAudit::end).sum()), settings);
+        for (StreamAudit.Kind kind : StreamAudit.Kind.values()) {
+            List<StreamAudit.Violation> own = all.stream().filter(one -> one.kind() == kind).toList();
+            lines.result(kind.label(), Series.of(own.size()), settings);
+            own.stream().limit(EXAMPLES).forEach(violation -> lines.progress(violation.text()));
+        }
+        return all;
+    }
 
     /** Prints the counts and the first violations of each kind, and throws if there is any. */
     public static void print(Findings findings, Lines lines, Map<String, ?> settings) {

@@ -15,7 +15,9 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.ObjIntConsumer;
 
 /**
  * A client of one node, which records its sends, deliveries and acknowledgements in an audit. The
@@ -37,6 +39,9 @@ public final class AuditedClient implements AutoCloseable {
 
     /** The receivers by the ids of their consumers and subscriptions. */
     private final Map<String, Receiver> attached = new ConcurrentHashMap<>();
+
+    /** The observers of the deliveries to the groups of streams. */
+    private final Map<Receiver, Consumer<Fields>> streamGroups = new ConcurrentHashMap<>();
 
     /** For each durable name, the highest number that it had delivered before this client. */
     private final Map<Receiver, Integer> readBefore = new ConcurrentHashMap<>();
@@ -93,6 +98,29 @@ public final class AuditedClient implements AutoCloseable {
         return send(audit.sending(List.of(group.label()), name, key), group, fields);
     }
 
+    /**
+     * Sends a message with an ordering key to the groups of a stream.
+     *
+     * @param confirmed takes the receipt and the message's number
+     */
+    CompletableFuture<Boolean> append(
+            List<Receiver> groups, String key, ObjIntConsumer<Fields> confirmed) {
+        int number = audit.sending(Receiver.labels(groups), name, key);
+        return send(number, groups.get(0), Map.of("orderingKey", key), confirmed);
+    }
+
+    /** Asks for a page of a stream. */
+    CompletableFuture<Fields> read(Map<String, ?> request) {
+        return receiving
+                .request("queue.read", request)
+                .whenComplete(
+                        (page, failure) -> {
+                            if (failure != null) {
+                                lastFailure = String.valueOf(failure.getMessage());
+                            }
+                        });
+    }
+
     /** Sends a message of the audit EXACTLY_ONCE, with its number as the dedupe id. */
     public CompletableFuture<Boolean> sendOnce(int number, Receiver group) {
         return send(number, group, Map.of("guarantee", "EXACTLY_ONCE", "dedupeId", "id" + number));
@@ -105,13 +133,23 @@ public final class AuditedClient implements AutoCloseable {
     }
 
     private CompletableFuture<Boolean> send(int number, Receiver to, Map<String, ?> more) {
+        return send(number, to, more, (receipt, same) -> {});
+    }
+
+    private CompletableFuture<Boolean> send(
+            int number, Receiver to, Map<String, ?> more, ObjIntConsumer<Fields> confirmed) {
         Map<String, Object> fields = new HashMap<>(more);
         fields.putAll(Map.of("queue", to.name(), "payload", number));
         BooleanSupplier isolated = node.isolatedFromNow();
         return record(
                 number,
                 to.name(),
-                sending.request("queue.send", fields),
+                sending.request("queue.send", fields)
+                        .thenApply(
+                                receipt -> {
+                                    confirmed.accept(receipt, number);
+                                    return receipt;
+                                }),
                 receipt ->
                         to.replicated() && isolated.getAsBoolean()
                                 ? Optional.of("for " + to.name() + " while it was cut off")
@@ -185,6 +223,15 @@ public final class AuditedClient implements AutoCloseable {
                                 });
     }
 
+    /**
+     * Attaches a consumer to a group of a stream as soon as the node agrees. A new group begins at
+     * the first offset.
+     */
+    void attachFromFirst(Receiver group, Consumer<Fields> deliveries) {
+        streamGroups.put(group, deliveries);
+        attachWhenPossible(group);
+    }
+
     /** Detaches a group or a durable name, which goes on collecting messages. */
     public void detach(Receiver receiver) {
         if (receiver.kind() == Receiver.Kind.DURABLE) {
@@ -231,6 +278,9 @@ public final class AuditedClient implements AutoCloseable {
         if (receiver.kind() == Receiver.Kind.GROUP && !receiver.part().isEmpty()) {
             fields.put("group", receiver.part());
         }
+        if (streamGroups.containsKey(receiver)) {
+            fields.put("from", "FIRST");
+        }
         return fields;
     }
 
@@ -254,6 +304,7 @@ public final class AuditedClient implements AutoCloseable {
 
     private int delivered(Receiver receiver, Fields push) {
         int number = push.integer("payload");
+        streamGroups.getOrDefault(receiver, unobserved -> {}).accept(push);
         audit.delivered(receiver.label(), number, push.text("messageId"));
         return number;
     }

@@ -1,6 +1,7 @@
 package io.mpreg.bench.load;
 
 import io.mpreg.bench.rig.RigNode;
+import io.mpreg.history.StreamAudit;
 import java.util.List;
 
 /** One kind of traffic of a {@link RecordedLoad}, which makes one call at a time. */
@@ -26,6 +27,22 @@ public interface RecordedFlow extends AutoCloseable {
 
     /** Tells that the cluster is whole again. */
     default void recovered() {}
+
+    /** Tells that a disk is gone. */
+    default void diskLost() {}
+
+    /** Makes the checks that need a whole cluster, while nothing is sent. */
+    default void rest(RigNode reader) throws InterruptedException {}
+
+    /** Returns the audits of the flow's streams so far. */
+    default List<StreamAudit> streams() {
+        return List.of();
+    }
+
+    /** Returns the flow's name in errors. */
+    default String name() {
+        return getClass().getSimpleName();
+    }
 
     /** Returns whether the flow's own clients, if it has any, wait for no confirmation. */
     default boolean isIdle() {

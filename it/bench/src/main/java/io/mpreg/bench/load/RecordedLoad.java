@@ -5,6 +5,7 @@ import io.mpreg.bench.UsageException;
 import io.mpreg.bench.rig.Rig;
 import io.mpreg.bench.rig.RigNode;
 import io.mpreg.history.DeliveryAudit;
+import io.mpreg.history.StreamAudit;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -46,9 +47,7 @@ public final class RecordedLoad implements AutoCloseable {
      * @param rate the messages a second of each flow
      */
     public RecordedLoad(Rig rig, DeliveryAudit audit, List<RecordedFlow> flows, int rate) {
-        if (rate < 1 || rate > MAX_RATE) {
-            throw new UsageException("--set rate takes 1 to " + MAX_RATE + " messages a second");
-        }
+        checkRate(rate);
         this.rig = rig;
         this.audit = audit;
         this.flows = List.copyOf(flows);
@@ -56,13 +55,26 @@ public final class RecordedLoad implements AutoCloseable {
         threads = Executors.newScheduledThreadPool(rig.nodes().size() + 1);
     }
 
-    /** Returns the flows of every kind that a rig can carry. */
+    /** Refuses a rate that a load cannot have. */
+    public static void checkRate(int rate) {
+        if (rate < 1 || rate > MAX_RATE) {
+            throw new UsageException("--set rate takes 1 to " + MAX_RATE + " messages a second");
+        }
+    }
+
+    /** Returns the flows of every kind that a running rig can carry. */
     public static List<RecordedFlow> allFlows(Rig rig, DeliveryAudit audit, long seed) {
         List<RecordedFlow> flows = new ArrayList<>();
         flows.add(new PublicationFlow(audit));
         flows.add(new BroadcastFlow(rig, audit));
         flows.add(new JobFlow(rig, audit));
         flows.add(new ReplicatedFlow(rig, audit, seed));
+        if (rig.nodes().get(0).probe().hasStreams()) {
+            flows.add(new StreamFlow(rig, audit, 1, seed));
+            if (rig.plan().replicas() > 1) {
+                flows.add(new StreamFlow(rig, audit, rig.plan().replicas(), seed));
+            }
+        }
         if (rig.far().isPresent()) {
             flows.add(new FederatedFlow(rig, audit));
         }
@@ -166,7 +178,7 @@ public final class RecordedLoad implements AutoCloseable {
         }
         return flows.stream()
                 .filter(flow -> !flow.flowsSince(number))
-                .map(flow -> flow.getClass().getSimpleName())
+                .map(RecordedFlow::name)
                 .toList();
     }
 
@@ -175,7 +187,7 @@ public final class RecordedLoad implements AutoCloseable {
     }
 
     /**
-     * Stops sending until {@link #resume}, reads the durable names at a node, and waits for all
+     * Stops sending until {@link #resume}, reads the durable names and streams at a node, and waits for all
      * confirmed messages. The cluster must be whole.
      */
     public void rest(RigNode reader) throws InterruptedException {
@@ -190,6 +202,9 @@ public final class RecordedLoad implements AutoCloseable {
             FlowArrivals.await(
                     FlowArrivals.AFTER_FAULTS, () -> audit.missing(sinceRest, receiver -> true));
             durables.forEach(client::detach);
+        }
+        for (RecordedFlow flow : flows) {
+            flow.rest(reader);
         }
         sinceRest = audit.next();
     }
@@ -208,13 +223,19 @@ public final class RecordedLoad implements AutoCloseable {
     }
 
     /** Tells that a disk is gone, and with it perhaps the unreplicated messages since the rest. */
-    public void diskLost() {
+    public synchronized void diskLost() {
+        flows.forEach(RecordedFlow::diskLost);
         Set<String> replicated =
                 receivers().stream()
                         .filter(Receiver::replicated)
                         .map(Receiver::label)
                         .collect(Collectors.toSet());
         audit.diskLost(sinceRest, replicated);
+    }
+
+    /** Returns the audits of all streams; none for a build without streams. */
+    public List<StreamAudit> streams() {
+        return flows.stream().flatMap(flow -> flow.streams().stream()).toList();
     }
 
     @Override

@@ -155,6 +155,16 @@ public final class NodeProbe implements AutoCloseable {
         }
     }
 
+    /** Returns whether the node's release has streams. */
+    public boolean hasStreams() {
+        try {
+            ask("queue.read", Map.of("queue", "absent", "from", "FIRST"));
+            return true;
+        } catch (RequestRefused e) {
+            return !e.isUnknownOperation();
+        }
+    }
+
     /** Returns why the node is not yet a current member of a cluster with these nodes. */
     public Optional<String> obstacle(Set<String> nodes) {
         Set<String> alive =

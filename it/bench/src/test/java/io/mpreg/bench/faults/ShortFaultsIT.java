@@ -6,6 +6,7 @@ import io.mpreg.bench.rig.Fault;
 import io.mpreg.bench.rig.Rig;
 import io.mpreg.bench.rig.RigNode;
 import io.mpreg.bench.rig.RigPlan;
+import io.mpreg.history.StreamAudit;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -47,6 +48,7 @@ class ShortFaultsIT {
             run.round(Fault.KILL, nodes.get(2), Duration.ZERO);
             Map<String, String> backlog = run.drain();
             assertThat(run.findings().violations()).as("%s", run.findings()).isEmpty();
+            assertThat(run.streams()).hasSize(2).flatMap(StreamAudit::check).isEmpty();
             assertThat(backlog).isEmpty();
         }
     }
