@@ -35,6 +35,7 @@ import io.mpreg.bench.scenario.ScenariosWorkload;
 import io.mpreg.bench.scenario.UpgradeWorkload;
 import io.mpreg.bench.server.StartMode;
 import io.mpreg.bench.slow.SlowWorkload;
+import io.mpreg.bench.stream.StreamWorkload;
 import io.mpreg.bench.topics.ChurnWorkload;
 import io.mpreg.bench.topics.TopicsWorkload;
 import io.mpreg.bench.transactions.CostWorkload;
@@ -78,6 +79,11 @@ public final class Workloads {
                             .takes("rounds seconds warm-up queues topics bytes in-flight"),
                     WorkloadSpec.of("queue-depth", DepthWorkload::new)
                             .takes("rounds depth messages bytes"),
+                    WorkloadSpec.of("stream", StreamWorkload::new)
+                            .on("liberty", StartMode.ARCHIVED)
+                            .beside("kafka nats rabbitmq")
+                            .takes("rounds seconds warm-up parts bytes in-flight messages")
+                            .takes("retained retained-bytes port"),
                     WorkloadSpec.of("transaction-cost", CostWorkload::new)
                             .on("wildfly", StartMode.BRIEF)
                             .beside("artemis")

@@ -22,8 +22,8 @@ import java.util.stream.Stream;
 
 /**
  * A check: a cluster goes through rolling restarts and seeded random faults under a recorded load.
- * No message may be lost, doubled, reordered or falsely confirmed, and all readers of a stream
- * must see the same offsets without a gap.
+ * No message may be lost, doubled, reordered or falsely confirmed, and all readers of a stream must
+ * see the same offsets without a gap.
  */
 public final class FaultsWorkload implements Workload {
     /** The number of rounds from which an archive of classes pays. */

@@ -26,7 +26,8 @@ public final class AuditReport {
         lines.result(
                 "offsets", Series.of(streams.stream().mapToLong(StreamAudit::end).sum()), settings);
         for (StreamAudit.Kind kind : StreamAudit.Kind.values()) {
-            List<StreamAudit.Violation> own = all.stream().filter(one -> one.kind() == kind).toList();
+            List<StreamAudit.Violation> own =
+                    all.stream().filter(one -> one.kind() == kind).toList();
             lines.result(kind.label(), Series.of(own.size()), settings);
             own.stream().limit(EXAMPLES).forEach(violation -> lines.progress(violation.text()));
         }

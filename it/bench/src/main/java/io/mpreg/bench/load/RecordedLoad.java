@@ -187,8 +187,8 @@ public final class RecordedLoad implements AutoCloseable {
     }
 
     /**
-     * Stops sending until {@link #resume}, reads the durable names and streams at a node, and waits for all
-     * confirmed messages. The cluster must be whole.
+     * Stops sending until {@link #resume}, reads the durable names and streams at a node, and waits
+     * for all confirmed messages. The cluster must be whole.
      */
     public void rest(RigNode reader) throws InterruptedException {
         synchronized (this) {

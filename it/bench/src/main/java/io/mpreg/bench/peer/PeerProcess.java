@@ -51,6 +51,22 @@ public final class PeerProcess implements AutoCloseable {
      */
     public static PeerProcess java(Class<?> main, int port, String... arguments)
             throws IOException, InterruptedException {
+        List<String> program = new ArrayList<>(List.of(main.getName(), Integer.toString(port)));
+        program.addAll(List.of(arguments));
+        return start(
+                jvm(main.getClassLoader(), program)
+                        .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+                        .redirectError(ProcessBuilder.Redirect.INHERIT),
+                port);
+    }
+
+    /**
+     * Prepares a JVM with the heap of MPREG's server.
+     *
+     * @param jars a loader that {@link PeerLibrary} has made
+     * @param program the main class and its arguments
+     */
+    static ProcessBuilder jvm(ClassLoader jars, List<String> program) {
         String classPath =
                 Stream.concat(
                                 Stream.of(
@@ -58,19 +74,15 @@ public final class PeerProcess implements AutoCloseable {
                                                 .getProtectionDomain()
                                                 .getCodeSource()
                                                 .getLocation()),
-                                Stream.of(((URLClassLoader) main.getClassLoader()).getURLs()))
+                                Stream.of(((URLClassLoader) jars).getURLs()))
                         .map(url -> Path.of(URI.create(url.toString())).toString())
                         .collect(Collectors.joining(File.pathSeparator));
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.addAll(List.of("-Xms512m", "-Xmx512m", "-Dslf4j.internal.verbosity=ERROR"));
-        command.addAll(List.of("-cp", classPath, main.getName(), Integer.toString(port)));
-        command.addAll(List.of(arguments));
-        return start(
-                new ProcessBuilder(command)
-                        .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-                        .redirectError(ProcessBuilder.Redirect.INHERIT),
-                port);
+        command.addAll(List.of("-cp", classPath));
+        command.addAll(program);
+        return new ProcessBuilder(command);
     }
 
     /** Starts a program whose output is of no interest. */

@@ -60,15 +60,37 @@ public final class RabbitServer implements AutoCloseable {
                 .map(found -> Files.isExecutable(PACKAGED) ? PACKAGED : found);
     }
 
+    /** A plugin and its settings. */
+    private record Plugin(String name, List<String> settings) {
+        static final Plugin NONE = new Plugin("", List.of());
+    }
+
     /** Starts one over an empty folder and waits until it takes connections. */
     public static RabbitServer start(Path binary, Path folder)
+            throws IOException, InterruptedException {
+        return start(binary, folder, Plugin.NONE);
+    }
+
+    /** Starts one that also speaks the stream protocol, on a loopback port. */
+    public static RabbitServer withStreams(Path binary, Path folder, int streamPort)
+            throws IOException, InterruptedException {
+        List<String> settings =
+                List.of(
+                        "stream.listeners.tcp.1 = 127.0.0.1:" + streamPort,
+                        "stream.advertised_host = 127.0.0.1",
+                        "stream.advertised_port = " + streamPort);
+        return start(binary, folder, new Plugin("rabbitmq_stream", settings));
+    }
+
+    private static RabbitServer start(Path binary, Path folder, Plugin plugin)
             throws IOException, InterruptedException {
         // Erlang would start its port mapper as a daemon, which outlives the benchmark.
         int port = Servers.freePort(NAMES_PORT);
         PeerProcess mapper =
                 PeerProcess.start(
                         List.of("epmd", "-address", "127.0.0.1", "-port", "" + port), port);
-        RabbitServer server = start(binary, folder, folder.toString(), "" + port, List.of());
+        RabbitServer server =
+                start(binary, folder, folder.toString(), "" + port, List.of(), plugin);
         server.processes.add(mapper);
         return server;
     }
@@ -81,7 +103,8 @@ public final class RabbitServer implements AutoCloseable {
                 folder,
                 variable("HOME"),
                 variable("ERL_EPMD_PORT"),
-                List.of(variable("RABBITMQ_NODENAME")));
+                List.of(variable("RABBITMQ_NODENAME")),
+                Plugin.NONE);
     }
 
     /** Throws unless this node stores a quorum queue of the default virtual host. */
@@ -101,7 +124,12 @@ public final class RabbitServer implements AutoCloseable {
 
     /* The nodes of a cluster share the cookie in their home, and the port mapper. */
     private static RabbitServer start(
-            Path binary, Path folder, String home, String namesPort, List<String> seeds)
+            Path binary,
+            Path folder,
+            String home,
+            String namesPort,
+            List<String> seeds,
+            Plugin plugin)
             throws IOException, InterruptedException {
         int port = Servers.freePort(PORT);
         String name = "bench" + port + "@localhost";
@@ -111,12 +139,11 @@ public final class RabbitServer implements AutoCloseable {
             settings.add(
                     "cluster_formation.classic_config.nodes." + settings.size() + " = " + node);
         }
+        settings.addAll(plugin.settings);
         Path configuration = Files.write(folder.resolve("rabbitmq.conf"), settings);
         Path shovel = folder.resolve(SHOVEL_FILE);
         Path plugins =
-                Files.writeString(
-                        folder.resolve("enabled_plugins"),
-                        Files.exists(shovel) ? "[rabbitmq_shovel].\n" : "[].\n");
+                Files.writeString(folder.resolve("enabled_plugins"), "[" + plugin.name + "].\n");
         Map<String, String> environment =
                 Map.ofEntries(
                         Map.entry("HOME", home),
@@ -147,7 +174,7 @@ public final class RabbitServer implements AutoCloseable {
     public static RabbitServer withShovel(Path binary, Path folder, RabbitServer to)
             throws IOException, InterruptedException {
         Files.writeString(folder.resolve(SHOVEL_FILE), SHOVEL.formatted(to.port));
-        return start(binary, folder);
+        return start(binary, folder, new Plugin("rabbitmq_shovel", List.of()));
     }
 
     /** Returns the loopback port. */

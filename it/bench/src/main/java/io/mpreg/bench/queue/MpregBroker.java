@@ -9,7 +9,7 @@ import io.mpreg.api.queue.QueueSpec;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** A queue of a node, in this process or over a connection: both look the same to a client. */
-final class MpregBroker implements Broker {
+public final class MpregBroker implements Broker {
 
     private static final String QUEUE = "bench";
 
@@ -18,7 +18,8 @@ final class MpregBroker implements Broker {
     private final Consumer consumer;
     private final QueueMessage message;
 
-    MpregBroker(QueueClient sender, QueueClient receiver, int bytes, AtomicLong acknowledged) {
+    public MpregBroker(
+            QueueClient sender, QueueClient receiver, int bytes, AtomicLong acknowledged) {
         this(QUEUE, sender, receiver, bytes, acknowledged);
     }
 
@@ -43,7 +44,7 @@ final class MpregBroker implements Broker {
     }
 
     /** A message of that many bytes. */
-    static QueueMessage message(int bytes) {
+    public static QueueMessage message(int bytes) {
         return QueueMessage.of(new Payload("application/octet-stream", new byte[bytes]));
     }
 
@@ -53,7 +54,7 @@ final class MpregBroker implements Broker {
     }
 
     /** Sends a message to a queue. */
-    static void send(
+    public static void send(
             QueueClient sender, String queue, QueueMessage message, Confirmation confirmation) {
         sender.sendAsync(queue, message)
                 .whenComplete(

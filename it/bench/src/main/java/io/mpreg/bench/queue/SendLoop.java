@@ -8,7 +8,7 @@ import java.util.concurrent.locks.LockSupport;
  * Sends as fast as confirmations arrive, and limits the consumer's lag so that no broker has to
  * page messages out.
  */
-final class SendLoop {
+public final class SendLoop {
 
     private static final int MOST_BEHIND = 8_000;
     private static final int LOOK_EVERY = 64;
@@ -21,14 +21,14 @@ final class SendLoop {
     private long sent;
 
     /** Creates a loop with at most {@code inFlight} unconfirmed messages. */
-    SendLoop(Broker broker, AtomicLong acknowledged, int inFlight) {
+    public SendLoop(Broker broker, AtomicLong acknowledged, int inFlight) {
         this.broker = broker;
         this.acknowledged = acknowledged;
         this.window = new Window(inFlight);
     }
 
     /** Sends for a time; returns messages a second, all of them confirmed and acknowledged. */
-    double run(double seconds) throws Exception {
+    public double run(double seconds) throws Exception {
         long begun = System.nanoTime();
         long end = begun + (long) (seconds * 1e9);
         long before = sent;
@@ -40,7 +40,7 @@ final class SendLoop {
     }
 
     /** Sends a number of messages; returns messages a second as above. */
-    double run(int messages) throws Exception {
+    public double run(int messages) throws Exception {
         long begun = System.nanoTime();
         long before = sent;
         for (int i = 0; i < messages; i += LOOK_EVERY) {

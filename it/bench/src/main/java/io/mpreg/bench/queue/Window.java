@@ -5,7 +5,7 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /** A limit on the number of unconfirmed messages. */
-final class Window implements Broker.Confirmation {
+public final class Window implements Broker.Confirmation {
 
     private static final long LIMIT_S = 60;
 
@@ -13,18 +13,18 @@ final class Window implements Broker.Confirmation {
     private final Semaphore room;
     private volatile @Nullable Throwable failure;
 
-    Window(int size) {
+    public Window(int size) {
         this.size = size;
         this.room = new Semaphore(size);
     }
 
     /** Waits until one more may be sent. */
-    void enter() throws InterruptedException {
+    public void enter() throws InterruptedException {
         take(1);
     }
 
     /** Waits until all are confirmed. */
-    void empty() throws InterruptedException {
+    public void empty() throws InterruptedException {
         take(size);
         room.release(size);
     }

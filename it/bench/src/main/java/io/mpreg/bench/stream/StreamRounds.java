@@ -1,0 +1,172 @@
+package io.mpreg.bench.stream;
+
+import io.mpreg.bench.Options;
+import io.mpreg.bench.WarmUp;
+import io.mpreg.bench.queue.SendLoop;
+import io.mpreg.bench.report.Lines;
+import io.mpreg.bench.report.Series;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.ToDoubleFunction;
+
+/** The parts that compare streams. In each round all subjects take their turn, MPREG first. */
+final class StreamRounds {
+    private static final String APPENDED = "messages_per_s";
+    private static final double LIVE_SHARE_TARGET = 0.8;
+
+    private final List<StreamSubject> subjects;
+    private final StreamSubject mpreg;
+
+    /** The subjects whose reading is measured; a force changes nothing about that. */
+    private final List<StreamSubject> readers;
+
+    private final Options options;
+    private final Lines lines;
+    private final Map<String, Object> settings;
+    private final int rounds;
+    private final double seconds;
+
+    private interface Turn {
+        double take(StreamSubject subject) throws Exception;
+    }
+
+    /** The values of one metric for each subject. */
+    private final class Metric {
+        final String name;
+        final Map<StreamSubject, Series> values = new LinkedHashMap<>();
+
+        Metric(String name) {
+            this.name = name;
+        }
+
+        Series of(StreamSubject subject) {
+            return values.computeIfAbsent(subject, any -> new Series());
+        }
+
+        void round(List<StreamSubject> some, Turn turn) throws Exception {
+            for (StreamSubject subject : some) {
+                of(subject).add(turn.take(subject));
+            }
+            progress();
+        }
+
+        void progress() {
+            StringBuilder said = new StringBuilder(name + ", round " + of(mpreg).rounds());
+            values.forEach(
+                    (subject, series) ->
+                            said.append(", %s %.2f".formatted(subject.name(), series.last())));
+            lines.progress(said.toString());
+        }
+
+        void print() {
+            values.forEach(
+                    (subject, series) -> {
+                        Map<String, Object> all = new TreeMap<>(settings);
+                        all.putAll(subject.facts());
+                        if (subject.equals(mpreg)) {
+                            lines.result(name, series, all);
+                        } else {
+                            lines.peer(subject.name(), name, series, all);
+                        }
+                    });
+        }
+
+        void printRatios(ToDoubleFunction<String> target) {
+            values.forEach(
+                    (subject, series) -> {
+                        if (!subject.equals(mpreg)) {
+                            String peer = subject.name();
+                            lines.ratio(name, peer, of(mpreg), series, target.applyAsDouble(peer));
+                        }
+                    });
+        }
+    }
+
+    /** Prepares rounds for subjects, the first of which is MPREG. */
+    StreamRounds(
+            List<StreamSubject> subjects,
+            Options options,
+            Lines lines,
+            Map<String, Object> settings) {
+        this.subjects = subjects;
+        this.mpreg = subjects.get(0);
+        this.readers = subjects.stream().filter(one -> !one.name().endsWith("-forced")).toList();
+        this.options = options;
+        this.lines = lines;
+        this.settings = settings;
+        rounds = options.number("rounds", options.quick() ? 3 : 5);
+        seconds = options.seconds("seconds", options.quick() ? 0.5 : 5);
+    }
+
+    void warmUp() throws Exception {
+        lines.progress("warming up");
+        for (StreamSubject subject : subjects) {
+            subject.traffic().run(WarmUp.seconds(options, subject.name()));
+        }
+    }
+
+    /** Measures the live traffic, beside the same traffic through an ordinary queue of MPREG. */
+    void append(SendLoop queue) throws Exception {
+        queue.run(WarmUp.seconds(options, StreamSubject.MPREG));
+        Metric appended = new Metric(APPENDED);
+        Series queued = new Series();
+        for (int round = 0; round < rounds; round++) {
+            queued.add(queue.run(seconds));
+            appended.round(subjects, subject -> subject.traffic().run(seconds));
+        }
+        appended.print();
+        lines.peer("queue", APPENDED, queued, settings);
+        appended.printRatios(peer -> 1);
+        lines.ratio(APPENDED, "queue", appended.of(mpreg), queued, 1);
+    }
+
+    /** Gives the streams enough messages for a replay, and warms up their readers. */
+    void fill(int messages) throws Exception {
+        lines.progress("filling the streams, and warming up their readers");
+        for (StreamSubject subject : readers) {
+            subject.traffic().run(messages);
+            long end = System.nanoTime() + (long) (WarmUp.seconds(options, subject.name()) * 0.5e9);
+            do {
+                subject.replayByGroup(messages);
+                subject.replayByPages(messages);
+            } while (System.nanoTime() - end < 0);
+        }
+    }
+
+    /** Measures the reading of old messages while nothing is sent. */
+    void replay(int messages) throws Exception {
+        Metric byGroup = new Metric("group_replay_per_s");
+        Metric byPages = new Metric("page_replay_per_s");
+        for (int round = 0; round < rounds; round++) {
+            byGroup.round(readers, subject -> subject.replayByGroup(messages));
+            byPages.round(readers, subject -> subject.replayByPages(messages));
+        }
+        for (Metric metric : List.of(byGroup, byPages)) {
+            metric.print();
+            metric.printRatios(peer -> peer.equals("kafka") ? 1 : 2);
+        }
+    }
+
+    /** Measures the live traffic with and without a replay of the same stream. */
+    void beside(int messages) throws Exception {
+        Metric alone = new Metric("live_alone_per_s");
+        Metric live = new Metric("live_beside_replay_per_s");
+        Metric replay = new Metric("replay_beside_live_per_s");
+        Metric share = new Metric("live_share");
+        for (int round = 0; round < rounds; round++) {
+            share.round(
+                    readers,
+                    subject -> {
+                        alone.of(subject).add(subject.traffic().run(seconds));
+                        var together = subject.replayBesideTraffic(messages, seconds);
+                        live.of(subject).add(together.live());
+                        replay.of(subject).add(together.replay());
+                        return together.live() / alone.of(subject).last();
+                    });
+        }
+        List.of(live, replay, share).forEach(Metric::print);
+        lines.ratio(live.name, "alone", live.of(mpreg), alone.of(mpreg), LIVE_SHARE_TARGET);
+    }
+}
