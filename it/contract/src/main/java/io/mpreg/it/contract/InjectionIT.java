@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.mpreg.api.Correlation;
 import io.mpreg.api.Guarantee;
+import io.mpreg.api.queue.QueueClient;
 import io.mpreg.api.queue.QueueSpec;
 import io.mpreg.api.route.RouteKind;
 import io.mpreg.api.rpc.Command;
@@ -19,12 +20,15 @@ import io.mpreg.api.topic.SubscriptionSpec;
 import io.mpreg.client.MpregClients;
 import io.mpreg.client.RemoteMpregClient;
 import io.mpreg.client.RemoteOptions;
+import io.mpreg.it.probe.stream.Archivist;
+import io.mpreg.it.probe.stream.StreamRules;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import org.assertj.core.api.SoftAssertions;
 import org.jboss.arquillian.container.test.api.Deployment;
 import org.jboss.arquillian.junit5.ArquillianExtension;
 import org.jboss.shrinkwrap.api.spec.EnterpriseArchive;
@@ -44,17 +48,17 @@ public class InjectionIT {
 
     @Deployment(name = "shared", order = 2, testable = false)
     public static WebArchive shared() {
-        return Artefacts.shared("shared.war");
+        return Artefacts.shared("shared.war").addPackage(StreamRules.class.getPackage());
     }
 
     @Deployment(name = "bundled", order = 3, testable = false)
     public static WebArchive bundled() {
-        return Artefacts.bundled("bundled.war");
+        return Artefacts.bundled("bundled.war").addPackage(StreamRules.class.getPackage());
     }
 
     @Deployment(name = "remote", order = 4, testable = false)
     public static WebArchive remote() {
-        return Artefacts.remote("remote.war");
+        return Artefacts.remote("remote.war").addPackage(StreamRules.class.getPackage());
     }
 
     @Test
@@ -70,6 +74,40 @@ public class InjectionIT {
     @Test
     void overWebSocket() throws Exception {
         assertScenario("remote", "REMOTE");
+    }
+
+    @Test
+    void streamsKeepTheirRulesWithEveryAttachment() throws Exception {
+        SoftAssertions softly = new SoftAssertions();
+        for (String application : List.of("shared", "bundled", "remote")) {
+            for (String rule : StreamRules.ALL.keySet()) {
+                softly.assertThat(Node.get("/" + application + "/stream?rule=" + rule))
+                        .as("%s in %s", rule, application)
+                        .isEqualTo("ok");
+            }
+        }
+        softly.assertAll();
+    }
+
+    @Test
+    void anAnnotationDeclaresAStreamAndItsMethodGetsOffsets() {
+        try (RemoteMpregClient client = MpregClients.connect(RemoteOptions.to(Node.webSocket()))) {
+            QueueClient queues = client.queues();
+            queues.create(QueueSpec.named(Archivist.REPORTS));
+            await().atMost(Duration.ofSeconds(30))
+                    .until(() -> queues.info(Archivist.STREAM).isPresent());
+            assertThat(queues.info(Archivist.STREAM).orElseThrow().settings().retainTime())
+                    .contains(Duration.ofDays(2));
+
+            List.of("a", "b").forEach(body -> queues.send(Archivist.STREAM, body));
+
+            await().atMost(Duration.ofSeconds(30))
+                    .untilAsserted(
+                            () ->
+                                    assertThat(queues.browse(Archivist.REPORTS, 10))
+                                            .map(report -> report.payload().text())
+                                            .containsExactlyInAnyOrder("\"0 a\"", "\"1 b\""));
+        }
     }
 
     @Test

@@ -145,6 +145,8 @@ public class RoleTableIT {
         try (Protocol user = Users.session(Users.bearer(role, 600, roles));
                 Protocol other = Users.session(Users.bearer(theirs, 600))) {
             other.ok("queue.create", Map.of("queue", theirs));
+            other.ok("queue.create", Map.of("queue", theirs + "-stream", "retainMs", 60_000));
+            other.ok("queue.consume", Map.of("queue", theirs + "-stream"));
             other.ok("cache.region", Map.of("region", theirs, "mode", "REPLICATED"));
             other.ok("rpc.register", Map.of("function", theirs));
             other.ok(
@@ -213,6 +215,7 @@ public class RoleTableIT {
                 }
                 admin.request("rpc.cancel", Map.of("requestId", theirs));
                 admin.request("queue.delete", Map.of("queue", theirs));
+                admin.request("queue.delete", Map.of("queue", theirs + "-stream"));
             }
         }
     }

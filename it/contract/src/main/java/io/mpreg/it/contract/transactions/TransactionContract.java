@@ -1,18 +1,23 @@
 package io.mpreg.it.contract.transactions;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 
 import io.mpreg.api.Attachment;
 import io.mpreg.api.Ulid;
 import io.mpreg.api.queue.ConsumerSpec;
 import io.mpreg.api.queue.DeadLetter;
 import io.mpreg.api.queue.Delivery;
+import io.mpreg.api.queue.QueueInfo;
 import io.mpreg.api.queue.QueueSettings;
 import io.mpreg.api.queue.QueueSpec;
+import io.mpreg.api.stream.StreamMessage;
+import io.mpreg.api.stream.StreamPosition;
 import io.mpreg.it.probe.transactions.Script;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -155,6 +160,47 @@ public abstract class TransactionContract extends NodeFixture {
                             delivery.ack();
                         });
         eventually(() -> assertThat(received).containsExactly(0, 1, 2, 3, 4, 5, 6, 7, 8, 9));
+    }
+
+    @Test
+    void aStreamGivesOffsetsOnlyToCommittedSendsInTheirOrder() {
+        client.queues().create(QueueSpec.builder(id).retainTime(Duration.ofDays(1)).build());
+        assertThat(PROBE.run("ejb", id, "send throw").failure()).contains(Script.CAUSE);
+        PROBE.run(
+                        "ejb",
+                        id,
+                        "send-ten pause-in-commit",
+                        () -> {
+                            flush(PROBE);
+                            assertThat(retained()).isEmpty();
+                        })
+                .assertSucceeded();
+
+        eventually(() -> assertThat(retained()).hasSize(10));
+        assertThat(retained())
+                .map(message -> tuple(message.offset(), message.payload().text()))
+                .isEqualTo(IntStream.range(0, 10).mapToObj(n -> tuple((long) n, "" + n)).toList());
+    }
+
+    private List<StreamMessage> retained() {
+        return client.queues().read(id, StreamPosition.FIRST, 100).messages();
+    }
+
+    @Test
+    void theInboxDoesNotSwallowWhatASeekAsksForAgain() {
+        eventually(
+                () ->
+                        assertThat(client.queues().info("replayed").flatMap(QueueInfo::stream))
+                                .hasValueSatisfying(
+                                        stream -> assertThat(stream.groups()).hasSize(1)));
+        client.queues().send("replayed", id + "|persist");
+        awaitEmpty("replayed");
+        assertThat(database.rows(id)).isOne();
+
+        client.queues().seek("replayed", "", StreamPosition.FIRST);
+
+        awaitEmpty("replayed");
+        assertThat(database.rows(id)).isEqualTo(2);
     }
 
     @Test

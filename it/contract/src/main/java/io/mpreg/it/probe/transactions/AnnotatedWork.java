@@ -3,6 +3,7 @@ package io.mpreg.it.probe.transactions;
 import io.mpreg.api.cache.MpregInvalidate;
 import io.mpreg.api.queue.Delivery;
 import io.mpreg.api.queue.MpregConsumer;
+import io.mpreg.api.stream.MpregStream;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.transaction.Transactional;
@@ -34,6 +35,13 @@ public class AnnotatedWork {
     @MpregConsumer(queue = "annotation")
     @Transactional
     public void consume(Delivery<String> delivery) throws IOException {
+        script.consume(delivery);
+    }
+
+    @MpregConsumer(queue = "replayed")
+    @MpregStream(retainTime = "1d")
+    @Transactional
+    public void consumeStream(Delivery<String> delivery) throws IOException {
         script.consume(delivery);
     }
 
