@@ -238,10 +238,10 @@ public interface QueueClient {
      * {@linkplain Delivery#epoch epoch}. Deliveries that its consumers already have may still
      * arrive; settling them does not affect the new position.
      *
-     * @param group the group; empty for the default group
+     * @param group the group, which is created if it is missing; empty for the default group
      * @return the place at which the group goes on, once that is on stable storage
-     * @throws io.mpreg.api.MpregRequestException {@link ErrorCode#NOT_FOUND} if the stream or the
-     *     group does not exist; {@link ErrorCode#BAD_REQUEST} if the queue is no stream
+     * @throws io.mpreg.api.MpregRequestException {@link ErrorCode#BAD_REQUEST} if the queue is no
+     *     stream
      * @since 0.1
      */
     default StreamStart seek(String queue, String group, StreamPosition from) {
@@ -275,8 +275,8 @@ public interface QueueClient {
     }
 
     /**
-     * Removes a consumer group of a stream, with its position. The groups of a stream never expire
-     * by themselves. A later consumer of that name begins a new group.
+     * Removes a consumer group of a stream, with its position and its dead letters. The groups of a
+     * stream never expire by themselves. A later consumer of that name begins a new group.
      *
      * @param group the group; empty for the default group
      * @return false if the stream has no such group

@@ -18,6 +18,9 @@ import io.mpreg.api.queue.RoutedReceipt;
 import io.mpreg.api.queue.SendReceipt;
 import io.mpreg.api.queue.SendStrategy;
 import io.mpreg.api.queue.WaitingMessage;
+import io.mpreg.api.stream.StreamPage;
+import io.mpreg.api.stream.StreamPosition;
+import io.mpreg.api.stream.StreamStart;
 import io.mpreg.engine.gate.Action;
 import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.gate.ClientContext;
@@ -232,9 +235,7 @@ final class LocalQueues implements NodeQueueClient {
                     "prefetch", "it must not be negative, was " + spec.prefetch());
         }
         SendTerms.text("consumer", spec.id().orElse("-"));
-        spec.group()
-                .filter(name -> !name.isEmpty())
-                .ifPresent(name -> SendTerms.text("group", name));
+        spec.group().ifPresent(LocalQueues::checkGroup);
         admit(spec.queue());
         permissions.authorizeRead(Action.CONSUME, spec.queue());
         return consumers.attach(
@@ -304,6 +305,38 @@ final class LocalQueues implements NodeQueueClient {
     @Override
     public long purgeDeadLetters(String queue) {
         return owner.run(OwnerOperation.PURGE_DEAD, queue, Nothing.VALUE);
+    }
+
+    @Override
+    public StreamStart seek(String queue, String group, StreamPosition from) {
+        checkGroup(group);
+        return owner.run(OwnerOperation.SEEK, queue, new OwnerOperation.Move(group, from));
+    }
+
+    @Override
+    public StreamPage read(String queue, StreamPosition from, int limit) {
+        return read(queue, new OwnerOperation.Reading(from, limit, Optional.empty()));
+    }
+
+    @Override
+    public StreamPage read(String queue, StreamPosition from, int limit, String pattern) {
+        return read(queue, new OwnerOperation.Reading(from, limit, Optional.of(pattern)));
+    }
+
+    private StreamPage read(String queue, OwnerOperation.Reading page) {
+        return owner.run(OwnerOperation.READ, queue, page);
+    }
+
+    @Override
+    public boolean deleteGroup(String queue, String group) {
+        checkGroup(group);
+        return owner.run(OwnerOperation.DELETE_GROUP, queue, group);
+    }
+
+    private static void checkGroup(String name) {
+        if (!name.isEmpty()) {
+            SendTerms.text("group", name);
+        }
     }
 
     private void admit(String queue) {

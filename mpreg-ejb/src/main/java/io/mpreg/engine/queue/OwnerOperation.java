@@ -9,6 +9,9 @@ import io.mpreg.api.queue.DeadLetter;
 import io.mpreg.api.queue.QueueInfo;
 import io.mpreg.api.queue.RedriveSpec;
 import io.mpreg.api.queue.WaitingMessage;
+import io.mpreg.api.stream.StreamPage;
+import io.mpreg.api.stream.StreamPosition;
+import io.mpreg.api.stream.StreamStart;
 import io.mpreg.engine.cluster.spi.FrameType;
 import io.mpreg.engine.cluster.spi.MemberQuestion;
 import io.mpreg.engine.gate.ClientContext;
@@ -18,6 +21,7 @@ import io.mpreg.engine.queue.spi.MessageContent;
 import io.mpreg.engine.queue.spi.client.QueuePage;
 import io.mpreg.engine.queue.state.QueueContents;
 import io.mpreg.engine.queue.state.QueueState;
+import io.mpreg.engine.topic.TopicPattern;
 import io.mpreg.wire.form.FieldType;
 import io.mpreg.wire.form.FieldTypes;
 import io.mpreg.wire.form.Form;
@@ -47,17 +51,17 @@ final class OwnerOperation<A, R> {
     static final OwnerOperation<Nothing, Long> PURGE =
             of(
                     question(FrameType.QUEUE_PURGE, Nothing.FORM, FieldTypes.WHOLE),
-                    Effect.REMOVES,
+                    Effect.ONCE,
                     (at, queue, none) -> at.purge(queue, QueueState::purge));
     static final OwnerOperation<Nothing, Long> PURGE_DEAD =
             of(
                     question(FrameType.QUEUE_PURGE_DEAD, Nothing.FORM, FieldTypes.WHOLE),
-                    Effect.REMOVES,
+                    Effect.ONCE,
                     (at, queue, none) -> at.purge(queue, QueueState::purgeDead));
     static final OwnerOperation<List<Ulid>, List<Ulid>> DROP_OLDEST =
             of(
                     question(FrameType.QUEUE_DROP_OLDEST, IDS, IDS),
-                    Effect.REMOVES,
+                    Effect.ONCE,
                     OwnerOperation::dropOldest);
     static final OwnerOperation<Boolean, Nothing> PAUSE =
             of(
@@ -83,8 +87,34 @@ final class OwnerOperation<A, R> {
             new OwnerOperation<>(
                     question(FrameType.QUEUE_REDRIVE, form(RedriveSpec.class), FieldTypes.INTEGER)
                             .within(Duration.ofDays(1)),
-                    Effect.REMOVES,
+                    Effect.ONCE,
                     (at, queue, spec) -> at.redriving(queue, spec, any -> true).begin());
+
+    static final OwnerOperation<Reading, StreamPage> READ =
+            of(
+                    question(FrameType.STREAM_READ, form(Reading.class), form(StreamPage.class)),
+                    Effect.REPEATABLE,
+                    (at, queue, page) ->
+                            at.readable(queue).stream("queue.read")
+                                    .read(
+                                            page.from,
+                                            page.limit,
+                                            page.pattern.map(TopicPattern::of),
+                                            PAGE_BYTES));
+
+    static final OwnerOperation<Move, StreamStart> SEEK =
+            of(
+                    question(FrameType.STREAM_SEEK, form(Move.class), form(StreamStart.class)),
+                    Effect.ONCE,
+                    (at, queue, move) ->
+                            at.own(queue).stream("queue.seek").seek(move.group, move.from));
+
+    static final OwnerOperation<String, Boolean> DELETE_GROUP =
+            of(
+                    question(FrameType.STREAM_DELETE_GROUP, FieldTypes.TEXT, FieldTypes.FLAG),
+                    Effect.ONCE,
+                    (at, queue, group) ->
+                            at.own(queue).stream("queue.deleteGroup").deleteGroup(group));
 
     private final MemberQuestion<Request<A>, Optional<R>> question;
     private final Effect effect;
@@ -99,13 +129,19 @@ final class OwnerOperation<A, R> {
     /** A page of one of the two kinds. */
     record Listing(List<WaitingMessage> waiting, List<DeadLetter> dead, Optional<String> cursor) {}
 
+    /** A request for a page of a stream. */
+    record Reading(StreamPosition from, int limit, Optional<String> pattern) {}
+
+    /** The new position of a group. */
+    record Move(String group, StreamPosition from) {}
+
     /**
-     * The effects of operations. One that removes is not repeated, because its count would be
-     * wrong.
+     * The effects of operations. A second removal would report a wrong count, and a second seek
+     * would repeat the messages since the first.
      */
     private enum Effect {
         REPEATABLE,
-        REMOVES
+        ONCE
     }
 
     private interface Body<A, R> {
@@ -137,7 +173,17 @@ final class OwnerOperation<A, R> {
     /** Runs the operations of other nodes from now on, each with the access of its caller. */
     static void serveAll(
             OwnerRequests requests, Function<ClientContext, QueueAdministration> access) {
-        List.of(PURGE, PURGE_DEAD, DROP_OLDEST, PAUSE, INFO, LIST, REDRIVE)
+        List.of(
+                        PURGE,
+                        PURGE_DEAD,
+                        DROP_OLDEST,
+                        PAUSE,
+                        INFO,
+                        LIST,
+                        REDRIVE,
+                        READ,
+                        SEEK,
+                        DELETE_GROUP)
                 .forEach(operation -> operation.serve(requests, access));
     }
 
@@ -153,7 +199,7 @@ final class OwnerOperation<A, R> {
         return new OwnerRequests.Call<>(
                 question,
                 new Request<>(at.caller(), queue, given),
-                effect != Effect.REMOVES,
+                effect != Effect.ONCE,
                 () -> body.run(at, queue, given));
     }
 

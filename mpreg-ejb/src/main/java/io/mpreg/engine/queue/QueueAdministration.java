@@ -221,7 +221,8 @@ public final class QueueAdministration {
         permissions.authorizeOwned(Action.ADMINISTER, queue, maker, permissions.usesQueue(queue));
     }
 
-    private LiveQueue readable(String queue) {
+    /** Returns a queue after checking that the caller may see its messages. */
+    LiveQueue readable(String queue) {
         permissions.authorizeRead(Action.BROWSE, queue);
         return served.get(queue);
     }

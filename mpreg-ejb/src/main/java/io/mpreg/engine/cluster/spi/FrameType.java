@@ -72,6 +72,9 @@ public enum FrameType {
     QUEUE_INFO(56),
     QUEUE_LIST(57),
     QUEUE_REDRIVE(58),
+    STREAM_READ(132),
+    STREAM_SEEK(133),
+    STREAM_DELETE_GROUP(134),
 
     // The replicas of queues.
     REPLICA_RAFT(80),

@@ -1,5 +1,6 @@
 package io.mpreg.engine.queue.cluster.send;
 
+import io.mpreg.api.MpregException;
 import io.mpreg.api.Ulid;
 import io.mpreg.api.queue.SendReceipt;
 import io.mpreg.engine.cluster.spi.ErrorCodec;
@@ -7,8 +8,11 @@ import io.mpreg.engine.queue.live.LiveQueue;
 import io.mpreg.engine.queue.spi.SendOrigin;
 import io.mpreg.engine.queue.state.QueueContents;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -52,9 +56,17 @@ final class SendIntake {
         if (!begin(batch)) {
             return CompletableFuture.completedFuture(batch.all(SendOutcome.NOT_TAKEN));
         }
-        Set<Ulid> known = replicated ? Set.of() : storedBefore(batch);
         SendOutcome[] outcomes = new SendOutcome[batch.items().size()];
         Arrays.fill(outcomes, SendOutcome.NOT_TAKEN);
+        Map<Ulid, OptionalLong> known;
+        try {
+            known = replicated ? Map.of() : storedBefore(batch);
+        } catch (MpregException unreadable) {
+            // The sender repeats the batch, and reports the sends as uncertain if that lasts.
+            endEpoch(batch);
+            end(batch, outcomes);
+            return CompletableFuture.completedFuture(Arrays.asList(outcomes));
+        }
         CompletableFuture<List<SendOutcome>> all = new CompletableFuture<>();
         AtomicInteger open = new AtomicInteger(1);
         Runnable done =
@@ -67,9 +79,14 @@ final class SendIntake {
         for (int i = 0; i < outcomes.length; i++) {
             int index = i;
             SendBatch.Item item = batch.items().get(i);
-            if (item.repeat() && known.contains(item.send().id())) {
+            OptionalLong offset = item.repeat() ? known.get(item.send().id()) : null;
+            if (offset != null) {
+                SendReceipt receipt = item.send().receipt(queue.settings().durability(), false);
                 outcomes[i] =
-                        SendOutcome.of(item.send().receipt(queue.settings().durability(), false));
+                        SendOutcome.of(
+                                offset.isPresent()
+                                        ? receipt.withOffset(offset.getAsLong())
+                                        : receipt);
                 continue;
             }
             try {
@@ -132,19 +149,32 @@ final class SendIntake {
         }
     }
 
-    /* After a restart or a move, only the messages in the queue can tell. */
-    private Set<Ulid> storedBefore(SendBatch batch) {
+    /* Returns the repeats that are stored, with their offsets in a stream. After a restart or a move, only the messages in the queue can tell. */
+    private Map<Ulid, OptionalLong> storedBefore(SendBatch batch) {
         Set<Ulid> repeats = new HashSet<>();
         for (SendBatch.Item item : batch.items()) {
             if (item.repeat()) {
                 repeats.add(item.send().id());
             }
         }
-        if (!repeats.isEmpty()) {
-            Set<Ulid> held = queue.call(state -> QueueContents.held(state, repeats)).keySet();
-            repeats.removeIf(id -> !held.contains(id) && !isRecent(fingerprint(id)));
+        if (repeats.isEmpty()) {
+            return Map.of();
         }
-        return repeats;
+        Set<Ulid> held = queue.call(state -> QueueContents.held(state, repeats)).keySet();
+        Map<Ulid, Long> retained =
+                queue.stream()
+                        .map(stream -> StreamTail.find(stream.store(), repeats))
+                        .orElse(Map.of());
+        Map<Ulid, OptionalLong> known = new HashMap<>();
+        for (Ulid id : repeats) {
+            Long offset = retained.get(id);
+            if (offset != null) {
+                known.put(id, OptionalLong.of(offset));
+            } else if (held.contains(id) || isRecent(fingerprint(id))) {
+                known.put(id, OptionalLong.empty());
+            }
+        }
+        return known;
     }
 
     private synchronized boolean isRecent(long fingerprint) {
