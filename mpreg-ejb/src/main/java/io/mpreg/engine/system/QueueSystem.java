@@ -64,6 +64,7 @@ public record QueueSystem(QueueEngine engine, QueueStore store, ReplicaDisk repl
         NodeSettings settings = node.settings();
         return new JournalStore(
                 settings.data().resolve("queues"),
+                settings.data().resolve("streams"),
                 settings.journal(),
                 node.platform(),
                 node.ulids());
@@ -86,6 +87,7 @@ public record QueueSystem(QueueEngine engine, QueueStore store, ReplicaDisk repl
         gauge(monitor, store, "forces", JournalStatus::forces);
         gauge(monitor, store, "waits", JournalStatus::waits);
         gauge(monitor, store, "refused", JournalStatus::refused);
+        monitor.gauge("journal.refusedByStreams", store::refusedByStreams);
     }
 
     private static void gauge(

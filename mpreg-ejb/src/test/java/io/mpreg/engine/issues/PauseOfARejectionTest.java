@@ -73,6 +73,7 @@ class PauseOfARejectionTest {
                         node.start(
                                 new JournalStore(
                                         data,
+                                        data.resolve("streams"),
                                         JournalSettings.defaults(),
                                         node.platform,
                                         new UlidSource(node.time, new Random(1))));

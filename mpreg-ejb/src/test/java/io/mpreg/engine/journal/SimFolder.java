@@ -16,7 +16,8 @@ record SimFolder(SimDisk disk, String prefix) implements DiskTree {
 
     @Override
     public Lock lock() {
-        return disk.lock();
+        // The lock of the disk is the journal's.
+        return () -> {};
     }
 
     @Override

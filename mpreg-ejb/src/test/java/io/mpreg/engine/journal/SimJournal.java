@@ -1,18 +1,22 @@
 package io.mpreg.engine.journal;
 
 import io.mpreg.engine.TestSettings;
+import io.mpreg.engine.journal.disk.JournalErrors;
 import io.mpreg.engine.journal.spi.JournalSettings;
 import io.mpreg.engine.journal.spi.JournalStatus;
 import io.mpreg.engine.journal.spi.Relocation;
 import io.mpreg.engine.journal.spi.ReplayListener;
+import io.mpreg.engine.journal.stream.StreamLogs;
 import io.mpreg.engine.queue.store.JournalStore;
 import io.mpreg.engine.time.Platform;
+import java.io.IOException;
 import java.util.Random;
 
 /** A journal on a simulated disk, for the tests of stores. */
 public final class SimJournal {
 
     private static final int SEGMENT = 32 << 10;
+    private static final String STREAMS = "streams";
 
     private final Platform platform;
     private SimDisk disk = new SimDisk();
@@ -24,7 +28,25 @@ public final class SimJournal {
 
     /** Returns a store whose journal works only when the test drives it. */
     public JournalStore store() {
-        return new JournalStore(this::open, platform);
+        return new JournalStore(
+                this::open,
+                new JournalStore.LogFolder(() -> disk.folders().contains(STREAMS), this::streams),
+                platform);
+    }
+
+    private StreamLogs streams() {
+        try {
+            disk.createFolder(STREAMS);
+            disk.forceNames();
+        } catch (IOException e) {
+            throw JournalErrors.failed(disk, "creating the folder", e);
+        }
+        return StreamLogs.open(disk.folder(STREAMS));
+    }
+
+    /** Returns the disk, which has the logs of streams in the folder {@code streams}. */
+    public SimDisk disk() {
+        return disk;
     }
 
     private Journal open(ReplayListener replay, Relocation relocation) {

@@ -89,6 +89,7 @@ class QueueStressTest {
         return new JournalStore(
                 (replay, relocation) ->
                         Journal.open(folder, settings, platform, replay, relocation),
+                JournalStore.LogFolder.at(folder.resolve("streams")),
                 platform);
     }
 

@@ -112,6 +112,7 @@ final class QueueThroughput {
                                                 platform,
                                                 replay,
                                                 relocation),
+                                JournalStore.LogFolder.at(folder.resolve("streams")),
                                 platform),
                         MemoryBudget.unlimited(),
                         Optional.empty());

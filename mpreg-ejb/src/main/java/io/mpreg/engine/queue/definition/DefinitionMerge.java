@@ -1,7 +1,9 @@
 package io.mpreg.engine.queue.definition;
 
+import io.mpreg.api.queue.Durability;
 import io.mpreg.api.queue.QueueBinding;
 import io.mpreg.api.queue.QueueSettings;
+import io.mpreg.api.queue.QueueType;
 import io.mpreg.engine.queue.live.QueueArguments;
 import io.mpreg.engine.queue.live.QueueBindings;
 import io.mpreg.engine.registry.spi.Definition;
@@ -16,7 +18,7 @@ import java.util.stream.Stream;
 /**
  * The rule for two queues of one name that were made apart. The result has the groups and bindings
  * of both, and the home of the one whose fixed settings apply. A setting that somebody has chosen
- * wins against a default.
+ * wins against a default. If either is a stream, so is the result, unless that would cost replicas.
  *
  * @param defaults the settings of a queue that a send creates
  */
@@ -42,7 +44,8 @@ record DefinitionMerge(QueueSettings defaults) implements DefinitionKind.Merger 
                 settings.type() != defaults.type()
                         || settings.durability() != defaults.durability()
                         || settings.singleActive() != defaults.singleActive();
-        return 4 * settings.replicas()
+        return 8 * settings.replicas()
+                + (settings.isStream() ? 4 : 0)
                 + (chosen ? 2 : 0)
                 + (QueueArguments.changed(settings, defaults).equals(defaults) ? 0 : 1);
     }
@@ -51,10 +54,18 @@ record DefinitionMerge(QueueSettings defaults) implements DefinitionKind.Merger 
         Map<List<String>, QueueBinding> bindings = new LinkedHashMap<>();
         Stream.concat(winner.bindings().stream(), loser.bindings().stream())
                 .forEach(binding -> bindings.putIfAbsent(binding.patterns(), binding));
-        return winner.with(settings(winner.settings(), loser.settings()))
+        return winner.with(retaining(winner.settings(), loser.settings()))
                 .withGroups(loser.groups(), inherit)
                 .withBindings(
                         bindings.values().stream().limit(QueueBindings.MAX_PATTERNS).toList());
+    }
+
+    /* The two limits of a retention go together: a mix could keep less than either stream. */
+    private QueueSettings retaining(QueueSettings one, QueueSettings other) {
+        boolean canRetain =
+                one.type() != QueueType.PRIORITY && one.durability() != Durability.MEMORY;
+        QueueSettings limits = one.isStream() || !canRetain ? one : other;
+        return settings(one, other).withRetention(limits.retainTime(), limits.retainBytes());
     }
 
     private QueueSettings settings(QueueSettings one, QueueSettings other) {

@@ -47,7 +47,7 @@ public interface QueueStore extends AutoCloseable {
     /**
      * Returns the store of a stream's retained messages and cursors, the same one for each call
      * with that queue number. It may be called from {@link Recovery#queue} on, and for a new stream
-     * before its definition is saved. The first call may use the disk, but needs no space on it.
+     * before its definition is saved. The first call may wait for the disk.
      *
      * @param queue a definition whose settings have a retention
      * @throws MpregException if this store keeps no streams, or cannot open this one

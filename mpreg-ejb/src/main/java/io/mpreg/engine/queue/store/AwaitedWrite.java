@@ -39,6 +39,11 @@ final class AwaitedWrite implements AppendListener, Progress {
         outcome.completeExceptionally(reason);
     }
 
+    /** Waits like {@link #await} for a write that cannot be taken back, however long it takes. */
+    long awaitWithoutLimit() {
+        return Futures.join(outcome);
+    }
+
     /** Waits for the write and returns its position. An interrupt does not end the wait. */
     long await() {
         try {

@@ -1,6 +1,7 @@
 package io.mpreg.engine.queue.store;
 
 import io.mpreg.api.MpregException;
+import io.mpreg.api.MpregStorageException;
 import io.mpreg.api.queue.Durability;
 import io.mpreg.engine.journal.Journal;
 import io.mpreg.engine.journal.spi.AppendListener;
@@ -8,8 +9,14 @@ import io.mpreg.engine.journal.spi.MovedRecords;
 import io.mpreg.engine.journal.spi.SyncLevel;
 import io.mpreg.engine.queue.spi.QueueStore;
 import io.mpreg.engine.queue.spi.StoredMessage;
+import io.mpreg.engine.queue.spi.StreamStore;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
+import java.util.SortedSet;
+import java.util.TreeSet;
 
 /**
  * Writes messages and notes that a restart finds together or not at all, with one force.
@@ -49,35 +56,70 @@ final class BatchWriter {
             journal.appendAndDrive(JournalStore.NOTE, header(0), notes.get(0), level, written);
             return new long[] {written.await()};
         }
-        byte[] header = header(batch);
-        long[] refs = new long[messages.size() + notes.size()];
-        int count = 0;
-        long intent = journal.appendAhead(JournalStore.INTENT, header, NOTHING);
+        Members members = new Members(batch, messages.size() + notes.size());
         try {
-            for (StoredMessage message : messages) {
-                refs[count] =
-                        journal.appendAhead(
-                                JournalStore.MESSAGE,
-                                MessageRecord.header(message, 0, batch),
-                                message.content().payload().bytes());
-                count++;
-            }
-            for (byte[] note : notes) {
-                refs[count] = journal.appendAhead(JournalStore.NOTE, header, note);
-                count++;
-            }
-            journal.release(new long[] {moves.resolve(intent)}, level, written);
+            members.append(messages, notes);
+            members.commit(level, written);
             journal.drive();
             written.await();
         } catch (MpregException e) {
-            // The notes claim that the messages exist, so they go first, and the intent goes last.
-            while (count > 0) {
-                work.discard(refs[--count]);
-            }
-            work.discard(intent);
+            members.discard();
             throw e;
         }
-        moves.forget(intent);
+        moves.forget(members.intent);
+        return members.refs;
+    }
+
+    /**
+     * Writes a batch with appends to streams, and returns the references, then the offsets.
+     *
+     * <p>It is always forced, or a power loss could leave a stream's files with a part of a batch
+     * that the journal has lost. Once its commit is appended, later messages have the following
+     * offsets. So it is not taken back, and waits as long as the journal waits for space.
+     */
+    long[] write(
+            long batch,
+            List<StoredMessage> messages,
+            List<byte[]> notes,
+            List<StreamStore.Append> appends) {
+        List<StreamMember> streamed = new ArrayList<>(appends.size());
+        SortedSet<PendingAppends> tails =
+                new TreeSet<>(Comparator.comparingInt(tail -> tail.queue));
+        for (StreamStore.Append one : appends) {
+            JournalStream stream = work.streams.of(one);
+            if (tails.add(stream.tail)) {
+                stream.files.admit();
+            }
+            AwaitedWrite readable = new AwaitedWrite();
+            PendingAppends.Pending pending =
+                    stream.tail.prepare(
+                            one.message(), one.marks(), batch, Durability.DISK, readable);
+            streamed.add(new StreamMember(stream.tail, pending, readable));
+        }
+        int plain = messages.size() + notes.size();
+        Members members = new Members(batch, plain + appends.size());
+        tails.forEach(PendingAppends::lock);
+        try {
+            members.append(messages, notes);
+            for (StreamMember one : streamed) {
+                members.add(one.tail.appendAhead(one.pending));
+            }
+            members.commit(SyncLevel.DISK, new Commit(streamed, members.refs, plain));
+        } catch (RuntimeException | Error e) {
+            for (int i = members.count - plain - 1; i >= 0; i--) {
+                streamed.get(i).tail.withdrawLast();
+            }
+            members.discard();
+            throw e;
+        } finally {
+            tails.forEach(PendingAppends::unlock);
+        }
+        moves.forget(members.intent);
+        work.journal.drive();
+        long[] refs = members.refs.clone();
+        for (int i = 0; i < streamed.size(); i++) {
+            refs[plain + i] = streamed.get(i).readable.awaitWithoutLimit();
+        }
         return refs;
     }
 
@@ -108,6 +150,80 @@ final class BatchWriter {
             work.journal.drive();
             written.await();
             part.forEach(moves::forget);
+        }
+    }
+
+    /** The records of one batch. */
+    private final class Members {
+        private final long batch;
+        private final long[] refs;
+        private int count;
+        private long intent;
+
+        Members(long batch, int size) {
+            this.batch = batch;
+            this.refs = new long[size];
+        }
+
+        /** Appends the intent, the messages and the notes. */
+        void append(List<StoredMessage> messages, List<byte[]> notes) {
+            Journal journal = work.journal;
+            byte[] header = header(batch);
+            intent = journal.appendAhead(JournalStore.INTENT, header, NOTHING);
+            for (StoredMessage message : messages) {
+                add(
+                        journal.appendAhead(
+                                JournalStore.MESSAGE,
+                                MessageRecord.header(message, 0, batch),
+                                message.content().payload().bytes()));
+            }
+            for (byte[] note : notes) {
+                add(journal.appendAhead(JournalStore.NOTE, header, note));
+            }
+        }
+
+        void add(long position) {
+            refs[count++] = position;
+        }
+
+        void commit(SyncLevel level, AppendListener listener) {
+            work.journal.release(new long[] {moves.resolve(intent)}, level, listener);
+        }
+
+        /* The notes claim that the messages exist, so they go before those, and the intent goes last. */
+        void discard() {
+            while (count > 0) {
+                work.discard(refs[--count]);
+            }
+            if (intent != 0) {
+                work.discard(intent);
+            }
+        }
+    }
+
+    private record StreamMember(
+            PendingAppends tail, PendingAppends.Pending pending, AwaitedWrite readable) {}
+
+    /** Passes the outcome of a commit to the batch's messages for streams. */
+    private static final class Commit implements AppendListener {
+        private final List<StreamMember> members;
+        private final long[] positions;
+
+        Commit(List<StreamMember> members, long[] refs, int from) {
+            this.members = members;
+            this.positions = Arrays.copyOfRange(refs, from, refs.length);
+        }
+
+        @Override
+        public void onDurable(long position) {
+            for (int i = 0; i < positions.length; i++) {
+                members.get(i).pending.onDurable(positions[i]);
+            }
+        }
+
+        @Override
+        public void onFailure(MpregStorageException failure) {
+            members.forEach(one -> one.pending.onFailure(failure));
         }
     }
 }

@@ -37,6 +37,12 @@ final class FieldReader {
         return bytes.getLong();
     }
 
+    byte[] sized() {
+        byte[] value = new byte[(int) number()];
+        bytes.get(value);
+        return value;
+    }
+
     String text() {
         return text((int) number());
     }

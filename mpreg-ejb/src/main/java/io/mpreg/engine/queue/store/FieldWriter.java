@@ -37,11 +37,15 @@ final class FieldWriter {
     }
 
     FieldWriter text(String value) {
-        byte[] utf8 = value.getBytes(StandardCharsets.UTF_8);
-        number(utf8.length);
-        room(utf8.length);
-        System.arraycopy(utf8, 0, bytes, size, utf8.length);
-        size += utf8.length;
+        return sized(value.getBytes(StandardCharsets.UTF_8));
+    }
+
+    /** Writes bytes behind their number. */
+    FieldWriter sized(byte[] value) {
+        number(value.length);
+        room(value.length);
+        System.arraycopy(value, 0, bytes, size, value.length);
+        size += value.length;
         return this;
     }
 

@@ -13,6 +13,7 @@ import io.mpreg.engine.journal.spi.MovedRecords;
 import io.mpreg.engine.journal.spi.Relocation;
 import io.mpreg.engine.journal.spi.ReplayListener;
 import io.mpreg.engine.journal.spi.SyncLevel;
+import io.mpreg.engine.journal.stream.StreamLogs;
 import io.mpreg.engine.queue.spi.MessageContent;
 import io.mpreg.engine.queue.spi.QueueStore;
 import io.mpreg.engine.queue.spi.QueueStore.Progress;
@@ -20,24 +21,28 @@ import io.mpreg.engine.queue.spi.StoredCopies;
 import io.mpreg.engine.queue.spi.StoredMark;
 import io.mpreg.engine.queue.spi.StoredMessage;
 import io.mpreg.engine.queue.spi.StoredQueue;
+import io.mpreg.engine.queue.spi.StreamStore;
 import io.mpreg.engine.time.Platform;
 import io.mpreg.engine.time.Scheduler;
 import io.mpreg.engine.time.UlidSource;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Stores queues in their own journal. Its records are queue definitions, messages, the states of an
- * unfinished message's copies, deduplication marks, and the intents and notes of {@link
- * BatchWriter}.
+ * unfinished message's copies, deduplication marks, the intents and notes of {@link BatchWriter},
+ * and the latest messages and the cursors of {@link JournalStreams}.
  *
  * <p>Releasing a message's record finishes it. Messages of a {@link Durability#MEMORY} queue are
  * written too, to free the heap, but the send does not wait and a restart discards them.
@@ -53,9 +58,12 @@ public final class JournalStore implements QueueStore {
     static final int INTENT = 5;
     static final int NOTE = 6;
     static final int URGENT_NOTE = 7;
+    static final int APPENDED = 8;
+    static final int CURSOR = 9;
     private static final byte[] NOTHING = new byte[0];
 
     private final Opener opener;
+    private final LogFolder logs;
     private final Platform platform;
     private final LongConsumer latest;
     private final MovedRecords moves = new MovedRecords();
@@ -68,23 +76,31 @@ public final class JournalStore implements QueueStore {
      * was set back. {@link #recover} opens its journal.
      *
      * @param folder a folder that no other store uses
+     * @param streams another such folder, which the first stream creates
      */
-    public JournalStore(Path folder, JournalSettings settings, Platform platform, UlidSource ids) {
+    public JournalStore(
+            Path folder,
+            Path streams,
+            JournalSettings settings,
+            Platform platform,
+            UlidSource ids) {
         this(
                 (replay, relocation) ->
                         Journal.open(
                                 folder, settings, platform.with(ids.clock()), replay, relocation),
+                LogFolder.at(streams),
                 platform,
                 ids::startAfter);
     }
 
     /** Creates a store whose journal comes from an opener. */
-    public JournalStore(Opener opener, Platform platform) {
-        this(opener, platform, time -> {});
+    public JournalStore(Opener opener, LogFolder logs, Platform platform) {
+        this(opener, logs, platform, time -> {});
     }
 
-    private JournalStore(Opener opener, Platform platform, LongConsumer latest) {
+    private JournalStore(Opener opener, LogFolder logs, Platform platform, LongConsumer latest) {
         this.opener = opener;
+        this.logs = logs;
         this.platform = platform;
         this.latest = latest;
     }
@@ -95,6 +111,24 @@ public final class JournalStore implements QueueStore {
 
         /** Opens the journal and replays its records. */
         Journal open(ReplayListener replay, Relocation relocation);
+    }
+
+    /**
+     * The folder of the streams' logs.
+     *
+     * @param opener creates it if necessary; called at most once with success
+     */
+    public record LogFolder(BooleanSupplier exists, Supplier<StreamLogs> opener) {
+
+        /** Returns a folder of the file system. */
+        public static LogFolder at(Path path) {
+            return new LogFolder(() -> Files.isDirectory(path), () -> StreamLogs.open(path));
+        }
+    }
+
+    /** Returns the number of appends that streams have refused for the state of their files. */
+    public long refusedByStreams() {
+        return work == null ? 0 : work.streams.refused();
     }
 
     /** Returns the journal's status; empty before it is open. */
@@ -111,8 +145,9 @@ public final class JournalStore implements QueueStore {
     public void recover(Recovery recovery) {
         QueueReplay replayed = new QueueReplay();
         Journal journal = opener.open(replayed, moves::put);
-        journal.notifyWithin(callbackWrapper);
-        work = new OpenJournal(journal, moves, platform);
+        work = new OpenJournal(journal, moves, logs, platform);
+        JournalStreams streams = work.streams;
+        journal.notifyWithin(callbacks -> callbackWrapper.accept(() -> streams.commit(callbacks)));
         long before = replayed.latest(journal.latest());
         latest.accept(before);
         ClockCorrection elapsed = new ClockCorrection(before, platform.clock().millis());
@@ -122,6 +157,7 @@ public final class JournalStore implements QueueStore {
     @Override
     public void save(StoredQueue queue) {
         Journal journal = work().journal;
+        work().streams.configure(queue.number(), queue.settings());
         AwaitedWrite written = new AwaitedWrite();
         long position =
                 journal.append(QUEUE, QueueRecord.write(queue), NOTHING, SyncLevel.DISK, written);
@@ -151,6 +187,12 @@ public final class JournalStore implements QueueStore {
         for (long ref : refs) {
             finish(ref, ALL, Durability.OS, Progress.IGNORED);
         }
+        work().streams.drop(queue);
+    }
+
+    @Override
+    public StreamStore stream(StoredQueue queue) {
+        return work().streams.of(queue);
     }
 
     @Override
@@ -185,6 +227,18 @@ public final class JournalStore implements QueueStore {
     }
 
     @Override
+    public long[] putAll(
+            long batch,
+            List<StoredMessage> messages,
+            List<byte[]> notes,
+            List<StreamStore.Append> appends,
+            Durability level) {
+        return appends.isEmpty()
+                ? putAll(batch, messages, notes, level)
+                : work().batches.write(batch, messages, notes, appends);
+    }
+
+    @Override
     public void putNote(byte[] note, Progress progress) {
         work().batches.append(note, new AppendCallback(Durability.DISK, progress));
     }
@@ -211,16 +265,7 @@ public final class JournalStore implements QueueStore {
 
     @Override
     public MessageContent read(long ref) {
-        JournalRecord entry =
-                work().journal
-                        .read(moves.resolve(ref))
-                        .orElseThrow(
-                                () ->
-                                        MpregException.of(
-                                                ErrorCode.STORAGE,
-                                                "the message at position "
-                                                        + ref
-                                                        + " is not in the journal any more"));
+        JournalRecord entry = work().read(ref);
         return MessageRecord.content(entry.header(), entry.body());
     }
 
@@ -282,10 +327,15 @@ public final class JournalStore implements QueueStore {
             return;
         }
         try {
+            work.streams.finish();
             work.onDisk.finish();
             work.written.finish();
         } finally {
-            work.journal.close();
+            try {
+                work.journal.close();
+            } finally {
+                work.streams.close();
+            }
         }
     }
 
@@ -298,12 +348,13 @@ public final class JournalStore implements QueueStore {
         final Journal journal;
         final StateWriter states;
         final MarkWriter marks;
+        final JournalStreams streams;
         private final BatchWriter batches;
         private final MovedRecords moves;
         private final ReleaseWriter onDisk;
         private final ReleaseWriter written;
 
-        OpenJournal(Journal journal, MovedRecords moves, Platform platform) {
+        OpenJournal(Journal journal, MovedRecords moves, LogFolder logs, Platform platform) {
             this.journal = journal;
             this.moves = moves;
             // A write that the workers refuse is repeated on the timer's thread.
@@ -313,6 +364,32 @@ public final class JournalStore implements QueueStore {
             this.batches = new BatchWriter(this, moves);
             this.onDisk = new ReleaseWriter(journal, marks, SyncLevel.DISK, retries);
             this.written = new ReleaseWriter(journal, marks, SyncLevel.OS, retries);
+            this.streams = new JournalStreams(this, logs, platform, retries);
+        }
+
+        /** Reads a record that must be live. */
+        JournalRecord read(long position) {
+            return journal.read(moves.resolve(position))
+                    .orElseThrow(
+                            () ->
+                                    MpregException.of(
+                                            ErrorCode.STORAGE,
+                                            "the message at position "
+                                                    + position
+                                                    + " is not in the journal any more"));
+        }
+
+        /** Releases records in their order and before any later append; may wait for room. */
+        void releaseNow(List<Long> positions) {
+            for (int from = 0; from < positions.size(); from += Journal.MAX_RELEASE) {
+                long[] part =
+                        positions.stream()
+                                .skip(from)
+                                .limit(Journal.MAX_RELEASE)
+                                .mapToLong(moves::forget)
+                                .toArray();
+                journal.release(part, SyncLevel.OS, AppendListener.IGNORED);
+            }
         }
 
         /** Releases a record, and {@code another} unless that is 0. */

@@ -12,9 +12,13 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /** The record format of a queue definition. */
 final class QueueRecord {
+
+    /** The version with a retention. Only streams have it, so that an older node refuses them. */
+    private static final int STREAM = 3;
 
     private static final int VERSION = 2;
 
@@ -27,7 +31,7 @@ final class QueueRecord {
         QueueSettings s = queue.settings();
         FieldWriter out =
                 new FieldWriter()
-                        .bits8(VERSION)
+                        .bits8(s.isStream() ? STREAM : VERSION)
                         .number(queue.number())
                         .text(queue.name())
                         .bits8(queue.paused() ? 1 : 0)
@@ -43,6 +47,10 @@ final class QueueRecord {
                         .text(s.durability().name())
                         .bits8(s.singleActive() ? 1 : 0)
                         .number(s.delay().toMillis());
+        if (s.isStream()) {
+            out.number(s.retainTime().map(Duration::toMillis).orElse(-1L))
+                    .number(s.retainBytes().orElse(-1));
+        }
         out.number(queue.groups().size());
         for (StoredQueue.StoredGroup group : queue.groups()) {
             out.bits8(group.bit()).text(group.name());
@@ -74,8 +82,8 @@ final class QueueRecord {
     static StoredQueue read(ByteBuffer record) {
         FieldReader in = new FieldReader(record);
         int version = in.bits8();
-        if (version != EARLIER) {
-            RecordVersions.check("queue", version, VERSION);
+        if (version != EARLIER && version != VERSION) {
+            RecordVersions.check("queue", version, STREAM);
         }
         int number = (int) in.number();
         String name = in.text();
@@ -99,6 +107,14 @@ final class QueueRecord {
                         Durability.valueOf(in.text()),
                         in.bits8() != 0,
                         Duration.ofMillis(version == EARLIER ? 0 : in.number()));
+        if (version == STREAM) {
+            long time = in.number();
+            long bytes = in.number();
+            settings =
+                    settings.withRetention(
+                            time < 0 ? Optional.empty() : Optional.of(Duration.ofMillis(time)),
+                            bytes < 0 ? OptionalLong.empty() : OptionalLong.of(bytes));
+        }
         List<StoredQueue.StoredGroup> groups = new ArrayList<>();
         for (long i = in.number(); i > 0; i--) {
             groups.add(new StoredQueue.StoredGroup(in.bits8(), in.optionalText()));

@@ -20,6 +20,8 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** Collects the journal's records and passes them to recovery in order. Used by one thread. */
 final class QueueReplay implements ReplayListener {
@@ -31,6 +33,7 @@ final class QueueReplay implements ReplayListener {
     private final List<Marked> marks = new ArrayList<>();
     private final List<Long> superseded = new ArrayList<>();
     private final List<Note> notes = new ArrayList<>();
+    private final StreamReplay streams = new StreamReplay();
 
     /** The batches that a crash has left unfinished, by number. */
     private final Map<Long, Intent> intents = new HashMap<>();
@@ -65,6 +68,8 @@ final class QueueReplay implements ReplayListener {
                             new Intent(entry.sequence(), entry.position()));
             case JournalStore.NOTE -> note(entry, BatchWriter.batch(entry.header()), entry.body());
             case JournalStore.URGENT_NOTE -> note(entry, 0, entry.header());
+            case JournalStore.APPENDED -> streams.appended(entry);
+            case JournalStore.CURSOR -> streams.cursor(entry);
             default ->
                     throw MpregException.of(
                             ErrorCode.STORAGE_CORRUPT,
@@ -103,12 +108,15 @@ final class QueueReplay implements ReplayListener {
             JournalStore.OpenJournal work,
             Map<Integer, Long> definitions,
             ClockCorrection elapsed) {
+        restoreStreams(work);
         for (Latest<StoredQueue> definition : queues.values()) {
             definitions.put(definition.value.number(), definition.position);
             recovery.queue(definition.value);
         }
-        marks.stream()
-                .flatMap(record -> record.marks.stream())
+        streams.presentCursors(recovery);
+        Stream.concat(
+                        marks.stream().flatMap(record -> record.marks.stream()),
+                        streams.marks().stream())
                 .sorted(Comparator.comparingLong(StoredMark::until))
                 .forEach(recovery::mark);
         marks.forEach(record -> work.marks.known(record.position, record.marks));
@@ -147,6 +155,18 @@ final class QueueReplay implements ReplayListener {
         for (Long position : superseded) {
             work.discard(position);
         }
+    }
+
+    private void restoreStreams(JournalStore.OpenJournal work) {
+        Map<Integer, StoredQueue> retaining = new TreeMap<>();
+        for (Latest<StoredQueue> definition : queues.values()) {
+            if (definition.value.settings().isStream()) {
+                retaining.put(definition.value.number(), definition.value);
+            }
+        }
+        // A new queue may get the number of a deleted stream, whose records must be gone by then.
+        work.releaseNow(streams.retain(retaining.keySet(), this::isUnfinished));
+        work.streams.restore(retaining.values(), streams);
     }
 
     private void note(JournalRecord entry, long batch, ByteBuffer content) {

@@ -3,6 +3,7 @@ package io.mpreg.engine.queue.cluster;
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.queue.Durability;
+import io.mpreg.engine.queue.HeapStreams;
 import io.mpreg.engine.queue.spi.MessageContent;
 import io.mpreg.engine.queue.spi.QueueStore;
 import io.mpreg.engine.queue.spi.QueueStore.Progress;
@@ -10,6 +11,7 @@ import io.mpreg.engine.queue.spi.StoredCopies;
 import io.mpreg.engine.queue.spi.StoredMark;
 import io.mpreg.engine.queue.spi.StoredMessage;
 import io.mpreg.engine.queue.spi.StoredQueue;
+import io.mpreg.engine.queue.spi.StreamStore;
 import io.mpreg.engine.queue.store.RecordFormats;
 import io.mpreg.engine.time.Timers;
 import java.time.Duration;
@@ -30,6 +32,7 @@ public final class HeapQueueDisk {
     private final Map<Long, StoredMessage> messages = new TreeMap<>();
     private final Map<Long, StoredCopies> copies = new HashMap<>();
     private final List<StoredMark> marks = new ArrayList<>();
+    private HeapStreams streams = new HeapStreams(Durability.DISK);
     private long refs;
 
     /** The number of messages at which the disk refuses more. */
@@ -46,6 +49,7 @@ public final class HeapQueueDisk {
         next.messages.putAll(messages);
         next.copies.putAll(copies);
         next.marks.addAll(marks);
+        next.streams = streams.copy();
         next.refs = refs;
         return next;
     }
@@ -63,7 +67,9 @@ public final class HeapQueueDisk {
 
         @Override
         public void recover(Recovery recovery) {
+            streams.close();
             queues.values().forEach(bytes -> recovery.queue(RecordFormats.queue(bytes)));
+            streams.recover(recovery);
             marks.forEach(recovery::mark);
             // As in the journal, a write that has outlasted its queue is void.
             messages.values().removeIf(message -> !queues.containsKey(message.head().queue()));
@@ -79,11 +85,38 @@ public final class HeapQueueDisk {
         @Override
         public void save(StoredQueue queue) {
             queues.put(queue.number(), RecordFormats.bytes(queue));
+            streams.configure(queue);
+        }
+
+        @Override
+        public StreamStore stream(StoredQueue queue) {
+            return streams.of(queue, this::append);
+        }
+
+        private void append(Runnable append, List<StoredMark> keys, boolean drive) {
+            refuseIfFull();
+            Runnable write =
+                    () -> {
+                        marks.addAll(keys);
+                        append.run();
+                    };
+            if (drive) {
+                write.run();
+            } else {
+                timers.schedule(FORCE, write);
+            }
+        }
+
+        private void refuseIfFull() {
+            if (size() >= capacity) {
+                throw MpregException.of(ErrorCode.STORAGE_FULL, "the disk is full");
+            }
         }
 
         @Override
         public void drop(int queue, long[] gone) {
             queues.remove(queue);
+            streams.drop(queue);
             messages.values().removeIf(message -> message.head().queue() == queue);
         }
 
@@ -102,9 +135,7 @@ public final class HeapQueueDisk {
 
         @Override
         public void put(StoredMessage message, Durability level, Progress progress) {
-            if (size() >= capacity) {
-                throw MpregException.of(ErrorCode.STORAGE_FULL, "the disk is full");
-            }
+            refuseIfFull();
             long ref = ++refs;
             write(ref, progress, () -> messages.put(ref, message));
         }
@@ -155,6 +186,8 @@ public final class HeapQueueDisk {
         public void drive() {}
 
         @Override
-        public void close() {}
+        public void close() {
+            streams.close();
+        }
     }
 }

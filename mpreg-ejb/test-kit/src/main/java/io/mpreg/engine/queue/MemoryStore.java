@@ -8,6 +8,7 @@ import io.mpreg.engine.queue.spi.QueueStore;
 import io.mpreg.engine.queue.spi.StoredCopies;
 import io.mpreg.engine.queue.spi.StoredMessage;
 import io.mpreg.engine.queue.spi.StoredQueue;
+import io.mpreg.engine.queue.spi.StreamStore;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
@@ -18,15 +19,24 @@ public final class MemoryStore implements QueueStore {
 
     private final AtomicLong refs = new AtomicLong();
     private final Map<Long, MessageContent> contents = new ConcurrentHashMap<>();
+    private final HeapStreams streams = new HeapStreams(Durability.MEMORY);
 
     @Override
     public void recover(Recovery recovery) {}
 
     @Override
-    public void save(StoredQueue queue) {}
+    public void save(StoredQueue queue) {
+        streams.configure(queue);
+    }
+
+    @Override
+    public StreamStore stream(StoredQueue queue) {
+        return streams.of(queue, (append, marks, drive) -> append.run());
+    }
 
     @Override
     public void drop(int queue, long[] gone) {
+        streams.drop(queue);
         for (long ref : gone) {
             contents.remove(ref);
         }
@@ -69,6 +79,7 @@ public final class MemoryStore implements QueueStore {
     @Override
     public void close() {
         contents.clear();
+        streams.close();
     }
 
     int size() {
