@@ -33,7 +33,7 @@ class SubpackageRulesTest {
                     Map.entry(
                             "federation",
                             "carrier durable relay link rule graph core protocol spi"),
-                    Map.entry("journal", "maintenance recovery log segment disk spi"),
+                    Map.entry("journal", "stream maintenance recovery log segment disk spi"),
                     Map.entry(
                             "pubsub",
                             "cluster cluster.protocol publish durable deliver buffer event backlog store spi"),
@@ -50,6 +50,10 @@ class SubpackageRulesTest {
     private static final Map<String, String> ADAPTERS =
             Map.of("queue.store", "system", "pubsub.store", "system", "topic.table", "route");
 
+    /** Subpackages that other systems build on, each with the packages that may use it. */
+    private static final Map<String, List<String>> SHARED =
+            Map.of("journal.stream", List.of("queue.store", "queue.replica", "consensus.."));
+
     @ArchTest
     static void aSubpackageIsUsedOnlyFromAbove(JavaClasses all) {
         LAYERS.forEach(
@@ -63,6 +67,8 @@ class SubpackageRulesTest {
                                 layer.startsWith("spi")
                                         ? "io.mpreg.."
                                         : ENGINE + ADAPTERS.getOrDefault(name, name));
+                        SHARED.getOrDefault(name, List.of())
+                                .forEach(user -> users.add(ENGINE + user));
                         classes()
                                 .that()
                                 .resideInAPackage(ENGINE + name)
