@@ -166,6 +166,10 @@ public final class QueueMoves {
         LiveQueue queue = source.queue();
         boolean merge = into.isPresent();
         String name = queue.name();
+        if (queue.settings().isStream()) {
+            LOG.log(Logger.Level.WARNING, "stream ''{0}'' stays on this node with its files", name);
+            return;
+        }
         moving.incrementAndGet();
         resting.add(name);
         queue.beginLeaving();
