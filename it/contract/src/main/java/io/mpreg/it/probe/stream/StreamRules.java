@@ -125,7 +125,10 @@ public final class StreamRules {
             member.acknowledge(4);
             awaitGroup(new StreamInfo.Group("g", 5, 0, 0));
         }
-        refused("a seek of no group", ErrorCode.NOT_FOUND, () -> queues.seek(queue, "no", FIRST));
+        queues.seek(queue, "new", offset(3));
+        try (GroupMember member = member("new", FIRST)) {
+            member.acknowledge(3);
+        }
     }
 
     private void pagesFollowEachOtherAndTakeAPattern() {
@@ -146,8 +149,10 @@ public final class StreamRules {
     private void aGroupKeepsItsPlaceUntilItIsDeleted() throws InterruptedException {
         queues.create(stream().build());
         send(0, 1, 2, 3, 4);
+        Delivery<String> held;
         try (GroupMember member = member("g", FIRST)) {
             member.acknowledge(0, 1);
+            held = member.next(2);
             awaitGroup(new StreamInfo.Group("g", 2, 3, 0));
             equal("the depth", queues.info(queue).orElseThrow().stats().depth(), 3L);
             refused(
@@ -155,9 +160,10 @@ public final class StreamRules {
                     ErrorCode.CONFLICT,
                     () -> queues.deleteGroup(queue, "g"));
         }
+        held.ack().toCompletableFuture().join();
         try (GroupMember returning = member("g", FIRST)) {
-            equal("the start of an existing group", returning.start(), new StreamStart(2, false));
-            returning.acknowledge(2, 3, 4);
+            equal("the start of an existing group", returning.start(), new StreamStart(3, false));
+            returning.acknowledge(3, 4);
         }
         equal("deleting the group", queues.deleteGroup(queue, "g"), true);
         equal("deleting it again", queues.deleteGroup(queue, "g"), false);
