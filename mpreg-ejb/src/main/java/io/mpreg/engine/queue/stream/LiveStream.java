@@ -229,20 +229,19 @@ public final class LiveStream {
         retention.tickSoon();
         try {
             next = reader.read(load.from(), load.count(), messages);
-        } catch (MpregException e) {
+        } catch (RuntimeException e) {
             LOG.log(
                     queue.isClosed() ? Logger.Level.DEBUG : Logger.Level.WARNING,
                     "a group of stream ''{0}'' waits, because offset {1} cannot be read now: {2}",
                     queue.name(),
                     Long.toString(load.from()),
                     LogText.of(e.getMessage()));
-        } finally {
-            long reached = next;
-            if (reached > load.from()) {
-                queue.run(state -> state.streamFeeds().loaded(load, messages, reached));
-            } else {
-                queue.run(state -> state.streamFeeds().loadFailed(load));
-            }
+        }
+        long reached = next;
+        if (reached > load.from()) {
+            queue.run(state -> state.streamFeeds().loaded(load, messages, reached));
+        } else {
+            queue.run(state -> state.streamFeeds().loadFailed(load));
         }
     }
 

@@ -2,6 +2,7 @@ package io.mpreg.engine.queue.state;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.mpreg.engine.queue.cursor.GroupFeed;
 import io.mpreg.engine.queue.live.LiveQueue;
 import io.mpreg.engine.queue.spi.ConsumerName;
 import java.util.ArrayList;
@@ -9,6 +10,7 @@ import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.IntStream;
 
 /** Checks that a queue's counters equal its contents, and that every copy is in one place. */
 public final class QueueValidator {
@@ -16,6 +18,8 @@ public final class QueueValidator {
     private final IdentityHashMap<Copy, String> places = new IdentityHashMap<>();
     private final Set<Long> waiting = new HashSet<>();
     private final Set<Long> held = new HashSet<>();
+
+    private final int[] streamed = new int[Long.SIZE];
 
     private QueueValidator() {}
 
@@ -51,14 +55,16 @@ public final class QueueValidator {
                             assertThat(copy.state).isEqualTo(Copy.State.DELIVERED);
                             assertThat(places.put(copy, "in flight")).isNull();
                             if (!copy.terms.isDirected() || !copy.fanOut().hasEnded()) {
-                                held.add(copy.ref);
+                                hold(copy);
                             }
                         });
         assertThat(state.deliveries().inFlight.size())
                 .as("in flight of %s", name)
                 .isEqualTo(inFlight[0]);
         assertThat(state.copies.depth()).as("waiting in %s", name).isEqualTo(waiting.size());
-        assertThat(load).as("held by %s", name).isEqualTo(held.size());
+        assertThat(load)
+                .as("held by %s", name)
+                .isEqualTo(held.size() + IntStream.of(streamed).sum());
         state.copies
                 .dead
                 .all()
@@ -84,6 +90,11 @@ public final class QueueValidator {
                     assertThat(consumer.activity).isEqualTo(ConsumerState.Activity.IDLE);
                 }
             }
+            if (group.feed != null) {
+                assertThat(group.feed.window())
+                        .as("the window of %s", group.name)
+                        .isBetween(streamed[group.bit], GroupFeed.WINDOW);
+            }
             boolean atWork =
                     group.consumers.stream()
                             .anyMatch(c -> c.activity == ConsumerState.Activity.BUSY);
@@ -91,6 +102,7 @@ public final class QueueValidator {
                 assertThat(group.ready.deliverable())
                         .as("deliverable in %s while all are idle", name)
                         .isZero();
+                assertThat(group.hasWork()).as("work in %s while all are idle", name).isFalse();
             }
         }
     }
@@ -146,6 +158,14 @@ public final class QueueValidator {
     private void place(Copy copy, String where) {
         assertThat(copy.isWaiting()).as("%s is in a %s", copy.state, where).isTrue();
         assertThat(places.put(copy, where)).as("also in a %s", where).isNull();
-        held.add(copy.ref);
+        hold(copy);
+    }
+
+    private void hold(Copy copy) {
+        if (copy.isStreamed()) {
+            streamed[copy.group]++;
+        } else {
+            held.add(copy.ref);
+        }
     }
 }

@@ -1,0 +1,244 @@
+package io.mpreg.engine.queue;
+
+import static io.mpreg.engine.queue.StreamFixture.fromFirst;
+import static io.mpreg.engine.queue.StreamFixture.group;
+import static io.mpreg.engine.queue.StreamFixture.offset;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.mpreg.api.queue.Consumer;
+import io.mpreg.api.queue.ConsumerSpec;
+import io.mpreg.api.queue.Delivery;
+import io.mpreg.api.queue.QueueMessage;
+import io.mpreg.api.queue.Refusal;
+import io.mpreg.api.stream.StreamInfo;
+import io.mpreg.api.stream.StreamPosition;
+import io.mpreg.engine.queue.spi.QueueEngineSettings;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
+
+/** Runs random histories of a stream with several groups against a model of their progress. */
+class StreamModelTest {
+
+    private static final int SEEDS = Integer.getInteger("stream.seeds", 60);
+    private static final int STEPS = 600;
+
+    @Test
+    void everyGroupGetsEachOffsetInOrderAndNoneAfterItsConfirmedSettlement() {
+        for (long seed = 1; seed <= SEEDS; seed++) {
+            try {
+                new History(seed).run();
+            } catch (AssertionError | RuntimeException e) {
+                throw new AssertionError("seed " + seed, e);
+            }
+        }
+    }
+
+    /** One group since its last seek. */
+    private static final class Epoch {
+        final long start;
+        final long missedBefore;
+        final TreeSet<Long> seen = new TreeSet<>();
+        final Set<Long> confirmed = new HashSet<>();
+        long number;
+
+        Epoch(long start, long missedBefore) {
+            this.start = start;
+            this.missedBefore = missedBefore;
+        }
+    }
+
+    private record Held(Epoch epoch, Delivery<String> delivery) {}
+
+    private static final class History {
+        private static final List<String> GROUPS = List.of("a", "b", "c");
+
+        private final Random random;
+        private final StreamFixture node;
+        private final boolean trims;
+        private final boolean keyed;
+        private final Map<String, Epoch> epochs = new HashMap<>();
+        private final Set<Long> numbers = new HashSet<>();
+        private final List<Held> held = new ArrayList<>();
+        private final List<Consumer> consumers = new ArrayList<>();
+
+        History(long seed) {
+            random = new Random(seed);
+            trims = seed % 2 == 0;
+            keyed = seed % 3 == 0;
+            node =
+                    new StreamFixture(
+                            seed % 5 == 0
+                                    ? QueueTestSettings.cache(0)
+                                    : QueueEngineSettings.defaults(),
+                            seed);
+            node.create(
+                    spec ->
+                            spec.retainBytes(trims ? 40 : 1 << 20)
+                                    .maxRetries(2)
+                                    .backoff(Duration.ofMillis(300))
+                                    .singleActive(seed % 7 == 0));
+            GROUPS.forEach(this::seek);
+        }
+
+        void run() {
+            for (int i = 0; i < STEPS; i++) {
+                act(random.nextInt(100));
+            }
+            drain();
+            for (StreamInfo.Group group : node.info().groups()) {
+                Epoch epoch = epochs.get(group.group());
+                long unseen =
+                        LongStream.range(epoch.start, node.store.next())
+                                .filter(offset -> !epoch.seen.contains(offset))
+                                .count();
+                assertThat(group.lag()).isZero();
+                assertThat(group.missed() - epoch.missedBefore)
+                        .isBetween(
+                                unseen,
+                                trims
+                                        ? node.store.next() - epoch.start - epoch.confirmed.size()
+                                        : 0);
+            }
+            consumers.forEach(Consumer::close);
+            node.pass(Duration.ofSeconds(2));
+            assertThat(node.queue().load()).as("copies without consumers").isZero();
+        }
+
+        private void act(int dice) {
+            String group = GROUPS.get(random.nextInt(GROUPS.size()));
+            if (dice < 12) {
+                send(1 + random.nextInt(random.nextInt(20) == 0 ? 300 : 6));
+            } else if (dice < 45) {
+                settleOne();
+            } else if (dice < 60) {
+                node.store.step();
+            } else if (dice < 78) {
+                node.world.step();
+            } else if (dice < 83) {
+                node.settle();
+            } else if (dice < 89) {
+                node.world.time.advance(Duration.ofMillis(random.nextInt(900)));
+            } else if (dice < 94) {
+                attach(group);
+            } else if (dice < 97 && !consumers.isEmpty()) {
+                consumers.remove(random.nextInt(consumers.size())).close();
+            } else if (dice == 97) {
+                seek(group);
+            } else if (dice == 98) {
+                node.crash();
+                held.clear();
+                consumers.clear();
+            }
+        }
+
+        private void send(int count) {
+            for (int i = 0; i < count; i++) {
+                QueueMessage message = QueueMessage.of("m");
+                var unused =
+                        node.client()
+                                .sendAsync(
+                                        "s",
+                                        keyed
+                                                ? message.orderingKey("k" + random.nextInt(3))
+                                                : message);
+            }
+        }
+
+        private void seek(String group) {
+            node.store.drive();
+            long to = random.nextInt((int) node.store.next() + 1);
+            long start = node.stream().seek(group, StreamPosition.offset(to)).offset();
+            long missed =
+                    node.info().groups().stream()
+                            .filter(one -> one.group().equals(group))
+                            .findAny()
+                            .orElseThrow()
+                            .missed();
+            epochs.put(group, new Epoch(start, missed));
+        }
+
+        private void attach(String group) {
+            ConsumerSpec spec = fromFirst(group).prefetch(1 + random.nextInt(40));
+            consumers.add(
+                    node.client()
+                            .consume(
+                                    spec,
+                                    String.class,
+                                    node.world.<String>checked(
+                                            delivery -> receive(epochs.get(group), delivery))));
+        }
+
+        private void receive(Epoch epoch, Delivery<String> delivery) {
+            long offset = offset(delivery);
+            if (epoch.number == 0) {
+                assertThat(numbers.add(delivery.epoch())).as("a new epoch").isTrue();
+                epoch.number = delivery.epoch();
+            }
+            assertThat(delivery.epoch()).isEqualTo(epoch.number);
+            assertThat(offset).isGreaterThanOrEqualTo(epoch.start);
+            assertThat(epoch.confirmed.contains(offset)).as("%d was settled", offset).isFalse();
+            if (!keyed && !epoch.seen.contains(offset)) {
+                long expected = epoch.seen.isEmpty() ? epoch.start : epoch.seen.last() + 1;
+                assertThat(offset)
+                        .as("a first delivery")
+                        .isBetween(expected, Math.max(expected, node.store.first()));
+            }
+            epoch.seen.add(offset);
+            held.add(new Held(epoch, delivery));
+        }
+
+        private void settleOne() {
+            if (held.isEmpty()) {
+                return;
+            }
+            Held one = held.remove(random.nextBoolean() ? 0 : random.nextInt(held.size()));
+            switch (random.nextInt(10)) {
+                case 0 -> one.delivery.nack(Refusal.requeue("again"));
+                case 1 -> one.delivery.nack(Refusal.release());
+                case 2 -> one.delivery.nack(Refusal.deadLetter("bad"));
+                default -> acknowledge(one);
+            }
+        }
+
+        private void acknowledge(Held one) {
+            boolean current = epochs.containsValue(one.epoch);
+            var unused =
+                    one.delivery
+                            .ack()
+                            .thenAccept(
+                                    done -> {
+                                        node.world.expect(
+                                                current || !done, "a seek revokes a delivery");
+                                        if (done) {
+                                            one.epoch.confirmed.add(offset(one.delivery));
+                                        }
+                                    });
+        }
+
+        /* Time passes only for the pauses, so that the tick cannot hide a lost wake-up. */
+        private void drain() {
+            GROUPS.forEach(this::attach);
+            for (int round = 0; round < 3; round++) {
+                node.settle();
+                while (!held.isEmpty()) {
+                    List<Held> all = List.copyOf(held);
+                    held.clear();
+                    all.forEach(this::acknowledge);
+                    node.settle();
+                }
+                if (round < 2) {
+                    node.pass(Duration.ofSeconds(2));
+                }
+            }
+        }
+    }
+}
