@@ -47,6 +47,7 @@ import io.mpreg.api.rpc.ProgressOptions;
 import io.mpreg.api.rpc.Ref;
 import io.mpreg.api.rpc.RpcClient;
 import io.mpreg.api.rpc.RpcRequest;
+import io.mpreg.api.stream.StreamPosition;
 import io.mpreg.api.topic.GroupChoice;
 import io.mpreg.api.topic.Publication;
 import io.mpreg.api.topic.SlowConsumerPolicy;
@@ -249,6 +250,30 @@ class RecordedClientTest {
         log.call("ack", () -> got.get(3).ack());
         log.run("request", () -> made.get(1).request(3));
         log.run("close", () -> made.forEach(Consumer::close));
+    }
+
+    @Test
+    void streams() throws Exception {
+        QueueClient queues =
+                start("streams", "consumer", "delivery", "deliveries", "stats", "bytes").queues();
+        ConsumerSpec audit = ConsumerSpec.of("log").group("audit").from(StreamPosition.FIRST);
+        DeliveryListener<String> listener = one -> log.got(one.offset(), one.epoch(), one.missed());
+
+        log.call(
+                "create", () -> queues.create(QueueSpec.builder("log").retainTime(MINUTE).build()));
+        log.call(
+                "configure",
+                () -> queues.configure(QueueSpec.builder("log").retainBytes(1 << 20).build()));
+        log.call(
+                "send",
+                () -> queues.send("log", QueueMessage.of("text").topic("a.b").messageId(id(0))));
+        log.call("consume", () -> queues.consume(audit, String.class, listener).start());
+        log.call("seek", () -> queues.seek("log", "", StreamPosition.time(TOMORROW)));
+        log.call("read", () -> queues.read("log", StreamPosition.offset(-1), 10));
+        log.call("read", () -> queues.read("log", StreamPosition.NEXT, 10, "a.*"));
+        log.call("info", () -> queues.info("log").orElseThrow().stream());
+        log.call("deleteGroup", () -> queues.deleteGroup("log", ""));
+        recording.compare();
     }
 
     @Test

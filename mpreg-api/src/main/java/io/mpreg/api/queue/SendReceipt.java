@@ -18,7 +18,7 @@ import java.util.OptionalLong;
  *     which has not yet checked it for duplicates
  * @param offset the number of the message in a stream. Empty for a queue that is no stream, and
  *     where the send does not learn it: for a duplicate, a message that waits for a commit or is
- *     parked, and a stream in another cluster
+ *     parked, a stream in another cluster, and rarely for a send that was repeated after a fault
  * @since 0.1
  */
 public record SendReceipt(

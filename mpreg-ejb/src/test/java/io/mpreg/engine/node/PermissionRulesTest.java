@@ -110,8 +110,11 @@ ok rpc.register 'function':'secret.f'
                         "browse",
                         "dlq.list",
                         "dlq.redrive",
-                        "dlq.purge")) {
-            assertThat(ann.error(1403, "queue." + op, "'queue':'secret.q'"))
+                        "dlq.purge",
+                        "read",
+                        "seek",
+                        "deleteGroup")) {
+            assertThat(ann.error(1403, "queue." + op, "'queue':'secret.q','from':'FIRST'"))
                     .containsEntry("rule", "r0");
         }
         for (String op :
@@ -238,6 +241,37 @@ ok queue.create 'queue':'mine'
                 .accept(Json.write(Map.of("op", "publish", "id", "1", "topic", "b")));
         assertThat(bridged).asString().contains("MPREG-1403", "application 'shop'");
         expect(root(), "ok publish 'topic':'b'");
+    }
+
+    @Test
+    void aStreamIsReadLikeAQueueAndItsGroupsAreMovedByItsOwner() {
+        expect(
+                start("allow browse on other to user:bob"),
+                """
+                ok queue.create 'queue':'s','retainMs':60000
+                ok queue.seek 'queue':'s','group':'g','from':'FIRST'
+                """);
+        expect(
+                node.connect("bob"),
+                """
+                ok queue.consume 'queue':'s','group':'own','from':'FIRST'
+                1403 queue.read 'queue':'s','from':'FIRST'
+                1403 queue.seek 'queue':'s','group':'own','from':'NEXT'
+                1403 queue.deleteGroup 'queue':'s','group':'g'
+                """);
+        expect(
+                node.connect("vera", "mpreg-viewer"),
+                """
+                ok queue.read 'queue':'s','from':'FIRST'
+                1403 queue.consume 'queue':'s','from':'FIRST'
+                1403 queue.seek 'queue':'s','group':'g','from':'NEXT'
+                """);
+        expect(
+                node.connect("otto", "mpreg-operator"),
+                """
+                ok queue.seek 'queue':'s','group':'own','from':'NEXT'
+                ok queue.deleteGroup 'queue':'s','group':'g'
+                """);
     }
 
     @Test

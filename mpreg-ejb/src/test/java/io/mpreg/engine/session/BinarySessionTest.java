@@ -16,6 +16,7 @@ import io.mpreg.engine.session.spi.SessionSettings;
 import io.mpreg.engine.transport.spi.Channel;
 import io.mpreg.wire.bin.BinaryReader;
 import io.mpreg.wire.bin.BinaryWriter;
+import io.mpreg.wire.bin.Feature;
 import io.mpreg.wire.bin.MessageType;
 import io.mpreg.wire.bin.PublishCodec;
 import io.mpreg.wire.bin.QueueCodec;
@@ -28,6 +29,8 @@ import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class BinarySessionTest {
 
@@ -191,6 +194,23 @@ class BinarySessionTest {
             assertThat(receipt.getValue().queues())
                     .isEqualTo(receipt.getKey() % 3 == 0 ? List.of("q") : List.of());
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void sendsOffsetsOnlyToAClientThatKnowsStreams(boolean knows) {
+        ask("0", "hello", "features", knows ? Feature.ALL : List.of(Feature.ACKS));
+        ask("1", "queue.create", "queue", "q", "retainBytes", 1 << 20);
+        ask("2", "queue.consume", "queue", "q", "consumer", "c");
+        Payload payload = Payload.json("[1]");
+        BinaryWriter out = new BinaryWriter();
+        QueueCodec.send(out, 7, new QueueCodec.Addressed("q", QueueMessage.of(payload), payload));
+        session.frame(out.toBytes());
+        node.settle();
+
+        assertThat(wire.sent.get(0).getValue().offset().isPresent()).isEqualTo(knows);
+        assertThat(wire.deliveries.get(0).mark() != null).isEqualTo(knows);
+        assertThat(wire.deliveries.get(0).payload()).isEqualTo(payload);
     }
 
     @Test

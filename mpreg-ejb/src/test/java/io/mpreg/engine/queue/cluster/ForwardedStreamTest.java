@@ -1,0 +1,164 @@
+package io.mpreg.engine.queue.cluster;
+
+import static io.mpreg.api.stream.StreamPosition.FIRST;
+import static io.mpreg.api.stream.StreamPosition.offset;
+import static io.mpreg.engine.queue.cluster.OwnerLab.fails;
+import static io.mpreg.engine.queue.cluster.OwnerLab.numbers;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.mpreg.api.ErrorCode;
+import io.mpreg.api.Payload;
+import io.mpreg.api.queue.Consumer;
+import io.mpreg.api.queue.ConsumerSpec;
+import io.mpreg.api.queue.Delivery;
+import io.mpreg.api.queue.QueueClient;
+import io.mpreg.api.queue.QueueMessage;
+import io.mpreg.api.queue.QueueSpec;
+import io.mpreg.api.queue.SendReceipt;
+import io.mpreg.api.stream.StreamInfo;
+import io.mpreg.api.stream.StreamMessage;
+import io.mpreg.api.stream.StreamPage;
+import io.mpreg.api.stream.StreamStart;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A stream of node a, used from the other nodes. */
+class ForwardedStreamTest {
+
+    private static final ConsumerSpec AUDIT = ConsumerSpec.of("s").group("audit").autoAck(true);
+
+    private final OwnerLab lab = new OwnerLab(1);
+    private final QueueClient b = lab.at("b");
+    private final List<Delivery<Integer>> got = new ArrayList<>();
+
+    @AfterEach
+    void stop() {
+        lab.close();
+    }
+
+    private void create(int replicas) {
+        lab.at("a")
+                .create(
+                        QueueSpec.builder("s")
+                                .retainTime(Duration.ofDays(1))
+                                .replicas(replicas)
+                                .build());
+    }
+
+    private List<Integer> offsets() {
+        return got.stream().map(one -> (int) one.offset().orElseThrow()).toList();
+    }
+
+    private StreamInfo info() {
+        return b.info("s").orElseThrow().stream().orElseThrow();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = 1)
+    void everyOperationActsAtTheOwner(int replicas) {
+        create(replicas);
+        assertThat(lab.send("b", "s", 0, 600))
+                .extracting(receipt -> (int) receipt.offset().orElseThrow())
+                .isEqualTo(numbers(0, 600));
+
+        Consumer consumer =
+                lab.at("c").<Integer>consume(AUDIT.from(offset(9_999)), Integer.class, got::add);
+        assertThat(consumer.start()).contains(new StreamStart(600, true));
+        lab.send("b", "s", 600, 601);
+        lab.pass(100);
+        assertThat(b.seek("s", "audit", offset(599))).isEqualTo(new StreamStart(599, false));
+        lab.pass(100);
+        assertThat(offsets()).containsExactly(600, 599, 600);
+        assertThat(got.get(0).epoch()).isPositive().isNotEqualTo(got.get(1).epoch());
+
+        assertThat(b.read("s", offset(7), 2).messages())
+                .extracting(StreamMessage::offset)
+                .containsExactly(7L, 8L);
+        assertThat(info().groups()).contains(new StreamInfo.Group("audit", 601, 0, 0));
+        fails(ErrorCode.CONFLICT, () -> b.deleteGroup("s", "audit"));
+        consumer.close();
+        assertThat(b.deleteGroup("s", "audit")).isTrue();
+        assertThat(b.deleteGroup("s", "audit")).isFalse();
+    }
+
+    @Test
+    void aPageIsBoundedInBytes() {
+        create(1);
+        numbers(0, 5).forEach(n -> b.send("s", new Payload("x/y", new byte[400_000])));
+        StreamPage page = b.read("s", FIRST, 100);
+        assertThat(page.messages()).hasSizeBetween(1, 3).hasSize((int) page.next());
+    }
+
+    @Test
+    void aDeliveryTellsWhatItsGroupHasMissed() {
+        create(1);
+        b.seek("s", "audit", FIRST);
+        lab.send("b", "s", 0, 5);
+        b.configure(QueueSpec.builder("s").retainTime(Duration.ofSeconds(5)).build());
+        lab.pass(20_000);
+        b.<Integer>consume(AUDIT, Integer.class, got::add);
+        lab.send("b", "s", 5, 7);
+        lab.pass(100);
+        assertThat(offsets()).containsExactly(5, 6);
+        assertThat(got).extracting(Delivery::missed).containsExactly(5L, 0L);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = 1)
+    void aConsumerThatFollowsItsStreamKeepsItsPosition(int replicas) {
+        create(replicas);
+        lab.send("b", "s", 0, 3);
+        String owner = lab.owner("b", "s");
+        String other = owner.equals("b") ? "c" : "b";
+        Consumer consumer =
+                lab.at(other).<Integer>consume(AUDIT.from(FIRST), Integer.class, got::add);
+        lab.pass(1_000);
+
+        lab.kill(owner);
+        lab.start(owner);
+        lab.send(other, "s", 3, 5);
+        lab.pass(3_000);
+
+        assertThat(offsets()).isEqualTo(numbers(0, 5));
+        assertThat(got).extracting(Delivery::epoch).containsOnly(got.get(0).epoch());
+        assertThat(consumer.start()).contains(new StreamStart(0, false));
+    }
+
+    @Test
+    void aSendWhoseAnswerWasLostIsAppendedOnceAlsoAfterARestart() {
+        create(1);
+        lab.nodes.network().cutOneWay("a", "b");
+        numbers(0, 20).stream()
+                .map(n -> b.sendAsync("s", QueueMessage.of(n).park(true)))
+                .toList()
+                .forEach(sent -> assertThat(lab.nodes.await(sent)).matches(SendReceipt::parked));
+        lab.send("c", "s", 20, 320);
+        lab.kill("a");
+        lab.start("a");
+        lab.heal();
+
+        assertThat(lab.disk("b").size()).isZero();
+        assertThat(info().nextOffset()).isEqualTo(320);
+    }
+
+    @Test
+    void aConsumerThatStartedWithoutAnOwnerEndsIfItsPositionIsRefused() {
+        lab.create("a", "s");
+        lab.kill("a");
+        Consumer consumer = b.<Integer>consume(AUDIT.from(FIRST), Integer.class, got::add);
+        assertThat(consumer.start()).isEmpty();
+        lab.start("a");
+        lab.pass(1_000);
+        assertThat(
+                        fails(
+                                        ErrorCode.BAD_REQUEST,
+                                        () -> consumer.ended().toCompletableFuture().getNow(null))
+                                .details())
+                .containsEntry("field", "from");
+    }
+}
