@@ -21,6 +21,8 @@ import java.util.Optional;
  * @param enabled whether the binding is active
  * @param guarantee the guarantee of the copies that come by this binding, unless their sender has
  *     chosen one
+ * @param all whether the queue also gets the publications without a guarantee. Their publishers do
+ *     not wait, so the queue misses those that it cannot take
  * @since 0.1
  */
 public record QueueBinding(
@@ -29,12 +31,24 @@ public record QueueBinding(
         int priority,
         int weight,
         boolean enabled,
-        Optional<Guarantee> guarantee) {
+        Optional<Guarantee> guarantee,
+        boolean all) {
 
     public QueueBinding {
         Objects.requireNonNull(queue, "queue");
         Objects.requireNonNull(guarantee, "guarantee");
         patterns = List.copyOf(patterns);
+    }
+
+    /** Creates a binding that takes only publications with a guarantee. */
+    public QueueBinding(
+            String queue,
+            List<String> patterns,
+            int priority,
+            int weight,
+            boolean enabled,
+            Optional<Guarantee> guarantee) {
+        this(queue, patterns, priority, weight, enabled, guarantee, false);
     }
 
     /** Creates a binding without a guarantee. */
@@ -54,6 +68,16 @@ public record QueueBinding(
      * @since 0.1
      */
     public QueueBinding guarantee(Guarantee value) {
-        return new QueueBinding(queue, patterns, priority, weight, enabled, Optional.of(value));
+        return new QueueBinding(
+                queue, patterns, priority, weight, enabled, Optional.of(value), all);
+    }
+
+    /**
+     * Returns a copy that takes every publication, or only those with a guarantee.
+     *
+     * @since 0.1
+     */
+    public QueueBinding all(boolean value) {
+        return new QueueBinding(queue, patterns, priority, weight, enabled, guarantee, value);
     }
 }

@@ -1,7 +1,6 @@
 package io.mpreg.client.queue;
 
 import io.mpreg.api.ErrorCode;
-import io.mpreg.api.Guarantee;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.MpregRequestException;
 import io.mpreg.api.Payload;
@@ -148,13 +147,14 @@ public final class RemoteQueues implements QueueClient {
 
     @Override
     public void bind(QueueBinding binding) {
-        Optional<Guarantee> confirmed = connection.call(QueueForms.BIND, binding);
-        if (binding.guarantee().isPresent() && confirmed.isEmpty()) {
+        QueueForms.Bound confirmed = connection.call(QueueForms.BIND, binding);
+        boolean lacksAll = binding.all() && !confirmed.all();
+        if (lacksAll || (binding.guarantee().isPresent() && confirmed.guarantee().isEmpty())) {
             throw MpregRequestException.field(
-                    "guarantee",
+                    lacksAll ? "all" : "guarantee",
                     "the node is too old for it, so queue '"
                             + binding.queue()
-                            + "' is bound without one; upgrade the node");
+                            + "' is bound without it; upgrade the node");
         }
     }
 

@@ -115,8 +115,13 @@ public final class QueueForms {
                             .inline("stream", StreamForms.INFO.orAbsent())
                             .build());
 
-    /** The reply repeats the guarantee, because an older node ignores that field. */
-    public static final Operation<QueueBinding, Optional<Guarantee>> BIND =
+    /**
+     * The options that a binding has got. The reply repeats them, because an older node ignores
+     * them.
+     */
+    public record Bound(Optional<Guarantee> guarantee, boolean all) {}
+
+    public static final Operation<QueueBinding, Bound> BIND =
             Operation.of(
                     "queue.bind",
                     Form.builder(QueueBinding.class)
@@ -125,8 +130,9 @@ public final class QueueForms {
                             .preset("weight", 1)
                             .atLeast("weight", 1)
                             .preset("enabled", true)
+                            .omitPreset("all")
                             .build(),
-                    FieldTypes.choice(Guarantee.class).optional().in("guarantee"));
+                    Form.builder(Bound.class).omitPreset("all").build());
 
     public static final Operation<Unbinding, Integer> UNBIND =
             Operation.of(

@@ -15,6 +15,10 @@ public enum Metric {
     QUEUE_REDELIVERED(Type.COUNTER, "Deliveries returned for redelivery", "queue"),
     QUEUE_DEAD(Type.COUNTER, "Messages that became dead letters", "queue"),
     QUEUE_EXPIRED(Type.COUNTER, "Messages that expired", "queue"),
+    QUEUE_MISSED_PUBLICATIONS(
+            Type.COUNTER,
+            "Publications without a guarantee that a bound queue did not take",
+            "queue"),
     QUEUE_WORK_SECONDS(Type.HISTOGRAM, "Time from delivery to acknowledgement", "queue"),
     TOPIC_PUBLISHED(Type.COUNTER, "Messages published", "pattern"),
     TOPIC_DELIVERED(Type.COUNTER, "Messages delivered to subscribers", "pattern"),

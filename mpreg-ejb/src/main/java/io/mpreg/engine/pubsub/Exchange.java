@@ -27,6 +27,7 @@ import io.mpreg.engine.pubsub.durable.DurableNames;
 import io.mpreg.engine.pubsub.publish.GuaranteedPublisher;
 import io.mpreg.engine.pubsub.publish.MemoryPressure;
 import io.mpreg.engine.pubsub.publish.Publisher;
+import io.mpreg.engine.pubsub.publish.UnguaranteedCopies;
 import io.mpreg.engine.pubsub.spi.Drop;
 import io.mpreg.engine.pubsub.spi.DurableStore;
 import io.mpreg.engine.pubsub.spi.PatternSet;
@@ -72,6 +73,7 @@ public final class Exchange implements AutoCloseable {
     private final Backlog backlog;
     private final Subscriptions subscriptions;
     private final DurableNames durables;
+    private final UnguaranteedCopies copies;
     private final Publisher publisher;
     private final GuaranteedPublisher guaranteed;
     private final Burst burst;
@@ -120,7 +122,8 @@ public final class Exchange implements AutoCloseable {
         this.subscriptions = new Subscriptions(shared);
         this.durables = new DurableNames(shared, subscriptions, store);
         this.pressure = new MemoryPressure(shared, backlog, subscriptions::stream);
-        this.publisher = new Publisher(shared, backlog, pressure, memory);
+        this.copies = new UnguaranteedCopies(shared, neighbours.ownQueues());
+        this.publisher = new Publisher(shared, backlog, pressure, copies, memory);
         this.guaranteed = new GuaranteedPublisher(shared, publisher);
         this.burst = new Burst(publisher);
         durables.restore();
@@ -199,6 +202,7 @@ public final class Exchange implements AutoCloseable {
                 shared.events.failed.sum(),
                 shared.events.unreadable.sum(),
                 shared.events.unsaved.sum(),
+                copies.missed(),
                 publisher.evictedIds(),
                 shared.events.drops.counts(),
                 subscriptions.size(),
@@ -214,6 +218,7 @@ public final class Exchange implements AutoCloseable {
     /** Reports the metrics of pub/sub. */
     public void report(MetricSink out) {
         shared.events.report(out);
+        copies.report(out);
         out.value(Metric.TOPIC_SUBSCRIPTIONS, subscriptions.size());
     }
 

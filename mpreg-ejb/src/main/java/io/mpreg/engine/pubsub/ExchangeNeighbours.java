@@ -14,14 +14,17 @@ import java.util.function.Function;
  *
  * @param queues creates the client by which guaranteed publications reach the queues that are bound
  *     to their topics; it must not create queues by sending to them
+ * @param ownQueues such a client of the node itself, for publications without a guarantee
  * @param members the cluster; empty for a node that is alone
  */
 public record ExchangeNeighbours(
-        Optional<Function<ClientContext, QueueClient>> queues, Optional<Members> members) {
+        Optional<Function<ClientContext, QueueClient>> queues,
+        Optional<QueueClient> ownQueues,
+        Optional<Members> members) {
 
     /** No other system. */
     public static final ExchangeNeighbours NONE =
-            new ExchangeNeighbours(Optional.empty(), Optional.empty());
+            new ExchangeNeighbours(Optional.empty(), Optional.empty(), Optional.empty());
 
     /**
      * A cluster that has not started yet.

@@ -12,6 +12,8 @@ import java.util.Map;
  * @param unreadable messages whose payload could not be converted
  * @param unsaved messages that a persistent name held only in memory, because its store refused
  *     them
+ * @param missedByQueues copies of publications without a guarantee that a bound queue has not
+ *     confirmed
  * @param evictedIds ids of EXACTLY_ONCE publications evicted before their expiry
  * @param dropped messages that subscribers did not get, by reason
  * @param subscriptions active subscriptions
@@ -24,6 +26,7 @@ public record ExchangeStatistics(
         long failed,
         long unreadable,
         long unsaved,
+        long missedByQueues,
         long evictedIds,
         Map<DropReason, Long> dropped,
         int subscriptions,

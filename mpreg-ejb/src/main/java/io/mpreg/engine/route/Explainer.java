@@ -11,6 +11,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.BiFunction;
+import java.util.function.Predicate;
 
 /**
  * Explains the router's decisions. An explanation lists only receivers that a real operation
@@ -34,26 +35,28 @@ final class Explainer {
     /**
      * Explains the route of a message.
      *
-     * @param guarantee any guarantee but FIRE_AND_FORGET takes a publication to queues as well
+     * @param guarantee with FIRE_AND_FORGET a publication reaches only the queues whose binding
+     *     takes all
      */
     Explanation explain(TopicName topic, MessageKind kind, Guarantee guarantee) {
-        boolean guaranteed =
-                kind == MessageKind.PUBSUB
-                        && guarantee != Guarantee.FIRE_AND_FORGET
-                        && !topic.isControl();
+        Predicate<Interest> copied =
+                one ->
+                        one.kind() == QUEUE
+                                && (guarantee != Guarantee.FIRE_AND_FORGET
+                                        || one.guaranteeForAll().isPresent());
         RouteSelection first = decision.apply(topic, kind);
         List<RouteSelection> all = new ArrayList<>(List.of(first));
-        if (guaranteed) {
+        if (kind == MessageKind.PUBSUB && !topic.isControl()) {
             all.add(decision.apply(topic, MessageKind.QUEUE));
         }
         List<Explanation.Receiver> receivers = new ArrayList<>();
         Set<Interest> listed = new HashSet<>();
         double latency = 0;
-        for (RouteSelection selection : all) {
-            RouteResult result = selection.result(0);
-            latency = Math.max(latency, result.estimatedLatencyMs());
+        for (int i = 0; i < all.size(); i++) {
+            RouteResult result = all.get(i).result(0);
             for (Target target : result.targets()) {
-                if (listed.add(target.interest())) {
+                if ((i == 0 || copied.test(target.interest())) && listed.add(target.interest())) {
+                    latency = Math.max(latency, result.estimatedLatencyMs());
                     receivers.add(receiver(target));
                 }
             }
@@ -62,7 +65,7 @@ final class Explainer {
         List<Explanation.Exclusion> excluded = new ArrayList<>();
         for (int i = all.size() - 1; i >= 0; i--) {
             for (RouteSelection.Excluded out : all.get(i).excluded()) {
-                boolean isOther = guaranteed && i > 0 && out.match().interest().kind() != QUEUE;
+                boolean isOther = i > 0 && !copied.test(out.match().interest());
                 if (!isOther && listed.add(out.match().interest())) {
                     excluded.add(exclusion(out));
                 }

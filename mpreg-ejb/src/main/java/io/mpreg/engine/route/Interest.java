@@ -1,5 +1,6 @@
 package io.mpreg.engine.route;
 
+import io.mpreg.api.Guarantee;
 import io.mpreg.api.MpregSystem;
 import java.util.Optional;
 
@@ -28,6 +29,14 @@ public interface Interest {
 
     /** Returns the human-readable reason why it takes no messages now; empty if it is enabled. */
     default Optional<String> disabled() {
+        return Optional.empty();
+    }
+
+    /**
+     * Returns the guarantee of the copies that a binding takes of publications without one; empty
+     * if it takes none. It must not change while the interest is registered.
+     */
+    default Optional<Guarantee> guaranteeForAll() {
         return Optional.empty();
     }
 

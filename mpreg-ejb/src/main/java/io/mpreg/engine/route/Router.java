@@ -99,6 +99,9 @@ public interface Router {
     /** Returns whether a command on another node waits for the end of a command. */
     boolean commandsAwaitedElsewhere();
 
+    /** Returns whether any binding takes publications without a guarantee. */
+    boolean hasBindingsForAll();
+
     /** Waits for {@link #announced}. */
     void awaitAnnounced();
 

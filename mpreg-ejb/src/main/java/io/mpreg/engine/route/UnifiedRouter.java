@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
@@ -39,6 +40,7 @@ public final class UnifiedRouter implements Router {
     private final LatencyEstimates estimates = new LatencyEstimates();
     private final RouteMeters meters = new RouteMeters();
     private final RouteCache cache;
+    private final AtomicInteger bindingsForAll = new AtomicInteger();
     private final AtomicLong routes = new AtomicLong();
     private final Explainer explainer;
     private volatile PolicyTable policies = new PolicyTable(List.of(), DEFAULT);
@@ -155,6 +157,7 @@ public final class UnifiedRouter implements Router {
     public boolean add(TopicPattern pattern, Interest interest) {
         boolean added = table.add(pattern, new Entry(pattern, interest));
         if (added) {
+            interest.guaranteeForAll().ifPresent(any -> bindingsForAll.incrementAndGet());
             cache.changed(pattern);
             announce(pattern, interest, true);
         }
@@ -165,10 +168,16 @@ public final class UnifiedRouter implements Router {
     public boolean remove(TopicPattern pattern, Interest interest) {
         boolean removed = table.remove(pattern, new Entry(pattern, interest));
         if (removed) {
+            interest.guaranteeForAll().ifPresent(any -> bindingsForAll.decrementAndGet());
             cache.changed(pattern);
             announce(pattern, interest, false);
         }
         return removed;
+    }
+
+    @Override
+    public boolean hasBindingsForAll() {
+        return bindingsForAll.get() > 0;
     }
 
     /**

@@ -1,5 +1,6 @@
 package io.mpreg.engine.system;
 
+import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.journal.spi.JournalStatus;
 import io.mpreg.engine.monitor.NodeMonitor;
 import io.mpreg.engine.pubsub.Exchange;
@@ -11,6 +12,7 @@ import io.mpreg.engine.pubsub.spi.DurableStore;
 import io.mpreg.engine.pubsub.store.LazyDurables;
 import io.mpreg.engine.queue.QueueEngine;
 import io.mpreg.engine.route.UnifiedRouter;
+import io.mpreg.engine.session.PayloadCodec;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.ToLongFunction;
@@ -54,7 +56,12 @@ public record TopicSystem(Exchange exchange, DurableStore durables) implements A
                         monitor,
                         durables,
                         node.memory(),
-                        new ExchangeNeighbours(Optional.of(queues::existing), members));
+                        new ExchangeNeighbours(
+                                Optional.of(queues::existing),
+                                Optional.of(
+                                        queues.existing(
+                                                node.context(Caller.NODE, new PayloadCodec()))),
+                                members));
         registerGauges(monitor, exchange);
         return new TopicSystem(exchange, durables);
     }
@@ -74,6 +81,7 @@ public record TopicSystem(Exchange exchange, DurableStore durables) implements A
         gauge(monitor, exchange, "failed", ExchangeStatistics::failed);
         gauge(monitor, exchange, "unreadable", ExchangeStatistics::unreadable);
         gauge(monitor, exchange, "unsaved", ExchangeStatistics::unsaved);
+        gauge(monitor, exchange, "missedByQueues", ExchangeStatistics::missedByQueues);
         gauge(monitor, exchange, "ids.evicted", ExchangeStatistics::evictedIds);
         gauge(monitor, exchange, "backlog.messages", ExchangeStatistics::backlogMessages);
         gauge(monitor, exchange, "backlog.bytes", ExchangeStatistics::backlogBytes);

@@ -11,6 +11,8 @@ import io.mpreg.api.federation.FederationRule;
 import io.mpreg.api.federation.HopStrategy;
 import io.mpreg.api.monitor.MonitorEvent;
 import io.mpreg.api.monitor.TimelineKey;
+import io.mpreg.api.queue.QueueBinding;
+import io.mpreg.api.queue.QueueSpec;
 import io.mpreg.api.route.RoutePolicy;
 import io.mpreg.api.topic.Publication;
 import io.mpreg.api.topic.Subscription;
@@ -46,6 +48,20 @@ class FederatedTopicsTest extends FederationFixture {
         assertThat(world.link("c", "b").received()).isEqualTo(2);
         assertThat(world.link("a", "b").p50Ms()).isEqualTo(2);
         assertThat(world.node("a").router().statistics().federated()).isPositive();
+    }
+
+    @Test
+    void aQueueThatIsBoundForAllAttractsPublicationsWithoutAGuarantee() {
+        MpregClient a = chain(QUAKES);
+        bind("c", "sure", "quakes.#");
+        world.client("c").queues().create(QueueSpec.named("all"));
+        world.client("c").queues().bind(QueueBinding.of("all", "quakes.#").all(true));
+        a.topics().publish("quakes.strong", 0);
+        world.advance(50);
+        a.topics().publish(sure(1));
+        world.advance(50);
+        assertThat(waiting("c", "all")).containsExactly(0, 1);
+        assertThat(waiting("c", "sure")).containsExactly(1);
     }
 
     @Test

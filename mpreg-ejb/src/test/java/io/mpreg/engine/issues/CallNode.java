@@ -82,7 +82,10 @@ final class CallNode {
                         monitor,
                         DurableStore.NONE,
                         MemoryBudget.unlimited(),
-                        new ExchangeNeighbours(Optional.of(queueing::existing), Optional.empty()));
+                        new ExchangeNeighbours(
+                                Optional.of(queueing::existing),
+                                Optional.empty(),
+                                Optional.empty()));
         engine =
                 new RpcEngine(
                         RpcSettings.defaults(),

@@ -107,6 +107,11 @@ final class CountingRouter implements Router {
     }
 
     @Override
+    public boolean hasBindingsForAll() {
+        return router.hasBindingsForAll();
+    }
+
+    @Override
     public void awaitAnnounced() {
         router.awaitAnnounced();
     }

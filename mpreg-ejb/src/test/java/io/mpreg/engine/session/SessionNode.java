@@ -133,7 +133,8 @@ public final class SessionNode implements AutoCloseable {
                         monitor,
                         DurableStore.NONE,
                         MemoryBudget.unlimited(),
-                        new ExchangeNeighbours(Optional.of(queues::existing), Optional.empty()));
+                        new ExchangeNeighbours(
+                                Optional.of(queues::existing), Optional.empty(), Optional.empty()));
         sessions = new Sessions(settings, NODE, platform, ulids, monitor, memory, Client::new);
     }
 

@@ -57,6 +57,8 @@ public final class LocalInterests implements UnifiedRouter.InterestObserver {
             } else if (interest.kind() == InterestKind.QUEUE_BINDING
                     && interest.disabled().isEmpty()) {
                 count(bindingSummary, pattern, added);
+                // Other clusters send publications without a guarantee only for topics.
+                interest.guaranteeForAll().ifPresent(any -> count(topicSummary, pattern, added));
             }
             listener.run();
         }

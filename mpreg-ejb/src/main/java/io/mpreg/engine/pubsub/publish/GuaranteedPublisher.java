@@ -221,21 +221,21 @@ public final class GuaranteedPublisher {
 
     /* A denied queue does not fail the publication: whoever binds one could then stop a topic. */
     private void recordDenials(UnifiedMessage message, Permissions sender) {
-        String reason =
-                "a rule forbids send, so the publication on '"
-                        + message.topic()
-                        + "' was kept from the bound queue '";
         shared.router.route(message.withKind(MessageKind.QUEUE)).targets().stream()
                 .map(target -> target.interest().id())
                 .distinct()
                 .filter(queue -> sender.isDenied(Action.SEND, queue))
-                .forEach(
-                        queue ->
-                                sender.recordWithheld(
-                                        sender.caller().principal(),
-                                        Action.SEND,
-                                        queue,
-                                        reason + queue + "'"));
+                .forEach(queue -> recordDenial(sender, message, queue));
+    }
+
+    static void recordDenial(Permissions sender, UnifiedMessage message, String queue) {
+        String reason =
+                "a rule forbids send, so the publication on '"
+                        + message.topic()
+                        + "' was kept from the bound queue '"
+                        + queue
+                        + "'";
+        sender.recordWithheld(sender.caller().principal(), Action.SEND, queue, reason);
     }
 
     /** Returns the names of the queues whose bindings match. */

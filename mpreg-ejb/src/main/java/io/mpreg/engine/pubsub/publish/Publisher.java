@@ -54,6 +54,7 @@ public final class Publisher {
     private final ExchangeContext shared;
     private final Backlog backlog;
     private final MemoryPressure memoryPressure;
+    private final UnguaranteedCopies copies;
     private final Provenance provenance;
     private final TopicNameCache topics = new TopicNameCache();
     private final PublicationRecorder publications;
@@ -82,10 +83,12 @@ public final class Publisher {
             ExchangeContext shared,
             Backlog backlog,
             MemoryPressure memoryPressure,
+            UnguaranteedCopies copies,
             MemoryBudget memory) {
         this.shared = shared;
         this.backlog = backlog;
         this.memoryPressure = memoryPressure;
+        this.copies = copies;
         this.publications = new PublicationRecorder(shared.monitor);
         this.ids = new UlidSequence(shared.ulids);
         this.deduplication =
@@ -193,6 +196,7 @@ public final class Publisher {
                         checked.headers(),
                         burstMillis);
         int matched = sequence(context.caller(), message, burstMillis, false, true);
+        copies.send(context.permissions(), publication, message);
         return new PublishReceipt(message.id(), checked.headers().correlationId(), matched);
     }
 
@@ -216,6 +220,7 @@ public final class Publisher {
             Ulid id = given != null ? given : ids.next(now);
             message = message(id, topic, publication, payload, headers, now);
             matched = sequence(context.caller(), message, now, blocking, given == null);
+            copies.send(context.permissions(), publication, message);
             // A traced publication has a span of its own.
             if (burstMillis != NO_BURST && !headers.values().containsKey(Headers.TRACE_PARENT)) {
                 lastAdmitted = new AdmittedPublication(context, publication, topic, headers);

@@ -16,6 +16,7 @@ public record BindingInterest(
         int weight,
         boolean enabled,
         Optional<Guarantee> guarantee,
+        boolean all,
         Reach reach)
         implements Interest {
 
@@ -28,6 +29,7 @@ public record BindingInterest(
                 binding.weight(),
                 binding.enabled(),
                 binding.guarantee(),
+                binding.all(),
                 reach);
     }
 
@@ -42,11 +44,16 @@ public record BindingInterest(
     }
 
     @Override
+    public Optional<Guarantee> guaranteeForAll() {
+        return all ? guarantee.or(() -> Optional.of(Guarantee.AT_LEAST_ONCE)) : Optional.empty();
+    }
+
+    @Override
     public Optional<String> disabled() {
         return enabled ? Optional.empty() : Optional.of("the binding is disabled");
     }
 
     QueueBinding stored() {
-        return new QueueBinding(queue, List.of(pattern), priority, weight, enabled, guarantee);
+        return new QueueBinding(queue, List.of(pattern), priority, weight, enabled, guarantee, all);
     }
 }

@@ -108,6 +108,9 @@ public final class QueueEvents {
                                 "enabled",
                                 binding.enabled()));
         binding.guarantee().ifPresent(guarantee -> facts.put("guarantee", guarantee));
+        if (binding.all()) {
+            facts.put("all", true);
+        }
         announce(Taxonomy.QUEUE_BOUND.topic(binding.queue()), binding.queue(), facts, by);
     }
 

@@ -68,13 +68,18 @@ final class QueueRecord {
                         || queue.created() != 0
                         || !queue.movedTo().isEmpty()
                         || queue.bindings().stream()
-                                .anyMatch(binding -> binding.guarantee().isPresent());
+                                .anyMatch(
+                                        binding ->
+                                                binding.guarantee().isPresent() || binding.all());
         if (extended || !queue.owner().isEmpty()) {
             out.text(queue.owner());
         }
         if (extended) {
             queue.bindings().forEach(binding -> out.text(binding.guarantee().map(Guarantee::name)));
             out.number(queue.created()).text(queue.movedTo()).number(queue.id());
+        }
+        if (queue.bindings().stream().anyMatch(QueueBinding::all)) {
+            queue.bindings().forEach(binding -> out.bits8(binding.all() ? 1 : 0));
         }
         return out.toBytes();
     }
@@ -135,16 +140,13 @@ final class QueueRecord {
                         in.optionalText()
                                 .map(text -> binding.guarantee(Guarantee.valueOf(text)))
                                 .orElse(binding));
+        long created = in.number();
+        String movedTo = in.text();
+        long id = in.hasMore() ? in.number() : 0;
+        if (in.hasMore()) {
+            bindings.replaceAll(binding -> binding.all(in.bits8() != 0));
+        }
         return new StoredQueue(
-                number,
-                name,
-                settings,
-                paused,
-                groups,
-                bindings,
-                owner,
-                in.number(),
-                in.text(),
-                in.hasMore() ? in.number() : 0);
+                number, name, settings, paused, groups, bindings, owner, created, movedTo, id);
     }
 }

@@ -16,7 +16,6 @@ import static io.mpreg.wire.queue.QueueForms.PURGE_DEAD;
 import static io.mpreg.wire.queue.QueueForms.RESUME;
 import static io.mpreg.wire.queue.QueueForms.UNBIND;
 
-import io.mpreg.api.Guarantee;
 import io.mpreg.api.MpregRequestException;
 import io.mpreg.api.MpregUnavailableException;
 import io.mpreg.api.queue.QueueBinding;
@@ -26,6 +25,7 @@ import io.mpreg.api.queue.QueueSettings;
 import io.mpreg.api.queue.QueueSpec;
 import io.mpreg.engine.session.core.OperationRows;
 import io.mpreg.engine.session.core.WireValues;
+import io.mpreg.wire.queue.QueueForms.Bound;
 import io.mpreg.wire.queue.QueueForms.Creation;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -78,9 +78,9 @@ public final class QueueOperations {
         }
     }
 
-    private static Optional<Guarantee> bind(QueueClient queues, QueueBinding binding) {
+    private static Bound bind(QueueClient queues, QueueBinding binding) {
         queues.bind(binding);
-        return binding.guarantee();
+        return new Bound(binding.guarantee(), binding.all());
     }
 
     private static QueueInfo info(QueueClient queues, String name) {
