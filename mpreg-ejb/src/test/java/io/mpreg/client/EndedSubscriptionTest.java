@@ -30,7 +30,7 @@ import java.util.concurrent.Executor;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** What the owner of a subscription learns when the node ends it, or cannot resume it. */
+/** The owner of a subscription learns that the node has ended it, or cannot resume it. */
 class EndedSubscriptionTest {
 
     private static final String ANY_ULID = "01J8XYZ0000000000000000000";
