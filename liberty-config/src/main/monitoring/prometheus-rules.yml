@@ -1,5 +1,6 @@
 # Alerting rules for /mpreg/metrics. They expect one scrape job for each cluster.
 # A node's own queues, below mpreg., keep results and messages for absent peers on purpose.
+# A stream's groups may read old messages, so their progress counts and not the age of a message.
 # An OpenTelemetry collector appends _total to the names of buckets.
 groups:
   - name: mpreg
@@ -35,7 +36,7 @@ groups:
         labels: {severity: critical}
         annotations: {summary: "{{ $labels.instance }} has critical alerts; see /mpreg/api/v1/alerts"}
       - alert: MpregQueueStalled
-        expr: max by (job, queue) (mpreg_queue_oldest_seconds{queue!~"mpreg[.].*"}) > 300
+        expr: max by (job, queue) (mpreg_queue_oldest_seconds{queue!~"mpreg[.].*"} unless on (job, instance, queue) mpreg_stream_next_offset) > 300
         for: 5m
         keep_firing_for: 2m
         labels: {severity: warning}
@@ -52,6 +53,24 @@ groups:
         keep_firing_for: 2m
         labels: {severity: warning}
         annotations: {summary: "Queue {{ $labels.queue }} has new dead letters"}
+      - alert: MpregGroupStalled
+        expr: max by (job, queue, group) (mpreg_stream_lag > 0 and changes((mpreg_stream_next_offset - on (job, instance, queue) group_right mpreg_stream_lag)[5m:1m]) == 0)
+        for: 10m
+        keep_firing_for: 2m
+        labels: {severity: warning}
+        annotations: {summary: "Group '{{ $labels.group }}' of stream {{ $labels.queue }} stands still with a lag of {{ $value }}"}
+      - alert: MpregGroupMissesMessages
+        expr: sum by (job, queue, group) (increase(mpreg_stream_missed_total[10m])) > 0
+        for: 0m
+        keep_firing_for: 2m
+        labels: {severity: warning}
+        annotations: {summary: "Group '{{ $labels.group }}' of stream {{ $labels.queue }} has missed messages; the retention has overtaken it, or a file is damaged"}
+      - alert: MpregStreamDamaged
+        expr: max by (job, queue) (mpreg_stream_damaged_files) > 0
+        for: 0m
+        keep_firing_for: 2m
+        labels: {severity: warning}
+        annotations: {summary: "Stream {{ $labels.queue }} has damaged files; /mpreg/api/v1/alerts names them"}
       - alert: MpregSlowSubscribers
         expr: rate(mpreg_topic_dropped_total{pattern="",reason!~"coalesced|expired"}[5m]) > 0
         for: 5m

@@ -23,6 +23,18 @@ public enum AlertType {
             1,
             100,
             "The dead letters of queue '{subject}' have grown by {value} in five minutes"),
+    MISSED_MESSAGES(
+            "queue",
+            Unit.COUNT,
+            1,
+            10_000,
+            "The messages that groups of stream '{subject}' have missed have grown by {value} in five minutes"),
+    DAMAGED_FILES(
+            "queue",
+            Unit.COUNT,
+            1,
+            10,
+            "The number of damaged files of stream '{subject}' is {value}"),
     LINK_DOWN(
             "link",
             Unit.SECONDS,

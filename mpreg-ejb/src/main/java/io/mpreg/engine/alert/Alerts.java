@@ -36,7 +36,12 @@ public final class Alerts {
     /** The receiver of a source's current values. */
     @FunctionalInterface
     public interface Readings {
-        void add(AlertType type, String subject, double value);
+        /** Adds a value, with the names of the parts at fault for the alert's sentence. */
+        void add(AlertType type, String subject, double value, String names);
+
+        default void add(AlertType type, String subject, double value) {
+            add(type, subject, value, "");
+        }
     }
 
     /** The receiver of alerts that are raised, change their severity, or are resolved. */
@@ -46,6 +51,8 @@ public final class Alerts {
     }
 
     private record Key(AlertType type, String subject) {}
+
+    private record Reading(double value, String names) {}
 
     private final AlertSettings settings;
     private final String node;
@@ -127,17 +134,20 @@ public final class Alerts {
 
     /** Reads all sources, and reports the changes. */
     public synchronized void evaluate() {
-        Map<Key, Double> values = new LinkedHashMap<>();
+        Map<Key, Reading> values = new LinkedHashMap<>();
         sources.forEach(
                 source ->
                         source.accept(
-                                (type, subject, value) ->
-                                        values.put(new Key(type, subject), value)));
-        active.keySet().forEach(key -> values.putIfAbsent(key, 0.0));
+                                (type, subject, value, names) ->
+                                        values.put(
+                                                new Key(type, subject),
+                                                new Reading(value, names))));
+        active.keySet().forEach(key -> values.putIfAbsent(key, new Reading(0, "")));
         values.forEach(this::evaluate);
     }
 
-    private void evaluate(Key key, double value) {
+    private void evaluate(Key key, Reading reading) {
+        double value = reading.value();
         Alert before = active.get(key);
         Alert.Severity reached = severity(key, value, 1);
         if (before == null) {
@@ -145,7 +155,7 @@ public final class Alerts {
                 raise(
                         key,
                         reached,
-                        value,
+                        reading,
                         "mon-" + ulids.next(),
                         Instant.ofEpochMilli(clock.millis()));
             }
@@ -157,7 +167,7 @@ public final class Alerts {
             raise(
                     key,
                     reached == Alert.Severity.CRITICAL ? reached : before.severity(),
-                    value,
+                    reading,
                     before.id(),
                     before.since());
             return;
@@ -169,7 +179,7 @@ public final class Alerts {
                 active.remove(key);
                 listener.changed(before, true);
             } else {
-                raise(key, held, value, before.id(), before.since());
+                raise(key, held, reading, before.id(), before.since());
             }
         }
     }
@@ -182,7 +192,9 @@ public final class Alerts {
         return value >= limits.warning() * factor ? Alert.Severity.WARNING : null;
     }
 
-    private void raise(Key key, Alert.Severity severity, double value, String id, Instant since) {
+    private void raise(
+            Key key, Alert.Severity severity, Reading reading, String id, Instant since) {
+        double value = reading.value();
         AlertType type = key.type();
         AlertSettings.Thresholds limits = settings.of(type);
         Alert alert =
@@ -193,6 +205,7 @@ public final class Alerts {
                         type.subjectKind,
                         key.subject(),
                         type.sentence(key.subject(), value)
+                                + (reading.names().isEmpty() ? "" : ": " + reading.names())
                                 + " (since "
                                 + since.truncatedTo(ChronoUnit.SECONDS)
                                 + ")",

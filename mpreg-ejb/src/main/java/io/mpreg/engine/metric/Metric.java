@@ -20,6 +20,20 @@ public enum Metric {
             "Publications without a guarantee that a bound queue did not take",
             "queue"),
     QUEUE_WORK_SECONDS(Type.HISTOGRAM, "Time from delivery to acknowledgement", "queue"),
+    STREAM_FIRST_OFFSET(Type.GAUGE, "Offset of the oldest message of a stream", "queue"),
+    STREAM_NEXT_OFFSET(Type.GAUGE, "Offset that the next message of a stream gets", "queue"),
+    STREAM_BYTES(Type.GAUGE, "Size of a stream on disk", "queue"),
+    STREAM_DAMAGED_FILES(Type.GAUGE, "Files of a stream with unreadable messages", "queue"),
+    STREAM_FULL_WINDOWS(
+            Type.COUNTER,
+            "Times that a group could load no more because too many messages were unsettled",
+            "queue"),
+    STREAM_LAG(Type.GAUGE, "Retained messages that a group has yet to settle", "queue", "group"),
+    STREAM_MISSED(
+            Type.COUNTER,
+            "Messages that a group lost to the retention or to a damaged file",
+            "queue",
+            "group"),
     TOPIC_PUBLISHED(Type.COUNTER, "Messages published", "pattern"),
     TOPIC_DELIVERED(Type.COUNTER, "Messages delivered to subscribers", "pattern"),
     TOPIC_DROPPED(Type.COUNTER, "Messages that a subscriber did not get", "pattern", "reason"),
@@ -87,7 +101,10 @@ public enum Metric {
         return help;
     }
 
-    /** Returns the names of the labels. Only the first can have many values. */
+    /**
+     * Returns the names of the labels. Only the first can have many values, apart from {@code
+     * group}, which its source bounds.
+     */
     public List<String> labels() {
         return labels;
     }

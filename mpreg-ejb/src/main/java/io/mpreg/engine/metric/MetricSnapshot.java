@@ -19,7 +19,9 @@ public final class MetricSnapshot {
                 .merge(
                         series.labels(),
                         series,
-                        metric == Metric.QUEUE_OLDEST_SECONDS ? Series::max : Series::plus);
+                        metric == Metric.QUEUE_OLDEST_SECONDS || metric == Metric.STREAM_LAG
+                                ? Series::max
+                                : Series::plus);
     }
 
     public Collection<Series> series(Metric metric) {

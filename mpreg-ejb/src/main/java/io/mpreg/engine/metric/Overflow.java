@@ -41,7 +41,7 @@ final class Overflow {
                                         present.find(metric, last.labels())
                                                 .filter(now -> now.value() >= last.value())
                                                 .isEmpty())
-                        .forEach(last -> departed.add(metric, last.named(USUAL_NAME)));
+                        .forEach(last -> departed.add(metric, summed(metric, last, USUAL_NAME)));
             }
             Stream.concat(present.series(metric).stream(), departed.series(metric).stream())
                     .filter(
@@ -51,9 +51,15 @@ final class Overflow {
                                             series.labels().get(0).equals(Metrics.OTHER)
                                                     ? USUAL_NAME
                                                     : series.labels().get(0)))
-                    .forEach(series -> into.add(metric, series.named(name(metric))));
+                    .forEach(series -> into.add(metric, summed(metric, series, name(metric))));
         }
         members = present;
+    }
+
+    /* The groups of streams come and go, so their names would make the sums grow in number. */
+    private static Series summed(Metric metric, Series series, String name) {
+        int group = metric.labels().indexOf("group");
+        return (group < 0 ? series : series.named(group, Metrics.OTHER)).named(0, name);
     }
 
     private String name(Metric metric) {

@@ -20,10 +20,10 @@ public record Series(List<String> labels, double value, Optional<DurationHistogr
                 durations.flatMap(own -> other.durations.map(own::plus)));
     }
 
-    /** Returns this series with another value of the first label. */
-    Series named(String first) {
+    /** Returns this series with another value of one label. */
+    Series named(int label, String name) {
         List<String> renamed = new ArrayList<>(labels);
-        renamed.set(0, first);
+        renamed.set(label, name);
         return new Series(List.copyOf(renamed), value, durations);
     }
 

@@ -8,9 +8,11 @@ import io.mpreg.api.monitor.Alert;
 import io.mpreg.engine.alert.AlertType;
 import io.mpreg.engine.alert.Alerts;
 import io.mpreg.engine.alert.CounterGrowth;
+import io.mpreg.engine.alert.StreamWatch;
 import io.mpreg.engine.journal.spi.JournalState;
 import io.mpreg.engine.memory.MemoryBudget;
 import io.mpreg.engine.metric.Metric;
+import io.mpreg.engine.queue.spi.QueueGauges;
 import io.mpreg.engine.route.MessageKind;
 import io.mpreg.engine.time.Timers;
 import io.mpreg.engine.topic.Taxonomy;
@@ -39,6 +41,7 @@ final class NodeAlerts implements AutoCloseable {
     private final Duration interval;
     private final File data;
     private final CounterGrowth deadLetters = new CounterGrowth();
+    private final Map<String, StreamWatch> streams = new HashMap<>();
     private long refusals;
     private volatile Timers.@Nullable Timer timer;
     private volatile boolean closed;
@@ -93,18 +96,26 @@ final class NodeAlerts implements AutoCloseable {
     private void measureQueues(Alerts.Readings readings) {
         Map<String, Long> totals = new HashMap<>();
         Map<String, Long> present = new HashMap<>();
-        systems.queues()
-                .gauges()
-                .forEach(
-                        (name, queue) -> {
-                            // The node's own queues hold results and messages for absent peers on
-                            // purpose.
-                            if (!name.startsWith(TopicName.CONTROL_PREFIX)) {
-                                readings.add(AlertType.QUEUE_AGE, name, queue.oldestMs() / 1e3);
-                            }
-                            totals.put(name, queue.counts().dead());
-                            present.put(name, (long) queue.dead());
-                        });
+        Map<String, QueueGauges> queues = systems.queues().gauges();
+        streams.keySet().retainAll(queues.keySet());
+        queues.forEach(
+                (name, queue) -> {
+                    double waited = queue.oldestMs() / 1e3;
+                    if (queue.stream().isPresent()) {
+                        // A group that reads old messages is not in trouble while it makes
+                        // progress.
+                        waited =
+                                Math.min(
+                                        waited,
+                                        measureStream(name, queue.stream().get(), readings));
+                    }
+                    // The node's own queues hold results and messages for absent peers on purpose.
+                    if (!name.startsWith(TopicName.CONTROL_PREFIX)) {
+                        readings.add(AlertType.QUEUE_AGE, name, waited);
+                    }
+                    totals.put(name, queue.counts().dead());
+                    present.put(name, (long) queue.dead());
+                });
         // A redrive or a purge ends the alert.
         deadLetters
                 .update(totals, systems.platform().clock().nanos())
@@ -115,6 +126,16 @@ final class NodeAlerts implements AutoCloseable {
                                         queue,
                                         (double)
                                                 Math.min(growth, present.getOrDefault(queue, 0L))));
+    }
+
+    /**
+     * Reports the values of a stream, and returns the seconds for which a group has stood still.
+     */
+    private double measureStream(String name, QueueGauges.Stream stream, Alerts.Readings readings) {
+        long now = systems.platform().clock().nanos();
+        StreamWatch watch = streams.computeIfAbsent(name, StreamWatch::new);
+        watch.measure(stream.info(), stream.missedHere(), now, readings);
+        return watch.standstill(stream.info(), now);
     }
 
     private void measureNode(Alerts.Readings readings) {

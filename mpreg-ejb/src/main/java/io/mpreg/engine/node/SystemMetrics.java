@@ -24,11 +24,13 @@ final class SystemMetrics {
 
     static void register(Systems systems, Sessions sessions) {
         Metrics metrics = systems.metrics();
+        StreamMetrics streams = new StreamMetrics();
         metrics.add(
-                out ->
-                        systems.queues()
-                                .gauges()
-                                .forEach((name, gauges) -> queue(out, name, gauges)));
+                out -> {
+                    Map<String, QueueGauges> queues = systems.queues().gauges();
+                    queues.forEach((name, gauges) -> queue(out, name, gauges));
+                    streams.report(out, queues);
+                });
         metrics.add(systems.exchange()::report);
         metrics.add(systems.rpc()::report);
         metrics.add(systems.monitor()::reportOperations);

@@ -97,9 +97,12 @@ class ScrapeTest extends RestFixture {
                                         name -> {
                                             out.value(Metric.QUEUE_SENT, 1, name);
                                             out.value(Metric.QUEUE_OLDEST_SECONDS, 1.5, name);
+                                            out.value(Metric.STREAM_MISSED, 1, name, "g" + name);
                                         }));
         assertScraped(
-                "queue_sent_total{queue='other'} 2", "queue_oldest_seconds{queue='other'} 1.5");
+                "queue_sent_total{queue='other'} 2",
+                "queue_oldest_seconds{queue='other'} 1.5",
+                "stream_missed_total{queue='other',group='(other)'} 2");
         names.add(0, "new");
         assertScraped("queue_sent_total{queue='other'} 3", "queue_sent_total{queue='q999'} 1");
     }
