@@ -136,6 +136,7 @@ public final class Administration implements AutoCloseable {
                                     "recovered",
                                     "replaced",
                                     "messageId",
+                                    "offset",
                                     "task",
                                     "state",
                                     "total");

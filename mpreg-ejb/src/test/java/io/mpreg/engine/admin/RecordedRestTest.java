@@ -42,7 +42,14 @@ import org.junit.jupiter.params.provider.FieldSource;
  */
 class RecordedRestTest extends RestFixture {
     static final List<String> FILES =
-            List.of("queues", "systems", "permissions", "cluster", "repair", "federation");
+            List.of(
+                    "queues",
+                    "streams",
+                    "systems",
+                    "permissions",
+                    "cluster",
+                    "repair",
+                    "federation");
 
     /** The optional fields that no recording has. */
     private static final Set<String> UNRECORDED =

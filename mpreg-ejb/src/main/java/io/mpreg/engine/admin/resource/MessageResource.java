@@ -39,7 +39,7 @@ final class MessageResource {
     }
 
     /** A page with limits in items and bytes. The first item always fits. */
-    private static final class Items {
+    static final class Items {
         private final List<Row> rows = new ArrayList<>();
         private final int limit;
         private long bytes;

@@ -125,6 +125,7 @@ final class QueueResource {
                         .with("sentPerSecond", gauges.counts().sentPerSecond())
                         .with("acknowledgedPerSecond", gauges.counts().acknowledgedPerSecond())
                         .with("may", may(in, name, queues.maker(name)));
+        gauges.stream().ifPresent(stream -> row.putAll(StreamResource.figures(stream.info())));
         return in.given().flag("curves")
                 ? row.with("curve", history.queueCurves(name).points("ready"))
                 : row;
@@ -150,8 +151,10 @@ final class QueueResource {
         String name = in.text("queue");
         QueueInfo info = info(in);
         QueueAdministration queues = in.queues();
-        return row(in, queues, name, queues.gauges(name))
-                .with("settings", QueueForms.SETTINGS.json(info.settings()))
+        QueueGauges gauges = queues.gauges(name);
+        Row row = row(in, queues, name, gauges);
+        gauges.stream().ifPresent(stream -> row.putAll(StreamResource.details(stream.info())));
+        return row.with("settings", settings(info))
                 .with("etag", etag(info))
                 .with("bindings", queues.patterns(name))
                 .with(
@@ -159,6 +162,15 @@ final class QueueResource {
                         info.replicas().isEmpty() ? List.of(in.nodeId()) : info.replicas())
                 .with("workP99Ms", info.stats().processingP99Ms())
                 .with("curves", Curves.FORM.json(history.queueCurves(name)));
+    }
+
+    /* A PUT must take the settings that a GET shows, and a stream refuses a limit of depth. */
+    private static Row settings(QueueInfo info) {
+        Row settings = Row.of(QueueForms.SETTINGS.json(info.settings()));
+        if (info.settings().isStream()) {
+            settings.remove("maxDepth");
+        }
+        return settings;
     }
 
     private static String etag(QueueInfo info) {

@@ -72,6 +72,10 @@ public final class Routes {
         add("GET /queues/{queue}/consumers", consumers::list);
         addAtQueue("DELETE /queues/{queue}/consumers/{consumer}", ConsumerResource::disconnect);
 
+        addAtQueue("GET /queues/{queue}/stream", StreamResource::read);
+        add("POST /queues/{queue}/groups/seek", StreamResource::seek);
+        add("POST /queues/{queue}/groups/delete", StreamResource::deleteGroup);
+
         TaskResource tasks = new TaskResource(platform);
         add("POST /queues/{queue}/messages", MessageResource::send);
         add("DELETE /queues/{queue}/messages", MessageResource::purge);

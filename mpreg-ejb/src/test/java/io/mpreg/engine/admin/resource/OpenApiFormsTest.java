@@ -7,6 +7,7 @@ import io.mpreg.api.Payload;
 import io.mpreg.api.federation.FederationPlan;
 import io.mpreg.api.monitor.HealthReport;
 import io.mpreg.api.route.Explanation;
+import io.mpreg.api.stream.StreamInfo;
 import io.mpreg.engine.admin.Administration;
 import io.mpreg.engine.admin.inquiry.Curves;
 import io.mpreg.engine.registry.spi.RegistryStatus;
@@ -23,6 +24,7 @@ import io.mpreg.wire.form.Operation;
 import io.mpreg.wire.json.Json;
 import io.mpreg.wire.monitor.MonitorForms;
 import io.mpreg.wire.queue.QueueForms;
+import io.mpreg.wire.queue.StreamForms;
 import io.mpreg.wire.replica.ReplicaForms;
 import io.mpreg.wire.route.RouteForms;
 import io.mpreg.wire.transaction.TransactionForms;
@@ -49,6 +51,11 @@ class OpenApiFormsTest {
         return Stream.of(
                 arguments("QueueSettings", QueueForms.SETTINGS.names()),
                 arguments("QueueSettings", without(QueueForms.SPEC.names(), "queue")),
+                arguments("StreamGroup", Form.of(StreamInfo.Group.class).names()),
+                arguments("Seek", without(StreamForms.SEEK.request().names(), "queue")),
+                arguments("StreamStart", StreamForms.SEEK.reply().names()),
+                arguments(
+                        "GroupName", without(StreamForms.DELETE_GROUP.request().names(), "queue")),
                 arguments("Send", readBy(SendOperations::message)),
                 arguments("Publish", without(readBy(TopicOperations::publication), "topic")),
                 arguments(
