@@ -3,6 +3,7 @@ package io.mpreg.cli;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.mpreg.api.Guarantee;
+import io.mpreg.api.stream.StreamPosition;
 import io.mpreg.cli.command.BenchCommand;
 import io.mpreg.cli.command.CacheCommands;
 import io.mpreg.cli.command.CallCommand;
@@ -16,17 +17,21 @@ import io.mpreg.cli.command.MonitorCommands;
 import io.mpreg.cli.command.QueueCommands;
 import io.mpreg.cli.command.QueueMessageCommands;
 import io.mpreg.cli.command.ReplicaCommands;
+import io.mpreg.cli.command.StreamCommands;
 import io.mpreg.cli.command.TopCommand;
 import io.mpreg.cli.command.TopicCommands;
 import io.mpreg.cli.connection.Connector;
 import io.mpreg.cli.terminal.CommandFailure;
+import io.mpreg.cli.terminal.PositionText;
 import io.mpreg.cli.terminal.Terminal;
 import io.mpreg.wire.DurationText;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.PrintStream;
 import java.io.PrintWriter;
+import java.time.Clock;
 import java.time.Duration;
+import java.time.ZoneId;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
@@ -100,6 +105,7 @@ public final class Main {
                             .setCaseInsensitiveEnumValuesAllowed(true)
                             .registerConverter(Duration.class, Main::duration)
                             .registerConverter(Guarantee.class, Main::guarantee)
+                            .registerConverter(StreamPosition.class, Main::position)
                             .setOut(new PrintWriter(terminal.out(), true, UTF_8))
                             .setErr(new PrintWriter(terminal.err(), true, UTF_8))
                             .setExecutionExceptionHandler(
@@ -147,6 +153,7 @@ public final class Main {
                 .version("mpreg " + Main.class.getPackage().getImplementationVersion());
         CommandLine queue = new CommandLine(new QueueCommands(connector));
         new QueueMessageCommands(connector).all().forEach(queue::addSubcommand);
+        new StreamCommands(connector).all().forEach(queue::addSubcommand);
         new DeadLetterCommands(connector).all().forEach(queue::addSubcommand);
         new TopicCommands(connector).all().forEach(root::addSubcommand);
         root.addSubcommand(new CallCommand(connector))
@@ -171,6 +178,14 @@ public final class Main {
                                         "'"
                                                 + text
                                                 + "' is not a duration such as 500ms, 30s or 5m"));
+    }
+
+    private static StreamPosition position(String text) {
+        return PositionText.parse(text, Clock.system(ZoneId.systemDefault()))
+                .orElseThrow(
+                        () ->
+                                new TypeConversionException(
+                                        "'" + text + "' is not " + PositionText.FORMS));
     }
 
     private static Guarantee guarantee(String text) {

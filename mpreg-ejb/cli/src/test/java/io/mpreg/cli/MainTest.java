@@ -1,30 +1,13 @@
 package io.mpreg.cli;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.sun.net.httpserver.HttpServer;
-import io.mpreg.cli.terminal.Terminal;
-import java.io.ByteArrayInputStream;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.OutputStream;
-import java.io.PrintStream;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Queue;
-import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.CopyOnWriteArrayList;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -33,47 +16,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * The command line against a scripted REST interface. The contract suite runs it against real
  * nodes.
  */
-class MainTest {
-    @TempDir Path home;
-
-    private final Queue<String> replies = new ConcurrentLinkedQueue<>();
-    private final List<String> requests = new CopyOnWriteArrayList<>();
-    private final Map<String, String> environment = new HashMap<>();
-    private HttpServer node;
-    private String input = "";
-    private String writeError = "";
-
-    private record Result(int exit, String out, String err) {}
-
-    @BeforeEach
-    void start() throws IOException {
-        node = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-        node.createContext(
-                "/mpreg/api/v1/",
-                exchange -> {
-                    try (exchange) {
-                        requests.add(
-                                exchange.getRequestMethod()
-                                        + " "
-                                        + exchange.getRequestURI()
-                                        + " "
-                                        + new String(
-                                                exchange.getRequestBody().readAllBytes(), UTF_8)
-                                        + exchange.getRequestHeaders().get("Authorization"));
-                        String reply = replies.remove().replace('\'', '"');
-                        exchange.sendResponseHeaders(reply.startsWith("{\"code") ? 404 : 200, 0);
-                        exchange.getResponseBody().write(reply.getBytes(UTF_8));
-                    }
-                });
-        node.start();
-        environment.putAll(Map.of("HOME", home.toString(), "MPREG_ON", address()));
-    }
-
-    @AfterEach
-    void stop() {
-        node.stop(0);
-    }
-
+class MainTest extends ScriptedNode {
     @ParameterizedTest
     @ValueSource(
             strings = {
@@ -87,7 +30,7 @@ class MainTest {
     void everyAddressOfANodeLeadsToIt(String form) {
         replies.add("{'items':[{'node':'web1'}]}");
         environment.put("MPREG_ON", "unknown");
-        assertThat(run("node", "ls", "--on", form.formatted(address())).out).contains("web1");
+        assertThat(run("node", "ls", "--on", form.formatted(address())).out()).contains("web1");
     }
 
     @ParameterizedTest
@@ -120,8 +63,8 @@ class MainTest {
                         "{'items':[{'queue':'a'}],'cursor':'x y'}",
                         "{'items':[{'queue':'b'}],'unanswered':['web2']}"));
         Result result = run("--json", "queue", "ls");
-        assertThat(result.out).startsWith("{\"items\":[{\"queue\":\"a\"},{\"queue\":\"b\"}]");
-        assertThat(result.err).contains("no answer from web2");
+        assertThat(result.out()).startsWith("{\"items\":[{\"queue\":\"a\"},{\"queue\":\"b\"}]");
+        assertThat(result.err()).contains("no answer from web2");
         assertThat(requests.get(1)).contains("cursor=x%20y");
     }
 
@@ -129,7 +72,7 @@ class MainTest {
     void aTableFitsTheTerminalAndShowsControlCharactersAsText() {
         environment.put("COLUMNS", "80");
         replies.add("{'items':[{'queue':'\\u001b[2J" + "q".repeat(200) + "','ready':1234567}]}");
-        String table = run("queue", "ls").out;
+        String table = run("queue", "ls").out();
         assertThat(table).contains("\\u001b[2J", "…", "1234567").doesNotContain("\033");
         assertThat(table.lines()).allMatch(line -> line.length() <= 80);
     }
@@ -140,8 +83,8 @@ class MainTest {
         replies.addAll(List.of("{'ready':3,'delayed':1}", "{'purged':4}"));
         input = answer;
         Result result = run("queue", "purge", "mail");
-        assertThat(result.err).contains("4 messages of mail");
-        assertThat(result.exit).isEqualTo(exit);
+        assertThat(result.err()).contains("4 messages of mail");
+        assertThat(result.exit()).isEqualTo(exit);
         assertThat(requests).hasSize(sent);
     }
 
@@ -191,15 +134,15 @@ class MainTest {
                 "bench --bytes 1"
             })
     void wrongUseSendsNothing(String line) {
-        assertThat(run(line.isEmpty() ? new String[0] : line.split(" ")).exit).isEqualTo(2);
+        assertThat(run(line.isEmpty() ? new String[0] : line.split(" ")).exit()).isEqualTo(2);
         assertThat(requests).isEmpty();
     }
 
     @Test
     void aStoppedNodeIsUnreachable() {
         node.stop(0);
-        assertThat(run("queue", "ls").exit).isEqualTo(3);
-        assertThat(run("check").out).startsWith("MPREG UNKNOWN - MPREG-1503");
+        assertThat(run("queue", "ls").exit()).isEqualTo(3);
+        assertThat(run("check").out()).startsWith("MPREG UNKNOWN - MPREG-1503");
     }
 
     @ParameterizedTest
@@ -211,8 +154,8 @@ class MainTest {
                         "{'items':[{'severity':'" + severity + "'}]}",
                         "{'totals':{}}"));
         Result result = run("check");
-        assertThat(result.exit).isEqualTo(exit);
-        assertThat(result.out).startsWith(exit == 1 ? "MPREG WARNING" : "MPREG CRITICAL");
+        assertThat(result.exit()).isEqualTo(exit);
+        assertThat(result.out()).startsWith(exit == 1 ? "MPREG WARNING" : "MPREG CRITICAL");
     }
 
     @Test
@@ -231,7 +174,7 @@ class MainTest {
         assertThat(requests.get(0)).endsWith("[Bearer secret]");
         assertThat(requests.get(1)).doesNotContain("secret");
         run("context", "rm", "prod");
-        assertThat(run("context", "ls").out).doesNotContain("prod");
+        assertThat(run("context", "ls").out()).doesNotContain("prod");
     }
 
     @ParameterizedTest
@@ -239,18 +182,20 @@ class MainTest {
     void anOutageThatTheNodeReportsIsARefusal(String line) {
         replies.add("{'code':'MPREG-1503','detail':'the owner is away'}");
         Result result = run(line.split(" "));
-        assertThat(result.exit).isEqualTo(1);
-        assertThat(result.out + result.err).contains("the owner is away").doesNotContain("--on");
+        assertThat(result.exit()).isEqualTo(1);
+        assertThat(result.out() + result.err())
+                .contains("the owner is away")
+                .doesNotContain("--on");
     }
 
     @Test
     void theExitCodeSaysWhetherANodeIsSafeToStop() {
         replies.add("{'node':'a','safe':true}");
         replies.add("{'code':'MPREG-1503','detail':'group g1 has no leader'}");
-        assertThat(run("check", "--safe-to-stop").exit).isZero();
+        assertThat(run("check", "--safe-to-stop").exit()).isZero();
         Result unsafe = run("check", "--safe-to-stop", "b");
-        assertThat(unsafe.exit).isEqualTo(1);
-        assertThat(unsafe.out).contains("group g1 has no leader");
+        assertThat(unsafe.exit()).isEqualTo(1);
+        assertThat(unsafe.out()).contains("group g1 has no leader");
         assertThat(requests.get(0)).contains("/safe-to-stop ");
         assertThat(requests.get(1)).contains("/safe-to-stop?node=b ");
     }
@@ -261,40 +206,40 @@ class MainTest {
                 "{'registry':{'source':'a','absent':['b','c']},'groups':[{'group':'g1','queues':['mail']}]}";
         replies.addAll(List.of(plan, plan, plan));
         Result refused = run("cluster", "recover");
-        assertThat(refused.exit).isNotZero();
-        assertThat(refused.err).contains("b, c", "start empty: mail");
+        assertThat(refused.exit()).isNotZero();
+        assertThat(refused.err()).contains("b, c", "start empty: mail");
         assertThat(requests).singleElement().asString().contains("dryRun");
 
-        assertThat(run("cluster", "recover", "--yes").out).contains("Recovered group g1");
+        assertThat(run("cluster", "recover", "--yes").out()).contains("Recovered group g1");
         assertThat(requests.get(2)).startsWith("POST").doesNotContain("dryRun");
     }
 
     @Test
     void forgettingANodeNeedsConsentAndListsTheEmptiedQueues() {
-        assertThat(run("node", "forget", "b").exit).isNotZero();
+        assertThat(run("node", "forget", "b").exit()).isNotZero();
         replies.add("{'emptied':['mail'],'replaced':[],'incomplete':[]}");
-        assertThat(run("node", "forget", "b", "--yes").out).containsPattern("emptied +mail");
+        assertThat(run("node", "forget", "b", "--yes").out()).containsPattern("emptied +mail");
         assertThat(requests).singleElement().asString().startsWith("DELETE /mpreg/api/v1/nodes/b ");
     }
 
     @Test
     void theRegistryIsShownWithItsNodes() {
         replies.add("{'registry':'r','index':7,'nodes':[{'node':'b','state':'AWAY','index':0}]}");
-        assertThat(run("cluster", "registry").out)
+        assertThat(run("cluster", "registry").out())
                 .containsPattern("leader +none")
                 .containsPattern("b +AWAY");
     }
 
     @Test
     void aServerWithoutTheWebSocketIsUnreachable() {
-        assertThat(run("pub", "a", "1").exit).isEqualTo(3);
+        assertThat(run("pub", "a", "1").exit()).isEqualTo(3);
     }
 
     @Test
     void aListNamesWhatAnyOfItsPagesLacks() {
         replies.add("{'items':[],'cursor':'x','unanswered':['web2']}");
         replies.add("{'items':[],'unanswered':[],'leaderless':['mail']}");
-        assertThat(run("queue", "ls").err).contains("no answer from web2", "queues now: mail");
+        assertThat(run("queue", "ls").err()).contains("no answer from web2", "queues now: mail");
     }
 
     @Test
@@ -302,14 +247,14 @@ class MainTest {
         replies.add("{'status':'CRITICAL','reasons':['a: calls fail']}");
         replies.add("{'items':[{'severity':'WARNING','message':'old mail'}]}");
         replies.add("{'totals':{}}");
-        assertThat(run("check").out).startsWith("MPREG CRITICAL - a: calls fail; old mail |");
+        assertThat(run("check").out()).startsWith("MPREG CRITICAL - a: calls fail; old mail |");
     }
 
     @ParameterizedTest
     @CsvSource({"link plan,eu", "link plan --dot,digraph"})
     void thePlanKeepsItsLines(String line, String first) {
         replies.add("{'text':'eu\\n us','dot':'digraph\\n us'}");
-        assertThat(run(line.split(" ")).out.lines()).containsExactly(first, " us");
+        assertThat(run(line.split(" ")).out().lines()).containsExactly(first, " us");
         assertThat(requests.get(0)).contains("/federation/plan");
     }
 
@@ -328,31 +273,31 @@ class MainTest {
         replies.add("{'items':[]}");
         writeError = error;
         Result result = run("--json", "queue", "browse", "q");
-        assertThat(result.exit).isEqualTo(exit);
-        assertThat(result.err.contains(error)).isEqualTo(exit != 0);
+        assertThat(result.exit()).isEqualTo(exit);
+        assertThat(result.err().contains(error)).isEqualTo(exit != 0);
     }
 
     @Test
     void aPayloadThatTheNodeHasCutIsMarked() {
         replies.add(
                 "{'items':[{'sentAt':'2026-01-01T00:00:00Z','payload':{'text':'abc','bytes':92160,'truncated':true}}]}");
-        assertThat(run("queue", "browse", "q").out).endsWith("abc… (cut; 90 KiB in all)");
+        assertThat(run("queue", "browse", "q").out()).endsWith("abc… (cut; 90 KiB in all)");
     }
 
     @Test
     void aUsageErrorIsEscapedAndJsonForScripts() {
         Result plain = run("queue", "send", "q", "1", "--delay", "\033[2J");
-        assertThat(plain.err).contains("\\u001b[2J", "Usage:").doesNotContain("\033[2J");
+        assertThat(plain.err()).contains("\\u001b[2J", "Usage:").doesNotContain("\033[2J");
         Result json = run("queue", "send", "q", "1", "--delay", "\033[2J", "--json");
-        assertThat(json.exit).isEqualTo(2);
-        assertThat(json.err).startsWith("{\"code\":\"MPREG-1400\"").hasLineCount(1);
-        assertThat(run("check", "--none").exit).isEqualTo(3);
+        assertThat(json.exit()).isEqualTo(2);
+        assertThat(json.err()).startsWith("{\"code\":\"MPREG-1400\"").hasLineCount(1);
+        assertThat(run("check", "--none").exit()).isEqualTo(3);
     }
 
     @Test
     void aPasswordThatTheLocaleCannotReadIsNotSent() {
         environment.put("MPREG_PASSWORD", "gr\uFFFDn");
-        assertThat(run("queue", "ls", "--user", "ann").err).contains("$MPREG_PASSWORD", "LC_ALL");
+        assertThat(run("queue", "ls", "--user", "ann").err()).contains("$MPREG_PASSWORD", "LC_ALL");
         assertThat(requests).isEmpty();
     }
 
@@ -367,7 +312,7 @@ class MainTest {
     })
     void aNameLeadsToItsOwnResource(String line, String request) {
         replies.add("{'done':true}");
-        assertThat(run(line.split(" ")).exit).isZero();
+        assertThat(run(line.split(" ")).exit()).isZero();
         assertThat(requests.get(0).replace("/mpreg/api/v1", "")).startsWith(request + " ");
     }
 
@@ -375,45 +320,12 @@ class MainTest {
     void aRevocationThatMissedANodeFails() {
         replies.add("{'ended':1,'unanswered':['web2']}");
         Result result = run("session", "end", "--of", "bob");
-        assertThat(result.exit).isEqualTo(1);
-        assertThat(result.err).contains("bob may still have sessions on web2");
+        assertThat(result.exit()).isEqualTo(1);
+        assertThat(result.err()).contains("bob may still have sessions on web2");
     }
 
     @Test
     void completionKnowsVerbsAndOptions() {
-        assertThat(run("completion").out).contains("complete -F", "redrive", "--cause");
-    }
-
-    private String address() {
-        return "127.0.0.1:" + node.getAddress().getPort();
-    }
-
-    private OutputStream failingOutput() {
-        return new OutputStream() {
-            @Override
-            public void write(int b) throws IOException {
-                throw new IOException(writeError);
-            }
-
-            @Override
-            public void write(byte[] bytes, int from, int count) throws IOException {
-                write(0);
-            }
-        };
-    }
-
-    private Result run(String... arguments) {
-        ByteArrayOutputStream out = new ByteArrayOutputStream();
-        ByteArrayOutputStream err = new ByteArrayOutputStream();
-        int exit =
-                Main.run(
-                        new Terminal(
-                                new ByteArrayInputStream(input.getBytes(UTF_8)),
-                                writeError.isEmpty() ? out : failingOutput(),
-                                new PrintStream(err, true, UTF_8),
-                                environment,
-                                false),
-                        arguments);
-        return new Result(exit, out.toString(UTF_8).strip(), err.toString(UTF_8).strip());
+        assertThat(run("completion").out()).contains("complete -F", "redrive", "--cause");
     }
 }

@@ -7,6 +7,7 @@ import io.mpreg.cli.terminal.Formats;
 import io.mpreg.cli.terminal.Row;
 import io.mpreg.cli.terminal.Terminal;
 import java.time.Duration;
+import java.util.OptionalLong;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
@@ -38,16 +39,19 @@ final class MessageStream {
     private final BlockingQueue<Arrival> arrivals = new ArrayBlockingQueue<>(64);
     private volatile boolean over;
 
-    private record Arrival(Message<Payload> message, Runnable printed) {}
+    private record Arrival(Message<Payload> message, OptionalLong offset, Runnable printed) {}
 
     /**
      * Hands over a message, and waits while the output is behind. {@code printed} runs only once it
      * is written.
      */
-    void add(Message<Payload> message, Runnable printed) throws InterruptedException {
+    void add(Message<Payload> message, OptionalLong offset, Runnable printed)
+            throws InterruptedException {
         boolean taken = false;
         while (!taken && !over) {
-            taken = arrivals.offer(new Arrival(message, printed), POLL_MS, TimeUnit.MILLISECONDS);
+            taken =
+                    arrivals.offer(
+                            new Arrival(message, offset, printed), POLL_MS, TimeUnit.MILLISECONDS);
         }
     }
 
@@ -69,7 +73,7 @@ final class MessageStream {
             while (left > 0 && System.nanoTime() - start < time.toNanos()) {
                 Arrival next = arrivals.poll(POLL_MS, TimeUnit.MILLISECONDS);
                 if (next != null) {
-                    write(terminal, next.message, text);
+                    write(terminal, next, text);
                     if (terminal.isClosed()) {
                         return;
                     }
@@ -85,8 +89,8 @@ final class MessageStream {
         }
     }
 
-    private void write(
-            Terminal terminal, Message<Payload> message, Function<Payload, String> text) {
+    private void write(Terminal terminal, Arrival arrival, Function<Payload, String> text) {
+        Message<Payload> message = arrival.message;
         if (raw) {
             terminal.out().writeBytes(message.payload().bytes());
             return;
@@ -95,6 +99,8 @@ final class MessageStream {
                 Row.of(
                         "messageId",
                         message.id(),
+                        "offset",
+                        arrival.offset.isPresent() ? arrival.offset.getAsLong() : null,
                         "topic",
                         message.topic(),
                         "timestamp",

@@ -3,12 +3,15 @@ package io.mpreg.cli.command;
 import static io.mpreg.cli.connection.RestClient.path;
 
 import io.mpreg.cli.connection.Connector;
+import io.mpreg.cli.terminal.CommandFailure;
 import io.mpreg.cli.terminal.Formats;
 import io.mpreg.cli.terminal.Row;
 import io.mpreg.cli.terminal.Table;
 import io.mpreg.wire.DurationText;
+import io.mpreg.wire.SizeText;
 import java.time.Duration;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -19,7 +22,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** The verbs of {@code queue} that show and administer queues. */
-@Command(name = "queue", description = "Queues, their messages and dead letters.")
+@Command(name = "queue", description = "Queues and streams, their messages and dead letters.")
 public final class QueueCommands extends BaseCommand {
     static final Table QUEUES =
             new Table()
@@ -33,7 +36,9 @@ public final class QueueCommands extends BaseCommand {
                     .text(
                             "consumers",
                             row -> row.text("consumers") + " " + row.text("applications"));
-    private static final String SETTINGS = "As in 'queue info', such as maxRetries=3 or ttlMs=5m.";
+    private static final String SETTINGS =
+            "As in 'queue info', such as maxRetries=3 or ttlMs=5m. Either of retainMs=7d and"
+                    + " retainBytes=10GiB makes a stream.";
 
     public QueueCommands(Connector connector) {
         super(connector);
@@ -60,12 +65,23 @@ public final class QueueCommands extends BaseCommand {
         String name = queue.text("queue");
         return name
                 + (name.startsWith("mpreg.") ? " on " + queue.text("node") : "")
+                + (StreamCommands.isStream(queue) ? " (stream)" : "")
                 + (queue.text("paused").equals("true") ? " (paused)" : "");
     }
 
-    @Command(description = "Shows the figures and settings of a queue.")
+    @Command(
+            aliases = "show",
+            description = "Shows the figures and settings of a queue, and the groups of a stream.")
     void info(@Parameters(paramLabel = "QUEUE") String queue) {
-        terminal.details(rest().get(path("queues", queue)));
+        Row details = rest().get(path("queues", queue));
+        if (terminal.isJson() || !StreamCommands.isStream(details)) {
+            terminal.details(details);
+            return;
+        }
+        terminal.details(details.without("groups"));
+        terminal.out().println();
+        terminal.result(
+                details, StreamCommands.GROUPS.lines(details.rows("groups"), terminal.width()));
     }
 
     @Command(description = "Lists the consumers of a queue.")
@@ -121,7 +137,7 @@ public final class QueueCommands extends BaseCommand {
                 "Resumed " + queue + ".");
     }
 
-    @Command(description = "Discards the waiting messages.")
+    @Command(description = "Discards the waiting messages; of a stream, all that it retains.")
     void purge(@Parameters(paramLabel = "QUEUE") String queue, @Mixin Confirmation confirmation) {
         confirmation.requireName(
                 terminal,
@@ -147,28 +163,43 @@ public final class QueueCommands extends BaseCommand {
                 rest().send("DELETE", path("queues", queue), Row.of()), "Deleted " + queue + ".");
     }
 
+    /* A stream loses all that it retains, whether or not a group waits for it. */
     private String messages(String queue, String... states) {
-        return Formats.count(
-                (long)
-                        Stream.of(states)
-                                .mapToDouble(rest().get(path("queues", queue))::number)
-                                .sum(),
-                "message");
+        Row figures = rest().get(path("queues", queue));
+        double count = Stream.of(states).mapToDouble(figures::number).sum();
+        if (StreamCommands.isStream(figures)) {
+            count =
+                    figures.number("nextOffset")
+                            - figures.number("firstOffset")
+                            + (List.of(states).contains("dead") ? figures.number("dead") : 0);
+        }
+        return Formats.count((long) count, "message");
     }
 
     private static Row body(Map<String, String> settings) {
         Map<String, Object> body = new LinkedHashMap<>();
-        settings.forEach(
-                (name, value) -> {
-                    Optional<Duration> duration =
-                            name.endsWith("Ms") && !value.matches("\\d+")
-                                    ? DurationText.parse(value)
-                                    : Optional.empty();
-                    body.put(
-                            name,
-                            duration.<Object>map(Duration::toMillis)
-                                    .orElseGet(() -> Payloads.json(Payloads.parse(value))));
-                });
+        settings.forEach((name, text) -> body.put(name, value(name, text)));
         return new Row(body);
+    }
+
+    private static Object value(String name, String text) {
+        if (name.equals("retainBytes")) {
+            return SizeText.parse(text)
+                    .orElseThrow(() -> unreadable(name, text, "a size such as 500MB or 10GiB"));
+        }
+        if (name.endsWith("Ms") && !text.matches("\\d+")) {
+            Optional<Duration> duration = DurationText.parse(text);
+            if (duration.isPresent()) {
+                return duration.get().toMillis();
+            }
+            if (name.equals("retainMs")) {
+                throw unreadable(name, text, "a duration such as 12h or 7d");
+            }
+        }
+        return Payloads.json(Payloads.parse(text));
+    }
+
+    private static CommandFailure unreadable(String name, String text, String expected) {
+        return CommandFailure.wrongUse(name + ": '" + text + "' is not " + expected);
     }
 }

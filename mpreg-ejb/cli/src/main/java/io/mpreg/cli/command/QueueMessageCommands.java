@@ -8,8 +8,12 @@ import io.mpreg.api.queue.ConsumerSpec;
 import io.mpreg.api.queue.Delivery;
 import io.mpreg.api.queue.QueueMessage;
 import io.mpreg.api.queue.SendReceipt;
+import io.mpreg.api.stream.StreamPosition;
+import io.mpreg.api.stream.StreamStart;
 import io.mpreg.cli.connection.Connector;
 import io.mpreg.cli.connection.RestClient;
+import io.mpreg.cli.terminal.Formats;
+import io.mpreg.cli.terminal.PositionText;
 import io.mpreg.cli.terminal.Row;
 import io.mpreg.cli.terminal.Table;
 import java.time.Duration;
@@ -55,6 +59,7 @@ public final class QueueMessageCommands extends BaseCommand {
             message = options.ttl.map(message::timeToLive).orElse(message);
             SendReceipt receipt =
                     client().queues().send(queue, key.map(message::orderingKey).orElse(message));
+            Long offset = receipt.offset().isPresent() ? receipt.offset().getAsLong() : null;
             terminal.result(
                     Row.of(
                             "messageId",
@@ -64,10 +69,13 @@ public final class QueueMessageCommands extends BaseCommand {
                             "duplicate",
                             receipt.duplicate(),
                             "durability",
-                            receipt.durability()),
+                            receipt.durability(),
+                            "offset",
+                            offset),
                     receipt.messageId()
                             + (receipt.duplicate() ? " is already in " : " sent to ")
-                            + queue);
+                            + queue
+                            + (offset == null ? "" : " at offset " + offset));
         }
     }
 
@@ -113,26 +121,44 @@ public final class QueueMessageCommands extends BaseCommand {
         @Parameters(paramLabel = "QUEUE")
         String queue = "";
 
+        @Option(names = "--group", description = "The consumer group. Default: the default group.")
+        Optional<String> group = Optional.empty();
+
+        @Option(
+                names = "--from",
+                paramLabel = "POSITION",
+                description = "Where a new group of a stream begins: " + PositionText.FORMS + ".")
+        Optional<StreamPosition> from = Optional.empty();
+
         @Mixin MessageStream stream = new MessageStream();
 
         @Override
         public Integer call() throws InterruptedException {
             stream.check(terminal);
+            ConsumerSpec spec = ConsumerSpec.of(queue).prefetch(1).autoAck(false);
+            spec = group.map(spec::group).orElse(spec);
+            spec = from.map(spec::from).orElse(spec);
             try (Consumer consumer =
-                    client().queues()
-                            .<Payload>consume(
-                                    ConsumerSpec.of(queue).prefetch(1).autoAck(false),
-                                    Payload.class,
-                                    delivery ->
-                                            stream.add(
-                                                    message(delivery),
-                                                    () ->
-                                                            delivery.ack()
-                                                                    .toCompletableFuture()
-                                                                    .join()))) {
+                    client().queues().<Payload>consume(spec, Payload.class, this::take)) {
+                consumer.start()
+                        .filter(StreamStart::adjusted)
+                        .ifPresent(start -> terminal.note(StreamCommands.adjusted(start.offset())));
                 stream.print(terminal, consumer.ended(), Payloads::text);
             }
             return 0;
+        }
+
+        private void take(Delivery<Payload> delivery) throws InterruptedException {
+            if (delivery.missed() > 0) {
+                terminal.note(
+                        "The group has missed "
+                                + Formats.count(delivery.missed(), "message")
+                                + ".");
+            }
+            stream.add(
+                    message(delivery),
+                    delivery.offset(),
+                    () -> delivery.ack().toCompletableFuture().join());
         }
     }
 

@@ -18,6 +18,7 @@ import io.mpreg.client.ConnectionState;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -98,7 +99,7 @@ public final class TopicCommands extends BaseCommand {
                                             ? spec
                                             : spec.group(group, GroupChoice.ROUND_ROBIN),
                                     Payload.class,
-                                    message -> stream.add(message, () -> {}));
+                                    message -> stream.add(message, OptionalLong.empty(), () -> {}));
             terminal.note("Listening on " + String.join(", ", patterns));
             connector
                     .client()

@@ -30,6 +30,13 @@ public record Row(Map<?, ?> fields) {
         return new Row(copy);
     }
 
+    /** Returns a copy that lacks a field. */
+    public Row without(String name) {
+        Map<Object, Object> copy = new LinkedHashMap<>(fields);
+        copy.remove(name);
+        return new Row(copy);
+    }
+
     /** Returns a field as text; the items of a list are joined by commas. */
     public String text(String name) {
         Object value = fields.get(name);

@@ -116,6 +116,20 @@ public class ToolsIT {
     }
 
     @Test
+    void aStreamIsReadAndItsGroupMoved() {
+        mpreg(0, "queue create cli-log retainMs=7d retainBytes=1GiB");
+        mpreg(0, "queue send cli-log zero");
+        assertThat(mpreg(0, "queue send cli-log one")).contains("at offset 1");
+        assertThat(mpreg(0, "queue read cli-log --from 1")).contains("one").doesNotContain("zero");
+        String consume = "queue consume cli-log --group g --from first -n 1 --for 1m --json";
+        assertThat(mpreg(0, consume)).contains("\"offset\":0", "zero");
+        assertThat(mpreg(0, "queue seek cli-log --group g --to 9 -y"))
+                .contains("nearest is offset 2");
+        assertThat(mpreg(0, "queue show cli-log")).containsPattern("g +2 +0 +0");
+        mpreg(0, "queue rm cli-log -y");
+    }
+
+    @Test
     void functionsTopicsAndCachesAreReached() {
         try (RemoteMpregClient client = client()) {
             client.rpc()
