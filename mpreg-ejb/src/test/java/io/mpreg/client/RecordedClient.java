@@ -37,7 +37,7 @@ final class RecordedClient implements Connector, ClientThreads {
      * empty.
      */
     private static final Set<String> ADDED =
-            Set.of("retainTime", "retainBytes", "offset", "stream");
+            Set.of("retainTime", "retainBytes", "offset", "stream", "held");
 
     private final Recording recording;
     private final RecordedNodes nodes;
@@ -121,7 +121,8 @@ final class RecordedClient implements Connector, ClientThreads {
 
     private static boolean isAddedAndEmpty(RecordComponent part, Record record) {
         return ADDED.contains(part.getName())
-                && Set.of(Optional.empty(), OptionalLong.empty()).contains(read(part, record));
+                && Set.of(Optional.empty(), OptionalLong.empty(), Map.of())
+                        .contains(read(part, record));
     }
 
     private String named(Object name, Object value) {

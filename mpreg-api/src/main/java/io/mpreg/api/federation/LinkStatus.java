@@ -20,6 +20,8 @@ import java.util.Map;
  * @param dropped the dropped and refused messages, by reason
  * @param p50Ms the median of the recent round trips
  * @param p99Ms their 99th percentile
+ * @param held the messages that have come in on the link and wait for a full or ownerless queue of
+ *     this cluster, by queue
  * @since 0.1
  */
 public record LinkStatus(
@@ -36,7 +38,8 @@ public record LinkStatus(
         long bytesReceived,
         Map<String, Long> dropped,
         double p50Ms,
-        double p99Ms) {
+        double p99Ms,
+        Map<String, Long> held) {
 
     /** The states of a link. */
     public enum State {
@@ -50,5 +53,60 @@ public record LinkStatus(
 
     public LinkStatus {
         dropped = Map.copyOf(dropped);
+        held = Map.copyOf(held);
+    }
+
+    /** Creates the state of a link without held messages. */
+    public LinkStatus(
+            String cluster,
+            State state,
+            String node,
+            String breaker,
+            String lastError,
+            long connects,
+            long forwarded,
+            long received,
+            long framesSent,
+            long bytesSent,
+            long bytesReceived,
+            Map<String, Long> dropped,
+            double p50Ms,
+            double p99Ms) {
+        this(
+                cluster,
+                state,
+                node,
+                breaker,
+                lastError,
+                connects,
+                forwarded,
+                received,
+                framesSent,
+                bytesSent,
+                bytesReceived,
+                dropped,
+                p50Ms,
+                p99Ms,
+                Map.of());
+    }
+
+    /** Returns a copy with other held messages. */
+    public LinkStatus withHeld(Map<String, Long> byQueue) {
+        return new LinkStatus(
+                cluster,
+                state,
+                node,
+                breaker,
+                lastError,
+                connects,
+                forwarded,
+                received,
+                framesSent,
+                bytesSent,
+                bytesReceived,
+                dropped,
+                p50Ms,
+                p99Ms,
+                byQueue);
     }
 }

@@ -33,7 +33,11 @@ public final class FederationForms {
     private static final Set<String> ENVELOPE = Set.of("op", "id", "correlationId");
 
     public static final Form<LinkStatus> LINK =
-            Form.builder(LinkStatus.class).sorted("dropped").build();
+            Form.builder(LinkStatus.class)
+                    .sorted("dropped")
+                    .sorted("held")
+                    .omitPreset("held")
+                    .build();
 
     public static final Form<FederationPlan.Edge> EDGE = Form.of(FederationPlan.Edge.class);
 

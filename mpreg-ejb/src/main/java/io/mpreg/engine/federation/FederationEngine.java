@@ -20,6 +20,8 @@ import io.mpreg.engine.federation.carrier.SummaryResponder;
 import io.mpreg.engine.federation.carrier.TimelineCarrier;
 import io.mpreg.engine.federation.carrier.TopicCarrier;
 import io.mpreg.engine.federation.core.FederationHost;
+import io.mpreg.engine.federation.durable.FederationQueues;
+import io.mpreg.engine.federation.durable.HeldArrivals;
 import io.mpreg.engine.federation.durable.LinkQueues;
 import io.mpreg.engine.federation.durable.RemoteQueueNames;
 import io.mpreg.engine.federation.protocol.RemoteCluster;
@@ -88,6 +90,7 @@ public final class FederationEngine implements FederationPort, AutoCloseable {
     private final Relay relay;
     private final GatewayDesk desk;
     private final LinkQueues queues;
+    private final HeldArrivals held;
     private final ExportExplainer explainer;
     private final Announcer announcer;
 
@@ -96,19 +99,23 @@ public final class FederationEngine implements FederationPort, AutoCloseable {
         directory = new ClusterDirectory(host.settings);
         rules = new ClusterRules(host, directory);
         relay = new Relay(host, directory);
-        desk = new GatewayDesk(host, relay);
-        queues = new LinkQueues(host, directory, relay, systems.queues::replicas);
+        FederationQueues stores = new FederationQueues(host, systems.queues);
+        held = new HeldArrivals(host, directory, relay, stores);
+        desk = new GatewayDesk(host, relay, held::ofLink);
+        queues = new LinkQueues(host, directory, relay, stores);
         RemoteQueueNames.keep(host, directory);
         explainer = new ExportExplainer(host, directory);
         ForeignCalls rpc = systems.rpc.foreignCalls();
         TopicCarrier topics =
                 new TopicCarrier(host, directory, relay, queues, systems.topics::client);
         CallCarrier calls = new CallCarrier(host, directory, relay, rpc);
-        QueueCarrier sends = new QueueCarrier(host, directory, queues);
+        QueueCarrier sends = new QueueCarrier(host, directory, queues, held);
         CacheCarrier changes = new CacheCarrier(host, directory, relay, queues, systems.cache);
         ArrivalHandler.register(
                 host,
                 relay,
+                stores,
+                held,
                 Map.of(
                         FederationKind.PUBSUB,
                         topics::arrive,
@@ -229,9 +236,8 @@ public final class FederationEngine implements FederationPort, AutoCloseable {
                         desk.links().stream()
                                 .filter(link -> link.state() == LinkStatus.State.DOWN)
                                 .count());
-        registry.accept(
-                "federation.queued",
-                () -> queues.depths().values().stream().mapToLong(Long::longValue).sum());
+        registry.accept("federation.queued", queues::served);
+        registry.accept("federation.held", held::total);
         registry.accept("federation.dropped", host.events::drops);
         registry.accept("federation.refusedAnnouncements", desk::refusedAnnouncements);
     }
@@ -242,6 +248,7 @@ public final class FederationEngine implements FederationPort, AutoCloseable {
         announcer.close();
         relay.close();
         host.storeLoop.close();
+        host.replicaLoop.close();
         queues.close();
     }
 }

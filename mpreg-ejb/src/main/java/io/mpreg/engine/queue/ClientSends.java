@@ -24,6 +24,7 @@ import io.mpreg.engine.queue.live.QueueSend;
 import io.mpreg.engine.queue.live.SendTerms;
 import io.mpreg.engine.queue.spi.DeliveryTerms;
 import io.mpreg.engine.queue.spi.MessageContent;
+import io.mpreg.engine.queue.spi.client.OrderedSends;
 import io.mpreg.engine.route.UnifiedMessage;
 import io.mpreg.engine.topic.TopicName;
 import java.util.List;
@@ -133,7 +134,25 @@ final class ClientSends {
                 known == null || known.isLeaving()
                         ? null
                         : known.writer().refusal(message.guarantee());
-        return full == null || namesCluster(message) ? null : full;
+        return full == null || namesCluster(message) || isArrival(message) ? null : full;
+    }
+
+    /* Every arrival asks for parking, so that other sends need not ask federation. */
+    private boolean isArrival(QueueMessage message) {
+        return message.park() && exported.port().isArrival(context.caller(), message.headers());
+    }
+
+    private CompletableFuture<SendReceipt> deliver(String queue, QueueSend send, boolean creates) {
+        return exported.port()
+                .deliver(
+                        new OrderedSends.Send(
+                                queue,
+                                send.id(),
+                                send.content(),
+                                send.terms(),
+                                send.ownLife(),
+                                creates ? permissions : null,
+                                false));
     }
 
     private static boolean namesCluster(QueueMessage message) {
@@ -174,6 +193,9 @@ final class ClientSends {
                     Optional.empty(),
                     message.messageId(send.id()),
                     send.content());
+        }
+        if (isArrival(message)) {
+            return deliver(name, send, options.creates());
         }
         return placement.send(
                 name,
@@ -230,9 +252,13 @@ final class ClientSends {
                             guarantee.isEmpty() || message.guaranteeSet()
                                     ? terms
                                     : SendTerms.of(message.guarantee(guarantee.get()), shared);
+                    QueueSend copy = new QueueSend(id, content, bound, ownLife);
+                    if (isArrival(message)) {
+                        return deliver(queue, copy, false);
+                    }
                     return placement.send(
                             queue,
-                            new QueueSend(id, content, bound, ownLife),
+                            copy,
                             message.park() ? SendOptions.PARKED : SendOptions.PLAIN,
                             false);
                 });

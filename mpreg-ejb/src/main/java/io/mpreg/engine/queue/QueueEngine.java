@@ -12,17 +12,20 @@ import io.mpreg.engine.gate.Gate;
 import io.mpreg.engine.memory.MemoryBudget;
 import io.mpreg.engine.monitor.Activity;
 import io.mpreg.engine.monitor.Monitor;
+import io.mpreg.engine.queue.cluster.send.OrderedSender;
 import io.mpreg.engine.queue.host.ServedQueues;
 import io.mpreg.engine.queue.live.QueueContext;
 import io.mpreg.engine.queue.spi.QueueEngineSettings;
 import io.mpreg.engine.queue.spi.QueueGauges;
 import io.mpreg.engine.queue.spi.QueueStore;
 import io.mpreg.engine.queue.spi.client.NodeQueueClient;
+import io.mpreg.engine.queue.spi.client.OrderedSends;
 import io.mpreg.engine.queue.state.QueueReadings;
 import io.mpreg.engine.registry.spi.SharedRegistry;
 import io.mpreg.engine.route.Router;
 import io.mpreg.engine.time.Platform;
 import io.mpreg.engine.time.UlidSource;
+import io.mpreg.wire.form.Nothing;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -128,6 +131,16 @@ public final class QueueEngine implements AutoCloseable {
     /** Creates an operator's access to the queues that this node owns or leads. */
     public QueueAdministration administration(ClientContext context) {
         return new QueueAdministration(placement, context);
+    }
+
+    /** Creates the ordered sends of a system that holds refused messages, and acts as the node. */
+    public OrderedSends ordered(ClientContext node) {
+        OwnerCalls owner = new OwnerCalls(placement, node.permissions(), administration(node));
+        return new OrderedSender(
+                placement,
+                queue ->
+                        owner.begin(OwnerOperation.INFO, queue, Nothing.VALUE)
+                                .thenApply(OwnerOperation.Info::queue));
     }
 
     /** Returns the sends that wait for a commit. */

@@ -6,6 +6,7 @@ import io.mpreg.api.queue.SendReceipt;
 import io.mpreg.api.queue.SendStrategy;
 import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.queue.spi.MessageContent;
+import io.mpreg.engine.queue.spi.client.OrderedSends;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -63,6 +64,16 @@ public interface QueueExport {
 
     default CompletableFuture<SendReceipt> store(String linkQueue, QueueMessage entry) {
         throw new IllegalStateException("no send is diverted to " + linkQueue);
+    }
+
+    /** Returns whether a send that asks for parking comes from another cluster. */
+    default boolean isArrival(Caller sender, Headers headers) {
+        return false;
+    }
+
+    /** Sends a checked message from another cluster, or holds it until its queue takes it. */
+    default CompletableFuture<SendReceipt> deliver(OrderedSends.Send send) {
+        throw new IllegalStateException("nothing arrives for " + send.queue());
     }
 
     /** Returns a message with the guarantee that it needs if it comes from another cluster. */

@@ -1,17 +1,12 @@
 package io.mpreg.engine.queue;
 
-import io.mpreg.api.queue.QueueSettings;
 import io.mpreg.api.queue.QueueSpec;
-import io.mpreg.api.queue.SendReceipt;
 import io.mpreg.engine.gate.Permissions;
 import io.mpreg.engine.queue.cluster.OwnerRequests;
 import io.mpreg.engine.queue.cluster.consume.ConsumerRequest;
-import io.mpreg.engine.queue.cluster.send.ParkedSends;
-import io.mpreg.engine.queue.cluster.send.SendOptions;
-import io.mpreg.engine.queue.host.ServedQueues;
+import io.mpreg.engine.queue.cluster.send.OrderedSender;
 import io.mpreg.engine.queue.live.LiveQueue;
 import io.mpreg.engine.queue.live.QueueEditor;
-import io.mpreg.engine.queue.live.QueueSend;
 import io.mpreg.engine.queue.spi.client.NodeConsumer;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -25,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p><b>Threads.</b> Thread-safe.
  */
-interface QueuePlacement extends QueueOwnership, AutoCloseable {
+interface QueuePlacement extends QueueOwnership, OrderedSender.Destinations, AutoCloseable {
 
     /** The consumers of one client. A new one takes the place of the one with its id. */
     interface ConsumerScope {
@@ -35,8 +30,6 @@ interface QueuePlacement extends QueueOwnership, AutoCloseable {
         NodeConsumer attach(ConsumerRequest request);
     }
 
-    ServedQueues served();
-
     QueueReplicas replicas();
 
     /** Returns the id of this node, if it is a member of a cluster. */
@@ -44,15 +37,10 @@ interface QueuePlacement extends QueueOwnership, AutoCloseable {
 
     // Definitions
 
-    /** Returns whether a name means one queue in a whole cluster. */
-    boolean isShared(String name);
-
     /** Returns whether this or any other node has a queue. */
     boolean exists(String name);
 
     Stream<String> names();
-
-    Optional<QueueSettings> settings(String name);
 
     /**
      * Creates a queue for a client, which is null if it is the node; returns false if it exists.
@@ -68,14 +56,6 @@ interface QueuePlacement extends QueueOwnership, AutoCloseable {
     Optional<QueueEditor> editor(String name);
 
     // Sends
-
-    /**
-     * Starts a send.
-     *
-     * @param drive true for a blocking caller, whose thread may do the write
-     */
-    CompletableFuture<SendReceipt> send(
-            String name, QueueSend send, SendOptions options, boolean drive);
 
     /** Waits for the outcome of a send. */
     <T> T awaitSend(CompletableFuture<T> sent);
@@ -94,9 +74,6 @@ interface QueuePlacement extends QueueOwnership, AutoCloseable {
 
     // Writes to this node's own store
 
-    /** Pins a queue if it is in this node's own store. */
-    @Nullable LiveQueue pinOwn(String name);
-
     /**
      * Pins the queue that takes a transaction's messages for a name: its own, or its parking queue.
      */
@@ -104,8 +81,6 @@ interface QueuePlacement extends QueueOwnership, AutoCloseable {
 
     /** Pins the queue that takes a transaction's messages that have no queue. */
     LiveQueue pinUnroutable();
-
-    ParkedSends parking();
 
     // Work at a queue's owner
 

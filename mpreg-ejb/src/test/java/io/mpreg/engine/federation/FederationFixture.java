@@ -86,6 +86,21 @@ public abstract class FederationFixture {
         world.advance(100);
     }
 
+    /** Consumes a queue, and returns the list that its messages join. */
+    protected List<Integer> consume(String node, String queue) {
+        List<Integer> got = new ArrayList<>();
+        world.client(node)
+                .queues()
+                .consume(
+                        queue,
+                        Integer.class,
+                        delivery -> {
+                            got.add(delivery.body());
+                            delivery.ack();
+                        });
+        return got;
+    }
+
     protected long queued(String node, String target) {
         return world.port(node).status().queued().get(target);
     }

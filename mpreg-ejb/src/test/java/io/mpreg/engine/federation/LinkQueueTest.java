@@ -9,8 +9,6 @@ import io.mpreg.api.Payload;
 import io.mpreg.api.federation.FederationMode;
 import io.mpreg.api.federation.HopStrategy;
 import io.mpreg.api.federation.LinkStatus;
-import io.mpreg.api.queue.QueueClient;
-import io.mpreg.api.queue.QueueSpec;
 import io.mpreg.api.topic.TopicClient;
 import io.mpreg.engine.federation.spi.FederationSettings;
 import io.mpreg.engine.federation.spi.NeighbourSettings;
@@ -166,28 +164,6 @@ class LinkQueueTest extends FederationFixture {
 
         start("b", "a");
         assertThat(subscribe("b", "quakes.#")).isEqualTo(upTo(3));
-    }
-
-    @Test
-    void aFullQueueAtTheTargetDelaysTheStreamInOrder() {
-        MpregClient a = chain(QUAKES.to("b"));
-        QueueClient b = world.client("b").queues();
-        b.create(QueueSpec.builder("small").maxDepth(5).build());
-        bind("b", "small", "quakes.#");
-        upTo(40).forEach(i -> a.topics().publish(sure(i)));
-        world.advance(1_000);
-        assertThat(queued("a", "b")).isEqualTo(35);
-
-        List<Integer> got = new ArrayList<>();
-        b.consume(
-                "small",
-                Integer.class,
-                delivery -> {
-                    got.add(delivery.body());
-                    delivery.ack();
-                });
-        world.until(() -> queued("a", "b") == 0);
-        assertThat(got).isEqualTo(upTo(40));
     }
 
     @Test

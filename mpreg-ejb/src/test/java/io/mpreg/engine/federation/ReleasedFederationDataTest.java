@@ -5,9 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.mpreg.api.MpregClient;
 import io.mpreg.engine.node.Archives;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -24,6 +27,29 @@ class ReleasedFederationDataTest extends FederationFixture {
                 .flatMap(node -> world.client(node).queues().list().stream())
                 .filter(name -> name.startsWith("mpreg.federation.state."))
                 .toList();
+    }
+
+    @Test
+    void aReleasedLinkQueueIsDeliveredFirstOnceThereAreReplicas(@TempDir Path data)
+            throws IOException {
+        Archives.unpack("/federation-8bf1d8dd.zip", List.of("a", "b"), data);
+        Files.move(data.resolve("a"), data.resolve("a-1"));
+        world.replicate("mpreg.federation.#");
+        world.onDisk(data);
+        MpregClient a = start("a-1", "b", QUAKES);
+        world.onDisk(null);
+        List.of("a-2", "a-3").forEach(node -> start(node, "b", QUAKES));
+        world.onDisk(data.resolve("new"));
+        world.until(() -> a.queues().list().contains("mpreg.federation.link.b.replicated"));
+        world.await(a.topics().publishAsync(sure(2)));
+
+        List<Integer> got = new CopyOnWriteArrayList<>();
+        start("b", "a-1")
+                .topics()
+                .subscribe("quakes.#", Integer.class, message -> got.add(message.body()));
+        world.until(() -> got.size() >= 3);
+
+        assertThat(got).isEqualTo(upTo(3));
     }
 
     @ParameterizedTest

@@ -167,6 +167,11 @@ class FederatedReceiversTest extends FederationFixture {
         world.client("b").queues().create(QueueSpec.builder("q").maxDepth(1).build());
         sendTwenty(SendStrategy.LOAD_BALANCED);
         assertThat(waiting("c", "q")).hasSize(18);
+
+        List<Integer> atB = consume("b", "q");
+        world.advance(6_000);
+        sendTwenty(SendStrategy.LOAD_BALANCED);
+        assertThat(atB).hasSize(12);
     }
 
     @Test

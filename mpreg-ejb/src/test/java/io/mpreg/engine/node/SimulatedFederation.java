@@ -8,6 +8,7 @@ import io.mpreg.api.MpregException;
 import io.mpreg.api.codec.Codecs;
 import io.mpreg.api.federation.FederationRule;
 import io.mpreg.api.federation.LinkStatus;
+import io.mpreg.engine.RecordCopy;
 import io.mpreg.engine.cluster.SimulatedGroup;
 import io.mpreg.engine.cluster.SimulatedNetwork;
 import io.mpreg.engine.consensus.HeapDisk;
@@ -17,10 +18,12 @@ import io.mpreg.engine.federation.spi.LinkDialler;
 import io.mpreg.engine.federation.spi.LinkListener;
 import io.mpreg.engine.federation.spi.NeighbourSettings;
 import io.mpreg.engine.queue.MemoryStore;
+import io.mpreg.engine.queue.spi.ReplicaSettings;
 import io.mpreg.engine.system.NodeIdentity;
 import io.mpreg.engine.system.NodeSettings;
 import io.mpreg.engine.system.NodeStores;
 import io.mpreg.engine.time.VirtualTime;
+import io.mpreg.engine.topic.TopicPattern;
 import io.mpreg.engine.transport.spi.Channel;
 import io.mpreg.test.UnsavedDurables;
 import java.net.URI;
@@ -74,6 +77,23 @@ public final class SimulatedFederation implements AutoCloseable {
         change = settings;
     }
 
+    /** Gives the queues of a pattern three replicas on the nodes that start from now on. */
+    public void replicate(String pattern) {
+        ReplicaSettings replicas =
+                new ReplicaSettings(
+                        List.of(new ReplicaSettings.Rule(TopicPattern.of(pattern), 3)),
+                        Duration.ofMinutes(10));
+        change(
+                settings ->
+                        RecordCopy.of(settings)
+                                .with(
+                                        "queue",
+                                        RecordCopy.of(settings.queue())
+                                                .with("replication", replicas)
+                                                .build())
+                                .build());
+    }
+
     /** Sets the user as which a node dials. */
     public void login(String node, String user) {
         users.put(node, user);
@@ -122,7 +142,7 @@ public final class SimulatedFederation implements AutoCloseable {
                                         new NodeStores(
                                                 new MemoryStore(),
                                                 new UnsavedDurables(),
-                                                Optional.empty(),
+                                                Optional.of(new HeapDisk(1 << 20)),
                                                 Optional.of(new HeapDisk(256 << 10))))
                                 : Optional.empty(),
                         alone ? Optional.empty() : Optional.of(group));

@@ -107,6 +107,7 @@ public enum FrameType {
     FEDERATION_BREAKER(122),
     FEDERATION_CHANGED(123),
     FEDERATION_ANNOUNCE(124),
+    FEDERATION_ACKNOWLEDGED(125),
 
     // The registry and its voters.
     VOTER_RAFT(140),

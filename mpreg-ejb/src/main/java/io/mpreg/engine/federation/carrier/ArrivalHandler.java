@@ -5,6 +5,8 @@ import io.mpreg.api.Ulid;
 import io.mpreg.api.federation.FederationKind;
 import io.mpreg.engine.federation.core.DropCause;
 import io.mpreg.engine.federation.core.FederationHost;
+import io.mpreg.engine.federation.durable.FederationQueues;
+import io.mpreg.engine.federation.durable.HeldArrivals;
 import io.mpreg.engine.federation.durable.StreamReceiver;
 import io.mpreg.engine.federation.protocol.Envelope;
 import io.mpreg.engine.federation.relay.Relay;
@@ -48,11 +50,15 @@ public final class ArrivalHandler {
     public static void register(
             FederationHost host,
             Relay relay,
+            FederationQueues queues,
+            HeldArrivals held,
             Map<FederationKind, Function<Envelope, CompletionStage<?>>> carriers) {
         ArrivalHandler handler = new ArrivalHandler(host, relay, carriers);
         relay.on(Envelope.Type.MESSAGE, handler::handleOnce);
         relay.on(Envelope.Type.CALL, handler::handleOnce);
-        relay.on(Envelope.Type.STORED, new StreamReceiver(host, relay, handler::handle)::receive);
+        relay.on(
+                Envelope.Type.STORED,
+                new StreamReceiver(host, relay, queues, held, handler::handle)::receive);
     }
 
     private void handleOnce(Envelope envelope) {

@@ -11,6 +11,7 @@ import io.mpreg.engine.gate.RoleNames;
 import io.mpreg.engine.route.UnifiedMessage;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
@@ -66,6 +67,13 @@ final class ForeignIdentity<T> {
     static boolean isForeign(Caller caller) {
         return caller.principal().startsWith(USER_PREFIX)
                 && caller.application().equals(APPLICATION);
+    }
+
+    /** Returns the source of an arrival by its headers. */
+    static Optional<String> source(Headers headers) {
+        return headers.principal()
+                .filter(user -> user.startsWith(USER_PREFIX))
+                .map(user -> user.substring(USER_PREFIX.length()));
     }
 
     /** Returns the headers with which a message leaves. */

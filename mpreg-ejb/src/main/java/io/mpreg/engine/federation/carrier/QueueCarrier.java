@@ -12,6 +12,7 @@ import io.mpreg.api.queue.QueueMessage;
 import io.mpreg.api.queue.SendReceipt;
 import io.mpreg.api.queue.SendStrategy;
 import io.mpreg.engine.federation.core.FederationHost;
+import io.mpreg.engine.federation.durable.HeldArrivals;
 import io.mpreg.engine.federation.durable.LinkQueues;
 import io.mpreg.engine.federation.protocol.Envelope;
 import io.mpreg.engine.federation.protocol.FederationCodec;
@@ -21,6 +22,7 @@ import io.mpreg.engine.federation.rule.Export;
 import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.queue.QueueExport;
 import io.mpreg.engine.queue.spi.MessageContent;
+import io.mpreg.engine.queue.spi.client.OrderedSends;
 import io.mpreg.engine.route.MessageKind;
 import io.mpreg.engine.route.UnifiedMessage;
 import io.mpreg.engine.time.Deadlines;
@@ -52,7 +54,7 @@ public final class QueueCarrier implements QueueExport {
     private static final int GUARANTEE_SET = 1;
     private static final int LIFE_SET = 2;
 
-    /** Read only by the first releases; later ones park every arrival. */
+    /** Read only by the first releases; later ones hold every refused arrival. */
     private static final int PARK = 4;
 
     private static final int ROTATIONS = 256;
@@ -60,11 +62,14 @@ public final class QueueCarrier implements QueueExport {
     private final FederationHost host;
     private final ClusterDirectory directory;
     private final LinkQueues queues;
+    private final HeldArrivals held;
     private final Random random;
     private final ForeignIdentity<QueueClient> clients;
     private final AtomicIntegerArray turns = new AtomicIntegerArray(ROTATIONS);
 
-    public QueueCarrier(FederationHost host, ClusterDirectory directory, LinkQueues queues) {
+    public QueueCarrier(
+            FederationHost host, ClusterDirectory directory, LinkQueues queues, HeldArrivals held) {
+        this.held = held;
         this.host = host;
         this.directory = directory;
         this.queues = queues;
@@ -204,7 +209,7 @@ public final class QueueCarrier implements QueueExport {
                 : all.stream()
                         .collect(
                                 Collectors.groupingBy(
-                                        export -> queues.depth(export.cluster()),
+                                        export -> queues.backlog(export.cluster()),
                                         TreeMap::new,
                                         Collectors.toList()))
                         .firstEntry()
@@ -228,12 +233,7 @@ public final class QueueCarrier implements QueueExport {
             MessageContent content) {
         // The rule of a prepared transaction may have gone since.
         Optional<Export> export =
-                directory
-                        .table()
-                        .export(
-                                FederationKind.QUEUE,
-                                name,
-                                linkQueue.substring(LINK_QUEUES.length()));
+                directory.table().export(FederationKind.QUEUE, name, LinkQueues.target(linkQueue));
         long delay =
                 Math.max(
                         Deadlines.millis(message.delay()),
@@ -281,12 +281,25 @@ public final class QueueCarrier implements QueueExport {
 
     @Override
     public CompletableFuture<SendReceipt> store(String linkQueue, QueueMessage entry) {
-        return queues.store(linkQueue.substring(LINK_QUEUES.length()), entry);
+        return queues.store(LinkQueues.target(linkQueue), entry);
+    }
+
+    /* The node itself sends the copies of a publication, with the headers of its publisher. */
+    @Override
+    public boolean isArrival(Caller sender, Headers headers) {
+        return ForeignIdentity.isForeign(sender)
+                || (sender.origin() == Caller.Origin.NODE
+                        && ForeignIdentity.source(headers).isPresent());
+    }
+
+    @Override
+    public CompletableFuture<SendReceipt> deliver(OrderedSends.Send send) {
+        return held.deliver(ForeignIdentity.source(send.content().headers()).orElseThrow(), send);
     }
 
     /*
-     * Parking keeps a queue without an owner from holding up the stream. With EXACTLY_ONCE the queue
-     * stores the id with the message, which covers a crash before the gateway has stored it.
+     * With EXACTLY_ONCE the queue stores the id with the message, which covers a crash before the
+     * gateway has stored it.
      */
     @Override
     public QueueMessage arriving(Caller sender, QueueMessage message) {

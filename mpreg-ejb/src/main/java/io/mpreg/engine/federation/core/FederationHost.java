@@ -53,6 +53,9 @@ public final class FederationHost {
      */
     public final SerialLoop storeLoop;
 
+    /** The loop whose tasks wait for other nodes, to create or read replicated queues. */
+    public final SerialLoop replicaLoop;
+
     private volatile @Nullable Executor threads;
     private volatile boolean stopping;
 
@@ -69,7 +72,13 @@ public final class FederationHost {
                         node.cluster()
                                 .<Executor>map(Cluster::workers)
                                 .orElse(node.platform().workers()));
-        storeLoop = loop(node.platform().workers());
+        storeLoop = newLoop();
+        replicaLoop = newLoop();
+    }
+
+    /** Returns a further loop whose tasks may wait. */
+    public SerialLoop newLoop() {
+        return loop(node.platform().workers());
     }
 
     private SerialLoop loop(Executor usual) {
@@ -80,7 +89,7 @@ public final class FederationHost {
                 .loop(TASKS_PER_TURN);
     }
 
-    /** Moves both loops to other threads. */
+    /** Moves the loops to other threads. */
     public void runOn(Executor other) {
         threads = other;
     }
@@ -107,20 +116,27 @@ public final class FederationHost {
 
     /** Returns a queue client of the node itself. */
     public QueueClient ownQueues(Executor callbacks) {
-        return node.queues()
-                .apply(
-                        new ClientContext(
-                                Caller.NODE,
-                                Codecs.plain(),
-                                node.gate().withoutPayloadLimit(),
-                                callbacks));
+        return node.queues().apply(ownContext(callbacks));
+    }
+
+    /** Returns the context of the node itself. */
+    public ClientContext ownContext(Executor callbacks) {
+        return new ClientContext(
+                Caller.NODE, Codecs.plain(), node.gate().withoutPayloadLimit(), callbacks);
+    }
+
+    /** Returns whether this node misses no definition of its cluster. */
+    public boolean isCurrent() {
+        return node.cluster().map(cluster -> cluster.standing().isCurrent()).orElse(true);
     }
 
     /**
-     * Returns the settings of a durable queue of this node alone, whose deliveries never time out.
+     * Returns the settings of a durable queue of federation, whose deliveries never time out. With
+     * one replica it belongs to this node alone.
      */
-    public static QueueSpec ownQueue(String name, int depth) {
+    public static QueueSpec queue(String name, int depth, int replicas) {
         return QueueSpec.builder(name)
+                .singleActive(replicas > 1)
                 .maxDepth(depth)
                 .maxRetries(Short.MAX_VALUE - 1)
                 .ackTimeout(Duration.ofDays(3650))
@@ -130,7 +146,7 @@ public final class FederationHost {
                 .dedupe(Dedupe.OFF)
                 .deadLetter(true)
                 .durability(Durability.DISK)
-                .replicas(1)
+                .replicas(replicas)
                 .build();
     }
 

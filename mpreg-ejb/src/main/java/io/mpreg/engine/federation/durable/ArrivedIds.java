@@ -25,7 +25,8 @@ import java.util.concurrent.CompletableFuture;
 
 /**
  * The keys of the last delivered messages of each sending node. They outnumber its window, so a
- * repetition is recognised however late it comes. Every gateway of the cluster stores them.
+ * repetition is recognised however late it comes. Every gateway of the cluster stores them, and so
+ * do their {@link IdReplicas}.
  *
  * <p><b>Threads.</b> Confined to the store loop.
  */
@@ -44,15 +45,17 @@ final class ArrivedIds {
     private final Relay relay;
     private final Map<String, Set<Ulid>> keys = new LinkedHashMap<>(16, 0.75f, true);
     private final StateLog log;
+    private final IdReplicas replicas;
 
     /** The outboxes to the other gateways; empty for a node that is alone. */
     private final Optional<MemberOutboxes> standbys;
 
-    ArrivedIds(FederationHost host, Relay relay) {
+    ArrivedIds(FederationHost host, Relay relay, FederationQueues queues) {
         this.host = host;
         this.relay = relay;
         log = new StateLog(host, "arrived", () -> encode(keys));
-        log.replay(record -> decode(record).forEach(this::remember));
+        log.replay(this::remember);
+        replicas = new IdReplicas(host, relay, queues, this::remember, this::bySender);
         OutboxPolicy policy =
                 OutboxPolicy.dropBeyond(MAX_WAITING_BYTES, host.memory)
                         .repairedBy(this::sendAllKeys);
@@ -67,7 +70,7 @@ final class ArrivedIds {
                     byte[] record = Arrays.copyOfRange(bytes, offset, offset + length);
                     host.storeLoop.execute(
                             () -> {
-                                decode(record).forEach(this::remember);
+                                remember(record);
                                 log.append(record);
                             });
                 });
@@ -102,16 +105,31 @@ final class ArrivedIds {
         }
     }
 
+    /** Returns whether this gateway knows the keys that earlier ones have stored. */
+    boolean isComplete() {
+        return replicas.isRead();
+    }
+
     boolean contains(String sender, Ulid key) {
         return keys.getOrDefault(sender, Set.of()).contains(key);
     }
 
-    /** Adds keys; the future completes when they are on this node's disk. */
+    /** Adds keys; the future completes when this node's disk and the replicas have them. */
     CompletableFuture<?> add(String sender, List<Ulid> delivered) {
         remember(sender, delivered);
         byte[] record = encode(Map.of(sender, delivered));
         relay.gateways().forEach(gateway -> send(gateway, record));
-        return log.append(record);
+        return CompletableFuture.allOf(log.append(record), replicas.append(record));
+    }
+
+    private List<byte[]> bySender() {
+        return keys.entrySet().stream()
+                .map(one -> encode(Map.of(one.getKey(), one.getValue())))
+                .toList();
+    }
+
+    private void remember(byte[] record) {
+        decode(record).forEach(this::remember);
     }
 
     private void remember(String sender, List<Ulid> delivered) {

@@ -8,7 +8,6 @@ import io.mpreg.api.Payload;
 import io.mpreg.api.Ulid;
 import io.mpreg.api.federation.FederationKind;
 import io.mpreg.api.federation.HopStrategy;
-import io.mpreg.api.queue.Durability;
 import io.mpreg.api.queue.QueueClient;
 import io.mpreg.api.queue.QueueMessage;
 import io.mpreg.api.queue.QueueSpec;
@@ -35,11 +34,11 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
-import java.util.function.ToIntFunction;
 
 /**
- * This node's durable queues for other clusters, one for each target. A message leaves its queue
- * when the target has acknowledged it.
+ * The durable queues for other clusters: for each target this node's own, and the cluster's
+ * replicated one if it is configured. A message leaves its queue when the target has acknowledged
+ * it.
  *
  * <p><b>Threads.</b> Safe for use by any number of threads.
  */
@@ -51,74 +50,91 @@ public final class LinkQueues {
     static final String STRATEGY = "strategy";
     static final String SHARED = "shared";
 
+    /** The header of an entry whose publisher waits for acknowledgements. */
+    static final String QUORUM = "quorum";
+
+    /** This node's own queue for a target. */
+    private record Link(StreamSender sender, LinkIntake intake) {}
+
     private final FederationHost host;
     private final ClusterDirectory directory;
     private final Relay relay;
-    private final QueueClient queues;
+    private final FederationQueues queues;
     private final Quorums quorums;
-    private final ToIntFunction<QueueSpec> replicas;
-    private final Map<String, StreamSender> senders = new ConcurrentHashMap<>();
+    private final HeldAtTargets held;
+    private final ReplicatedLinks replicated;
+    private final Map<String, Link> links = new ConcurrentHashMap<>();
 
-    /**
-     * Resumes the stored queues.
-     *
-     * @param replicas gives the configured number of replicas of a queue
-     */
+    /** Resumes the stored queues. */
     public LinkQueues(
-            FederationHost host,
-            ClusterDirectory directory,
-            Relay relay,
-            ToIntFunction<QueueSpec> replicas) {
-        this.replicas = replicas;
+            FederationHost host, ClusterDirectory directory, Relay relay, FederationQueues queues) {
         this.host = host;
         this.directory = directory;
         this.relay = relay;
-        queues = host.ownQueues(Runnable::run);
+        this.queues = queues;
         quorums = new Quorums(host);
+        held = new HeldAtTargets(host);
+        replicated = new ReplicatedLinks(host, directory, relay, queues, quorums);
         List<String> targets =
-                queues.list().stream()
-                        .filter(name -> name.startsWith(PREFIX))
-                        .map(name -> name.substring(PREFIX.length()))
+                queues.client.list().stream()
+                        .filter(
+                                name ->
+                                        name.startsWith(PREFIX)
+                                                && name.equals(PREFIX + target(name)))
+                        .map(LinkQueues::target)
                         .filter(name -> !name.equals(host.self))
                         .toList();
         directory.update(targets.stream().map(RemoteCluster::unknown).toList());
-        targets.forEach(this::open);
+        targets.forEach(this::link);
         relay.on(
                 Envelope.Type.ACK,
-                ack ->
-                        host.storeLoop.execute(
-                                () ->
-                                        Optional.ofNullable(senders.get(ack.source()))
-                                                .ifPresent(
-                                                        sender ->
-                                                                sender.acknowledged(
-                                                                        ack.reference()))));
+                ack -> {
+                    tell(ack, sender -> sender.acknowledged(ack.source(), ack.reference()));
+                    if (links.containsKey(ack.source())) {
+                        held.note(ack);
+                    }
+                });
         relay.on(
                 Envelope.Type.NACK,
                 nack -> {
                     MpregException error = FederationCodec.error(BinaryReader.record(nack.body()));
-                    host.storeLoop.execute(
-                            () ->
-                                    senders.values()
-                                            .forEach(
-                                                    sender ->
-                                                            sender.refused(
-                                                                    nack.reference(), error)));
+                    tell(nack, sender -> sender.refused(nack.reference(), error));
                 });
         directory.onChange(host.storeLoop.coalescing(this::follow));
-        host.storeLoop.every(
-                host.settings.heartbeat(), () -> senders.values().forEach(StreamSender::heartbeat));
+        host.storeLoop.every(host.settings.heartbeat(), this::heartbeat);
+    }
+
+    /** Returns the target of a link queue. */
+    public static String target(String linkQueue) {
+        int end = linkQueue.indexOf('.', PREFIX.length());
+        return linkQueue.substring(PREFIX.length(), end < 0 ? linkQueue.length() : end);
+    }
+
+    private void tell(Envelope answer, Consumer<StreamSender> action) {
+        if (answer.reference().node().equals(Relay.REPLICAS)) {
+            replicated.tell(action);
+        } else {
+            host.storeLoop.execute(
+                    () -> links.values().forEach(link -> action.accept(link.sender)));
+        }
+    }
+
+    private void heartbeat() {
+        for (Link link : links.values()) {
+            link.sender.heartbeat();
+            link.intake.advance();
+        }
     }
 
     /* The queue of a cluster also records that it was met, so that rules for all clusters include it after a restart. */
     private void follow() {
         ExportTable table = directory.table();
-        senders.values().forEach(StreamSender::send);
+        links.values().forEach(link -> link.sender.send());
         for (RemoteCluster cluster : table.clusters()) {
             if (table.question(cluster.name()).items().stream()
                     .anyMatch(item -> item.kind() != FederationKind.RPC)) {
                 try {
-                    open(cluster.name());
+                    link(cluster.name());
                 } catch (MpregException e) {
                     host.events.warn("a link queue was not created", e);
                 }
@@ -126,47 +142,62 @@ public final class LinkQueues {
         }
     }
 
-    /** Returns the name of the queue for a cluster, and creates it if it is missing. */
+    /**
+     * Returns the name of the queue that takes messages for a cluster, which it creates if it is
+     * missing.
+     */
     public String open(String cluster) {
-        if (!senders.containsKey(cluster)) {
-            create(cluster);
-        }
-        return PREFIX + cluster;
+        return link(cluster).intake.queue();
     }
 
-    private synchronized void create(String cluster) {
-        if (senders.containsKey(cluster)) {
-            return;
+    private Link link(String cluster) {
+        Link known = links.get(cluster);
+        return known != null ? known : create(cluster);
+    }
+
+    private synchronized Link create(String cluster) {
+        Link known = links.get(cluster);
+        if (known != null) {
+            return known;
         }
-        QueueSpec spec = FederationHost.ownQueue(PREFIX + cluster, host.settings.queueDepth());
-        if (replicas.applyAsInt(QueueSpec.builder(spec.name()).durability(Durability.DISK).build())
-                > 1) {
+        QueueSpec spec = FederationHost.queue(PREFIX + cluster, host.settings.queueDepth(), 1);
+        if (queues.configuredReplicas(spec.name()) > queues.replicas(spec.name())) {
             host.events.warn(
                     "queue '" + spec.name() + "' is not replicated",
                     MpregException.of(
                             ErrorCode.BAD_CONFIGURATION,
-                            "mpreg.queue.replicas does not apply to link queues, whose messages are lost with this node's disk; to accept that, put "
+                            "this node is in no cluster, so its messages are lost with its disk; to accept that, put "
                                     + PREFIX
-                                    + "*=1 first"));
+                                    + "*=1 first in mpreg.queue.replicas"));
         }
-        if (queues.info(spec.name()).isPresent()) {
-            queues.configure(spec);
+        if (queues.exists(spec.name())) {
+            queues.client.configure(spec);
         } else {
-            queues.create(spec);
+            queues.client.create(spec);
         }
-        StreamSender sender =
-                new StreamSender(
-                        host,
-                        cluster,
-                        directory,
-                        relay,
-                        quorums,
-                        () -> {
-                            senders.remove(cluster);
-                            directory.forget(cluster);
-                        });
-        senders.put(cluster, sender);
-        host.storeLoop.execute(sender::heartbeat);
+        StreamSender.Source source =
+                new StreamSender.Source(
+                        spec.name(),
+                        host.node.info().node(),
+                        host.storeLoop,
+                        message -> quorums.acknowledged(message.messageId(), cluster),
+                        () -> deleted(cluster));
+        Link link =
+                new Link(
+                        new StreamSender(host, cluster, directory, relay, source),
+                        new LinkIntake(
+                                host,
+                                queues,
+                                cluster,
+                                () -> directory.table().cluster(cluster).isReachable()));
+        links.put(cluster, link);
+        host.storeLoop.execute(link.sender::heartbeat);
+        return link;
+    }
+
+    private void deleted(String cluster) {
+        Optional.ofNullable(links.remove(cluster)).ifPresent(link -> link.intake.close());
+        directory.forget(cluster);
     }
 
     /**
@@ -181,6 +212,9 @@ public final class LinkQueues {
         message.headers().correlationId().ifPresent(id -> headers.put(Headers.CORRELATION_ID, id));
         if (shared) {
             headers.put(SHARED, "true");
+        }
+        if (message.guarantee() == Guarantee.QUORUM) {
+            headers.put(QUORUM, "true");
         }
         return QueueMessage.of(new Payload(CONTENT_TYPE, message.toBytes()))
                 .messageId(message.id())
@@ -197,7 +231,7 @@ public final class LinkQueues {
 
     public CompletableFuture<SendReceipt> store(String cluster, QueueMessage entry) {
         return CompletableFuture.completedFuture(cluster)
-                .thenCompose(target -> queues.sendAsync(open(target), entry))
+                .thenCompose(target -> link(target).intake.store(entry))
                 .exceptionally(
                         failure -> {
                             MpregException error = FederationHost.typed(failure);
@@ -225,23 +259,42 @@ public final class LinkQueues {
     /** Returns the unacknowledged messages by target. */
     public Map<String, Long> depths() {
         Map<String, Long> depths = new TreeMap<>();
-        senders.keySet().forEach(cluster -> depths.put(cluster, depth(cluster)));
+        links.keySet().forEach(cluster -> depths.put(cluster, depth(cluster)));
         return depths;
     }
 
-    /** Returns the number of unacknowledged messages for a cluster. */
-    public long depth(String cluster) {
-        return queues.info(PREFIX + cluster)
+    /** Returns the number of messages for a cluster that wait here or are held there. */
+    public long backlog(String cluster) {
+        return depth(cluster) + held.count(cluster);
+    }
+
+    private long depth(String cluster) {
+        return depth(queues.client, PREFIX + cluster) + replicated.depth(cluster);
+    }
+
+    /** Returns the number of unacknowledged messages that this node sends. */
+    public long served() {
+        return replicated.ledDepth()
+                + links.keySet().stream()
+                        .mapToLong(cluster -> depth(queues.client, PREFIX + cluster))
+                        .sum();
+    }
+
+    static long depth(QueueClient queues, String ownQueue) {
+        return queues.info(ownQueue)
                 .map(info -> info.stats().depth() + info.stats().inFlight())
                 .orElse(0L);
     }
 
     /** Reports the messages that wait for their acknowledgement. */
     public void activities(Consumer<Activity> sink) {
-        senders.values().forEach(sender -> sender.activities(sink));
+        links.values().forEach(link -> link.sender.activities(sink));
+        replicated.senders().forEach(sender -> sender.activities(sink));
     }
 
     public void close() {
+        replicated.close();
+        links.values().forEach(link -> link.intake.close());
         quorums.close();
     }
 }

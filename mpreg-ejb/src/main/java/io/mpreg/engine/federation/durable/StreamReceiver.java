@@ -6,7 +6,6 @@ import io.mpreg.api.Ulid;
 import io.mpreg.engine.federation.core.DropCause;
 import io.mpreg.engine.federation.core.FederationHost;
 import io.mpreg.engine.federation.protocol.Envelope;
-import io.mpreg.engine.federation.protocol.FederationCodec;
 import io.mpreg.engine.federation.relay.Relay;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -37,6 +36,7 @@ public final class StreamReceiver {
     private final Relay relay;
     private final Function<Envelope, CompletionStage<?>> handler;
     private final ArrivedIds arrived;
+    private final HeldArrivals held;
     private final Map<String, Sender> senders = new HashMap<>();
     private final AtomicLong waitingBytes = new AtomicLong();
 
@@ -45,11 +45,16 @@ public final class StreamReceiver {
      * message is stored.
      */
     public StreamReceiver(
-            FederationHost host, Relay relay, Function<Envelope, CompletionStage<?>> handler) {
+            FederationHost host,
+            Relay relay,
+            FederationQueues queues,
+            HeldArrivals held,
+            Function<Envelope, CompletionStage<?>> handler) {
         this.host = host;
         this.relay = relay;
         this.handler = handler;
-        arrived = new ArrivedIds(host, relay);
+        this.held = held;
+        arrived = new ArrivedIds(host, relay, queues);
     }
 
     /** Takes a message from a link. */
@@ -85,6 +90,12 @@ public final class StreamReceiver {
         private boolean ended;
         private boolean storing;
 
+        /** Whether the sender has begun again while a delivery of an earlier stream is open. */
+        private boolean overdue;
+
+        /** The last stream in which a delivery has failed; any thread sets it. */
+        private volatile long failedStream = -1;
+
         /** The last stream with a refused message. No later message of it may be acknowledged. */
         private long refusedStream = -1;
 
@@ -101,8 +112,12 @@ public final class StreamReceiver {
                 stream = at.number();
                 next = 0;
                 ended = false;
+                if (!open.isEmpty()) {
+                    overdue = true;
+                    settleLater.run();
+                }
             }
-            if (ended) {
+            if (ended || failedStream == stream) {
                 return false;
             }
             if (at.sequence() < next) {
@@ -110,20 +125,29 @@ public final class StreamReceiver {
                 return false;
             }
             if (at.sequence() > next) {
-                ended = true;
-                envelope.refusal(
-                                MpregException.of(
-                                        ErrorCode.UNAVAILABLE,
-                                        "earlier messages of the stream are missing"))
-                        .ifPresent(relay::send);
-                return false;
+                return end(envelope, "earlier messages of the stream are missing");
+            }
+            if (!arrived.isComplete()) {
+                return end(envelope, "the gateway has not read the ids of earlier arrivals yet");
             }
             next++;
             CompletableFuture<?> outcome = deliver(envelope);
-            ended = outcome.isCompletedExceptionally();
             open.add(new Open(envelope, outcome));
-            outcome.whenComplete((done, failure) -> settleLater.run());
+            outcome.whenComplete(
+                    (done, failure) -> {
+                        if (failure != null) {
+                            failedStream = at.number();
+                        }
+                        settleLater.run();
+                    });
             return true;
+        }
+
+        private boolean end(Envelope envelope, String reason) {
+            ended = true;
+            envelope.refusal(MpregException.of(ErrorCode.UNAVAILABLE, reason))
+                    .ifPresent(relay::send);
+            return false;
         }
 
         private CompletableFuture<?> deliver(Envelope envelope) {
@@ -163,9 +187,22 @@ public final class StreamReceiver {
                     relay.refuse(first.envelope, FederationHost.typed(failure));
                 }
             }
+            if (overdue && !storing) {
+                overdue = false;
+                keys.addAll(deliveredAhead());
+            }
             if (!keys.isEmpty()) {
                 acknowledge(keys, last);
             }
+        }
+
+        /* The oldest delivery may wait for longer than the queues of the later ones deduplicate. */
+        private List<Ulid> deliveredAhead() {
+            return open.stream()
+                    .filter(one -> one.outcome.isDone() && !one.outcome.isCompletedExceptionally())
+                    .map(one -> one.envelope.message().key())
+                    .filter(key -> !arrived.contains(name, key))
+                    .toList();
         }
 
         private void acknowledge(List<Ulid> keys, @Nullable Envelope last) {
@@ -182,7 +219,10 @@ public final class StreamReceiver {
                                 }
                                 if (last != null) {
                                     relay.send(
-                                            last.answer(Envelope.Type.ACK, FederationCodec.EMPTY));
+                                            last.answer(
+                                                    Envelope.Type.ACK,
+                                                    HeldAtTargets.report(
+                                                            held.ofSource(last.source()))));
                                 }
                                 storing = false;
                                 settle();

@@ -15,6 +15,7 @@ import io.mpreg.engine.federation.protocol.FederationMessage;
 import io.mpreg.engine.federation.relay.Relay;
 import io.mpreg.engine.federation.rule.ClusterDirectory;
 import io.mpreg.engine.monitor.Activity;
+import io.mpreg.engine.time.SerialLoop;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -31,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  * timeout or a change of the path, it begins a new stream with the oldest unacknowledged message
  * (go-back-N).
  *
- * <p><b>Threads.</b> Confined to the store loop, except {@link #activities}.
+ * <p><b>Threads.</b> Confined to the loop of its source, except {@link #activities}.
  */
 final class StreamSender {
 
@@ -54,12 +55,24 @@ final class StreamSender {
                     ErrorCode.CONVERSION,
                     ErrorCode.PROTOCOL);
 
+    /**
+     * A link queue and the handling of its messages.
+     *
+     * @param node the name under which the target remembers the ids of its messages
+     * @param onAcknowledged takes each message that the target has acknowledged
+     */
+    record Source(
+            String queue,
+            String node,
+            SerialLoop loop,
+            Consumer<Delivery<Payload>> onAcknowledged,
+            Runnable onDeleted) {}
+
     private final FederationHost host;
     private final String target;
     private final ClusterDirectory directory;
     private final Relay relay;
-    private final Quorums quorums;
-    private final Runnable onDeleted;
+    private final Source source;
     private final QueueClient queues;
     private final Deque<Delivery<Payload>> unsent = new ArrayDeque<>();
     private final Deque<Delivery<Payload>> sent = new LinkedBlockingDeque<>(WINDOW);
@@ -80,22 +93,26 @@ final class StreamSender {
     private long progressAt;
     private int patience = 1;
     private boolean paused;
+    private boolean closed;
 
     StreamSender(
             FederationHost host,
             String target,
             ClusterDirectory directory,
             Relay relay,
-            Quorums quorums,
-            Runnable onDeleted) {
+            Source source) {
         this.host = host;
         this.target = target;
         this.directory = directory;
         this.relay = relay;
-        this.quorums = quorums;
-        this.onDeleted = onDeleted;
-        queues = host.ownQueues(host.storeLoop);
+        this.source = source;
+        queues = host.ownQueues(source.loop);
         stream = host.newSeries();
+    }
+
+    /** Returns whether a refusal makes a message a dead letter. */
+    static boolean isPermanent(MpregException refusal) {
+        return PERMANENT.contains(refusal.code());
     }
 
     void heartbeat() {
@@ -121,7 +138,7 @@ final class StreamSender {
         try {
             var opened =
                     queues.<Payload>consume(
-                            ConsumerSpec.of(LinkQueues.PREFIX + target).prefetch(deliveries),
+                            ConsumerSpec.of(source.queue).prefetch(deliveries),
                             Payload.class,
                             this::take);
             consumer = opened;
@@ -132,7 +149,7 @@ final class StreamSender {
                                     ended(FederationHost.typed(failure));
                                 }
                             },
-                            host.storeLoop);
+                            source.loop);
         } catch (MpregException e) {
             ended(e);
         }
@@ -141,8 +158,17 @@ final class StreamSender {
     private void ended(MpregException reason) {
         forget();
         if (reason.code() == ErrorCode.NOT_FOUND) {
-            onDeleted.run();
+            source.onDeleted.run();
         }
+    }
+
+    /** Gives all messages back, for the next sender of the queue. */
+    void close() {
+        closed = true;
+        if (consumer != null) {
+            consumer.close();
+        }
+        forget();
     }
 
     private void forget() {
@@ -155,6 +181,10 @@ final class StreamSender {
     }
 
     private void take(Delivery<Payload> delivery) {
+        if (closed) {
+            delivery.nack(Refusal.release());
+            return;
+        }
         if (!delivery.payload().contentType().equals(LinkQueues.CONTENT_TYPE)) {
             delivery.nack(
                     Refusal.deadLetter("its transaction was committed while federation was off"));
@@ -196,8 +226,7 @@ final class StreamSender {
                     new Envelope(
                             Envelope.Type.STORED,
                             List.of(host.self, target),
-                            new Envelope.Reference(
-                                    host.node.info().node(), stream, acknowledged + sent.size()),
+                            new Envelope.Reference(source.node, stream, acknowledged + sent.size()),
                             Math.max(0, host.clock.millis() - next.timestamp().toEpochMilli()),
                             next.headers().get(LinkQueues.SHARED).isPresent(),
                             body,
@@ -207,8 +236,8 @@ final class StreamSender {
         }
     }
 
-    void acknowledged(Envelope.Reference upTo) {
-        if (upTo.number() != stream) {
+    void acknowledged(String by, Envelope.Reference upTo) {
+        if (upTo.number() != stream || !by.equals(target)) {
             return;
         }
         progressAt = host.clock.nanos();
@@ -217,7 +246,7 @@ final class StreamSender {
             acknowledged++;
             Delivery<Payload> done = sent.remove();
             settle(done, done.ack());
-            quorums.acknowledged(done.messageId(), target);
+            source.onAcknowledged.accept(done);
         }
         send();
     }
@@ -229,7 +258,7 @@ final class StreamSender {
         Optional<Delivery<Payload>> refused =
                 sent.stream().skip(at.sequence() - acknowledged).findFirst();
         rewind();
-        if (refused.isPresent() && PERMANENT.contains(error.code())) {
+        if (refused.isPresent() && isPermanent(error)) {
             Delivery<Payload> dead = refused.get();
             unsent.remove(dead);
             host.events.warn("queue '" + dead.queue() + "' has a new dead letter", error);
@@ -242,7 +271,7 @@ final class StreamSender {
                 host.events.warn("the messages for cluster '" + target + "' wait", error);
             }
             paused = true;
-            host.storeLoop.after(
+            source.loop.after(
                     PAUSE,
                     () -> {
                         paused = false;
@@ -260,7 +289,7 @@ final class StreamSender {
                     settling--;
                     send();
                 },
-                host.storeLoop);
+                source.loop);
     }
 
     void activities(Consumer<Activity> sink) {

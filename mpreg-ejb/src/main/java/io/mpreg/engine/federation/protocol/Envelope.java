@@ -54,7 +54,9 @@ public record Envelope(
         /** The confirmation that all nodes of the source know a summary. */
         ADOPTED,
         SUMMARY,
-        /** The confirmation of a stream up to a sequence number. */
+        /**
+         * The confirmation of a stream up to a sequence number, with a count if messages are held.
+         */
         ACK,
         /** The error that ends a stream. */
         NACK,

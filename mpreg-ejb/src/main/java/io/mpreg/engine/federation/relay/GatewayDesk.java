@@ -20,7 +20,9 @@ import io.mpreg.engine.metric.MetricSink;
 import io.mpreg.wire.form.Nothing;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -50,9 +52,12 @@ public final class GatewayDesk {
     private final Relay relay;
     private final Gateway gateway;
     private final Questions questions;
+    private final Function<String, Map<String, Long>> held;
     private volatile @Nullable Report report;
 
-    public GatewayDesk(FederationHost host, Relay relay) {
+    /** Creates a desk, with a function that gives the held arrivals of a link by queue. */
+    public GatewayDesk(FederationHost host, Relay relay, Function<String, Map<String, Long>> held) {
+        this.held = held;
         this.host = host;
         this.relay = relay;
         this.gateway = relay.gateway;
@@ -91,7 +96,7 @@ public final class GatewayDesk {
                 host.settings.heartbeat(),
                 () -> {
                     if (isActive()) {
-                        byte[] links = STATUS.write(gateway.links.status());
+                        byte[] links = STATUS.write(ownLinks());
                         cluster.members().stream()
                                 .filter(member -> !member.equals(cluster.self()))
                                 .forEach(
@@ -118,9 +123,13 @@ public final class GatewayDesk {
 
     public List<LinkStatus> links() {
         Report last = report;
-        return last != null && last.from.equals(relay.election.other())
-                ? last.links
-                : gateway.links.status();
+        return last != null && last.from.equals(relay.election.other()) ? last.links : ownLinks();
+    }
+
+    private List<LinkStatus> ownLinks() {
+        return gateway.links.status().stream()
+                .map(link -> link.withHeld(held.apply(link.cluster())))
+                .toList();
     }
 
     public void report(MetricSink out) {

@@ -29,6 +29,7 @@ final class GatewayElection {
     private volatile @Nullable LinkDialler dialler;
     private volatile @Nullable Member active;
     private volatile boolean leaving;
+    private volatile @Nullable Object term;
 
     GatewayElection(FederationHost host, ClusterDirectory directory, Gateway gateway) {
         this.host = host;
@@ -114,6 +115,11 @@ final class GatewayElection {
                 });
     }
 
+    /** Returns an object that is new each time this node becomes active; null while it is not. */
+    @Nullable Object term() {
+        return term;
+    }
+
     /** Returns the active gateway; null if there is none. */
     @Nullable Member active() {
         return active;
@@ -147,6 +153,7 @@ final class GatewayElection {
             return;
         }
         active = chosen;
+        term = self.equals(chosen) ? new Object() : null;
         gateway.links.close();
         gateway.survey.activate(self.equals(chosen));
         directory.loseAll();

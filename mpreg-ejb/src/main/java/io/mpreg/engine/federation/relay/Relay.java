@@ -18,6 +18,9 @@ import io.mpreg.engine.federation.spi.LinkListener;
 import io.mpreg.engine.transport.spi.Channel;
 import io.mpreg.wire.bin.BinaryReader;
 import io.mpreg.wire.bin.BinaryWriter;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -38,6 +41,14 @@ public final class Relay {
     /** The kind of the catalog entry of each gateway. */
     public static final String GATEWAYS = "federation-gateway";
 
+    /**
+     * The node in the references of the streams from replicated link queues. A target remembers ids
+     * by node, so the name must outlast every leader.
+     */
+    public static final String REPLICAS = "_replicas_";
+
+    private static final Duration FORGET_SENDER = Duration.ofMinutes(10);
+
     final Gateway gateway;
     final GatewayElection election;
 
@@ -50,6 +61,9 @@ public final class Relay {
      */
     private final AtomicLong waiting = new AtomicLong();
 
+    /** The members that have sent as {@link #REPLICAS}, with the last time. Used by the loop. */
+    private final Map<Member, Long> leaders = new LinkedHashMap<>();
+
     public Relay(FederationHost host, ClusterDirectory directory) {
         this.host = host;
         gateway = new Gateway(host, directory, this::arrived);
@@ -61,6 +75,7 @@ public final class Relay {
                 host.settings.heartbeat(),
                 () -> {
                     election.elect();
+                    leaders.values().removeIf(at -> host.elapsed(at, FORGET_SENDER));
                     gateway.heartbeat();
                 });
     }
@@ -72,14 +87,21 @@ public final class Relay {
                     BinaryReader in = BinaryReader.record(bytes, offset, length);
                     Envelope envelope = Envelope.read(in, () -> in.sized());
                     HopStrategy strategy = FederationCodec.constant(in, HopStrategy.values());
-                    enqueue(envelope, () -> gateway.send(envelope, strategy));
+                    enqueue(
+                            envelope,
+                            () -> {
+                                if (envelope.reference().node().equals(REPLICAS)) {
+                                    leaders.put(from, host.clock.nanos());
+                                }
+                                gateway.send(envelope, strategy);
+                            });
                 });
         cluster.onFrame(
                 FrameType.FEDERATION_ANSWER,
                 (from, bytes, offset, length) -> {
                     BinaryReader in = BinaryReader.record(bytes, offset, length);
                     Envelope envelope = Envelope.read(in, () -> in.sized());
-                    host.linkLoop.execute(() -> arrived(envelope));
+                    host.linkLoop.execute(() -> handle(envelope));
                 });
     }
 
@@ -110,6 +132,11 @@ public final class Relay {
     /** Returns the nodes that are or may become the active gateway. */
     public List<Member> gateways() {
         return election.candidates();
+    }
+
+    /** Returns an object that is new each time this node becomes the active gateway. */
+    public Optional<Object> term() {
+        return Optional.ofNullable(election.term());
     }
 
     /** Returns the active gateway if it is another node. */
@@ -179,23 +206,34 @@ public final class Relay {
 
     private void arrived(Envelope envelope) {
         String node = envelope.reference().node();
-        if (envelope.type().isAnswer() && !node.equals(host.node.info().node())) {
+        if (!envelope.type().isAnswer() || node.equals(host.node.info().node())) {
+            handle(envelope);
+        } else if (node.equals(REPLICAS)) {
+            // Only the sender knows the number of its stream; the others ignore the answer.
+            audience(envelope).forEach(member -> answer(member, envelope));
+            handle(envelope);
+        } else {
             host.node
                     .cluster()
                     .flatMap(cluster -> cluster.member(node))
-                    .ifPresent(
-                            member -> {
-                                // A stream repeats what is not acknowledged, and a caller probes
-                                // for its result.
-                                var unused =
-                                        pass(
-                                                member,
-                                                FrameType.FEDERATION_ANSWER,
-                                                envelope,
-                                                HopStrategy.SHORTEST_PATH);
-                            });
-            return;
+                    .ifPresent(member -> answer(member, envelope));
         }
+    }
+
+    /* An acknowledgement with a body reports a backlog, by which every node chooses targets. */
+    private Collection<Member> audience(Envelope answer) {
+        Cluster cluster = host.node.cluster().orElse(null);
+        return cluster == null || answer.type() != Envelope.Type.ACK || answer.body().length == 0
+                ? leaders.keySet()
+                : cluster.members().stream().filter(one -> !one.equals(cluster.self())).toList();
+    }
+
+    /* A stream repeats what is not acknowledged, and a caller probes for its result. */
+    private void answer(Member to, Envelope envelope) {
+        var unused = pass(to, FrameType.FEDERATION_ANSWER, envelope, HopStrategy.SHORTEST_PATH);
+    }
+
+    private void handle(Envelope envelope) {
         try {
             Objects.requireNonNull(handlers.get(envelope.type())).accept(envelope);
         } catch (RuntimeException e) {

@@ -134,7 +134,7 @@ class StateLogTest {
         int after = 0;
         for (boolean crashed = true; crashed; after++) {
             node = new CrashableNode();
-            queues().create(FederationHost.ownQueue(EARLIER, 10));
+            queues().create(FederationHost.queue(EARLIER, 10, 1));
             earlier.forEach(
                     word ->
                             queues().send(

@@ -1,18 +1,31 @@
 package io.mpreg.engine.queue.cluster.send;
 
 import io.mpreg.api.Ulid;
+import io.mpreg.engine.queue.spi.client.OrderedSends;
 import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
 /**
- * The parked messages as transactions see them. The default methods are those of a node that is
- * alone, and so parks nothing.
+ * The parked messages as transactions and ordered sends see them. The default methods are those of
+ * a node that is alone, and so parks nothing.
  */
 public interface ParkedSends {
 
     ParkedSends NONE = new ParkedSends() {};
+
+    /** Returns whether parked sends wait, which later ones must not overtake. */
+    default boolean isAhead(String target) {
+        return false;
+    }
+
+    /** Offers a batch to the owner of a shared queue, unless parked sends are ahead of it. */
+    default CompletableFuture<OrderedSends.Taken> offer(List<OrderedSends.Send> batch) {
+        throw new IllegalStateException("a node that is alone shares no queue");
+    }
 
     /** Throws the owner's refusal of an earlier message that still waits here. */
     default void checkRoom(String target) {}

@@ -9,6 +9,7 @@ import io.mpreg.api.queue.Durability;
 import io.mpreg.api.queue.QueueSettings;
 import io.mpreg.api.queue.QueueSpec;
 import io.mpreg.api.queue.SendReceipt;
+import io.mpreg.engine.cluster.spi.Member;
 import io.mpreg.engine.queue.cluster.directory.OwnerContext;
 import io.mpreg.engine.queue.cluster.directory.QueueCreation;
 import io.mpreg.engine.queue.cluster.directory.QueueDirectory;
@@ -21,11 +22,13 @@ import io.mpreg.engine.queue.spi.DeliveryTerms;
 import io.mpreg.engine.queue.spi.MessageContent;
 import io.mpreg.engine.queue.spi.OwnerSettings;
 import io.mpreg.engine.queue.spi.StoredQueue;
+import io.mpreg.engine.queue.spi.client.OrderedSends;
 import io.mpreg.engine.queue.state.QueueContents;
 import io.mpreg.wire.bin.BinaryWriter;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -75,20 +78,19 @@ public final class Parking implements ParkedSends {
     }
 
     private static QueueSend wrap(SendBatch.Item item) {
-        MessageContent content = item.send().content();
+        Payload bytes = new Payload(CONTENT_TYPE, BinaryWriter.record(item::write));
+        return new QueueSend(
+                item.send().id(), wrapped(item.send().content(), bytes), DeliveryTerms.PLAIN, true);
+    }
+
+    /** Returns the content of a message that holds another, on the same timeline. */
+    static MessageContent wrapped(MessageContent content, Payload bytes) {
         Headers headers =
                 content.headers()
                         .correlationId()
                         .map(id -> Headers.of(Headers.CORRELATION_ID, id))
                         .orElse(Headers.NONE);
-        return new QueueSend(
-                item.send().id(),
-                new MessageContent(
-                        Optional.empty(),
-                        headers,
-                        new Payload(CONTENT_TYPE, BinaryWriter.record(item::write))),
-                DeliveryTerms.PLAIN,
-                true);
+        return new MessageContent(Optional.empty(), headers, bytes);
     }
 
     /**
@@ -191,8 +193,25 @@ public final class Parking implements ParkedSends {
         }
     }
 
-    /** Returns whether parked sends wait, which later ones must not overtake. */
-    boolean isAhead(String target) {
+    @Override
+    public CompletableFuture<OrderedSends.Taken> offer(List<OrderedSends.Send> batch) {
+        String target = batch.get(0).queue();
+        QueueLocation location = directory.locate(target);
+        Member owner = location.owner();
+        if (owner == null || isAhead(target)) {
+            Optional<MpregException> refusal =
+                    location.state() == QueueLocation.State.AWAY
+                            ? Optional.of(location.refusal(target, false))
+                            : Optional.empty();
+            return CompletableFuture.completedFuture(new OrderedSends.Taken(List.of(), refusal, 0));
+        }
+        List<SendBatch.Item> items = batch.stream().map(OrderedSender::item).toList();
+        return carrier.send(owner, new SendBatch(target, 0, 0, true, items))
+                .thenApply(OrderedSender::summary);
+    }
+
+    @Override
+    public boolean isAhead(String target) {
         ParkedMessages parked = byTarget.get(target);
         return parked != null && parked.isAhead();
     }
