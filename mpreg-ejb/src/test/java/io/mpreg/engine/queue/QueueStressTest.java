@@ -11,6 +11,7 @@ import io.mpreg.api.queue.Delivery;
 import io.mpreg.api.queue.QueueClient;
 import io.mpreg.api.queue.QueueMessage;
 import io.mpreg.api.queue.QueueSpec;
+import io.mpreg.api.stream.StreamPosition;
 import io.mpreg.engine.TestSettings;
 import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.gate.ClientContext;
@@ -135,6 +136,56 @@ class QueueStressTest {
         engine.close();
         start(journal());
         assertThat(client.info("q").orElseThrow().stats().depth()).isZero();
+    }
+
+    @Test
+    void aQueueBecomesAStreamUnderLoadAndAGroupIsMovedWhileItConsumes() throws Exception {
+        int messages = 8_000;
+        start(journal());
+        client.create(
+                QueueSpec.builder("q")
+                        .maxDepth(messages)
+                        .maxRetries(10_000)
+                        .backoff(Duration.ZERO)
+                        .build());
+        Map<Ulid, AtomicInteger> acknowledged = new ConcurrentHashMap<>();
+        CountDownLatch left = new CountDownLatch(messages);
+        AtomicReference<Throwable> failure = new AtomicReference<>();
+        List<Thread> threads = new ArrayList<>();
+        CountDownLatch begun = new CountDownLatch(100);
+        Consumer watcher =
+                client.consume(
+                        ConsumerSpec.of("q").group("moved").autoAck(true),
+                        Payload.class,
+                        delivery -> begun.countDown());
+        client.consume("q", Payload.class, delivery -> {}).close();
+        for (int i = 0; i < 2; i++) {
+            int number = i;
+            threads.add(run(failure, () -> send(number, messages / 2, acknowledged)));
+            threads.add(run(failure, () -> consume(number, acknowledged, left)));
+        }
+        assertThat(begun.await(TIMEOUT_SECONDS, TimeUnit.SECONDS)).isTrue();
+        client.configure(QueueSpec.builder("q").retainTime(Duration.ofDays(1)).build());
+        for (int i = 0; i < 20; i++) {
+            client.seek("q", "moved", StreamPosition.FIRST);
+        }
+        assertThat(left.await(TIMEOUT_SECONDS, TimeUnit.SECONDS))
+                .as("%s left, %s, %s", left, client.info("q"), failure)
+                .isTrue();
+        for (Thread thread : threads) {
+            thread.join();
+        }
+        watcher.close();
+        client.deleteGroup("q", "moved");
+
+        assertThat(failure.get()).isNull();
+        assertThat(acknowledged).hasSize(messages);
+        assertThat(acknowledged.values()).allMatch(times -> times.get() == 1);
+        QueueValidator.check(engine.served().get("q"));
+        engine.close();
+        start(journal());
+        assertThat(client.info("q").orElseThrow().stats().depth()).isZero();
+        assertThat(client.info("q").orElseThrow().stream().orElseThrow().groups()).hasSize(1);
     }
 
     private void send(int sender, int count, Map<Ulid, AtomicInteger> acknowledged)

@@ -157,6 +157,13 @@ public final class StreamGroups {
         return true;
     }
 
+    /** Returns whether a group was deleted, as long as no other one has taken its number. */
+    public boolean isDeleted(String name) {
+        return groups.find(name).isEmpty()
+                && deleted.values().stream()
+                        .anyMatch(mark -> mark.cursor().group().equals(Optional.of(name)));
+    }
+
     private void markDeleted(int number, Optional<String> name) {
         GroupCursor mark = new GroupCursor(Standing.DELETED, name, ++highestEpoch, 0);
         deleted.put(number, new GroupFeed(mark, 0, false));

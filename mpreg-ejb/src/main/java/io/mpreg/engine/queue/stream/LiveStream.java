@@ -26,6 +26,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -54,6 +55,11 @@ public final class LiveStream {
     private final LetterWriter letters;
     private final Retention retention;
     private final ReentrantLock changing = new ReentrantLock();
+
+    /**
+     * True from a failed load to the next good one, so that only the first failure is a warning.
+     */
+    private final AtomicBoolean unreadable = new AtomicBoolean();
 
     public LiveStream(StreamContext context) {
         this.context = context;
@@ -132,6 +138,11 @@ public final class LiveStream {
                     }
                     return deleted;
                 });
+    }
+
+    /** Returns whether a group was deleted lately, so that an older list of groups may have it. */
+    public boolean isDeleted(String group) {
+        return queue.call(state -> state.streamGroups().isDeleted(group));
     }
 
     /** Returns the cursors of all groups for another node. The queue may be closed. */
@@ -229,9 +240,12 @@ public final class LiveStream {
         retention.tickSoon();
         try {
             next = reader.read(load.from(), load.count(), messages);
+            unreadable.set(false);
         } catch (RuntimeException e) {
             LOG.log(
-                    queue.isClosed() ? Logger.Level.DEBUG : Logger.Level.WARNING,
+                    queue.isClosed() || unreadable.getAndSet(true)
+                            ? Logger.Level.DEBUG
+                            : Logger.Level.WARNING,
                     "a group of stream ''{0}'' waits, because offset {1} cannot be read now: {2}",
                     queue.name(),
                     Long.toString(load.from()),

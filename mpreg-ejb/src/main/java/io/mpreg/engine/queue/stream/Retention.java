@@ -3,10 +3,13 @@ package io.mpreg.engine.queue.stream;
 import io.mpreg.api.MpregException;
 import io.mpreg.engine.queue.spi.QueueStore.Progress;
 import io.mpreg.engine.queue.spi.StreamStore;
+import io.mpreg.engine.queue.state.StreamFeeds.Retained;
 import io.mpreg.engine.time.Deadlines;
 import io.mpreg.engine.time.TickTimer;
 import io.mpreg.wire.text.LogText;
 import java.lang.System.Logger;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -67,16 +70,8 @@ final class Retention {
         // A stream that moves keeps its messages, and only a leader with a lease decides.
         boolean decides = !queue.isLeaving() && context.queues().mayDeliver();
         boolean busy = queue.call(state -> state.streamFeeds().tick());
-        try {
-            busy |= !decides || trim();
-            dateBacklog();
-        } catch (MpregException e) {
-            LOG.log(
-                    queue.isClosed() ? Logger.Level.DEBUG : Logger.Level.WARNING,
-                    "stream ''{0}'' cannot be read now: {1}",
-                    queue.name(),
-                    LogText.of(e.getMessage()));
-        }
+        busy |= !decides || trim();
+        dateBacklog();
         long retained = queue.settings().retainTime().map(Deadlines::millis).orElse(Long.MAX_VALUE);
         long idle = Math.min(IDLE_TICK_MS, retained / TICKS_PER_RETAIN_TIME);
         return busy ? TICK_MS : Math.max(TICK_MS, idle);
@@ -106,10 +101,17 @@ final class Retention {
 
     private void dateBacklog() {
         long offset = queue.call(state -> state.streamFeeds().undated());
-        if (offset >= 0) {
-            reader.find(offset)
-                    .map(oldest -> oldest.head().sentAt())
-                    .ifPresent(time -> queue.run(state -> state.streamFeeds().dated(offset, time)));
+        if (offset < 0) {
+            return;
         }
+        List<Retained> oldest = new ArrayList<>(1);
+        try {
+            reader.read(offset, 1, oldest);
+        } catch (MpregException e) {
+            // A load warns of the same failure.
+            LOG.log(Logger.Level.DEBUG, "the age of a stream's backlog is unknown", LogText.of(e));
+        }
+        oldest.forEach(
+                one -> queue.run(state -> state.streamFeeds().dated(offset, one.head().sentAt())));
     }
 }

@@ -318,8 +318,9 @@ public final class QueueKeeper {
         Optional<KnownQueue> before = directory.conformed(queue);
         List<String> has = queue.definition().groupNames();
         List<String> abandoned =
-                before.stream()
-                        .flatMap(one -> one.definition().groups().stream())
+                Stream.concat(
+                                before.stream().flatMap(one -> one.definition().groups().stream()),
+                                deletedGroups(queue, wanted))
                         .filter(group -> !has.contains(group))
                         .toList();
         List<String> heirs =
@@ -344,6 +345,12 @@ public final class QueueKeeper {
             directory.conformed(queue, known);
         }
         report(known, present -> present.without(abandoned, heirs).withGroups(has, false));
+    }
+
+    /* A stream's group may be deleted before this node has seen it in the registry. */
+    private static Stream<String> deletedGroups(LiveQueue queue, QueueDefinition wanted) {
+        return queue.stream().stream()
+                .flatMap(stream -> wanted.groups().stream().filter(stream::isDeleted));
     }
 
     /** Changes a definition in the background, if that changes anything. */
