@@ -132,7 +132,8 @@ class ArchitectureTest {
                     .that()
                     .resideInAPackage("io.mpreg.engine.queue..")
                     .and()
-                    .resideOutsideOfPackage("io.mpreg.engine.queue.store")
+                    .resideOutsideOfPackages(
+                            "io.mpreg.engine.queue.store", "io.mpreg.engine.queue.replica")
                     .should()
                     .dependOnClassesThat()
                     .resideInAPackage("io.mpreg.engine.journal..");

@@ -11,6 +11,7 @@ import io.mpreg.engine.cluster.spi.Member;
 import io.mpreg.engine.cluster.spi.MemberQuestion;
 import io.mpreg.engine.consensus.raft.ConsensusProtocol;
 import io.mpreg.engine.consensus.raft.ReplicaHost;
+import io.mpreg.engine.consensus.spi.AttachmentSource;
 import io.mpreg.engine.consensus.spi.Placement;
 import io.mpreg.engine.consensus.spi.ReplicaDisk;
 import io.mpreg.engine.consensus.spi.ReplicaId;
@@ -27,7 +28,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.BiConsumer;
-import java.util.function.Function;
+import java.util.function.BiFunction;
 import java.util.function.Supplier;
 
 /**
@@ -73,7 +74,7 @@ public final class ConsensusGroups implements AutoCloseable {
             MemoryAccount memory,
             ReplicaDisk disk,
             Duration replaceAfter,
-            Function<ReplicaIdentity, ReplicatedMachine> machines) {
+            BiFunction<ReplicaIdentity, AttachmentSource, ReplicatedMachine> machines) {
         this.cluster = cluster;
         this.questions = cluster.questions();
         this.random = new SplittableRandom(cluster.self().incarnation());
@@ -101,11 +102,18 @@ public final class ConsensusGroups implements AutoCloseable {
         questions.answerLater(PLACE, (from, move) -> placeHere(move.group, move.placement));
         recovery().serve();
         replicas.start();
+        // Before the replicas run, the answer would be that this node has no files.
+        questions.answerLater(ConsensusProtocol.FILES, (from, wanted) -> replicas.export(wanted));
         directory.announceHost(true);
     }
 
     public GroupDirectory directory() {
         return directory;
+    }
+
+    /** Returns the replicas on this node. */
+    public List<ReplicaIdentity> hosted() {
+        return replicas.identities();
     }
 
     /** Returns the commands of operators. */

@@ -9,10 +9,13 @@ import io.mpreg.engine.cluster.spi.Lane;
 import io.mpreg.engine.cluster.spi.Member;
 import io.mpreg.engine.consensus.log.LogRecovery;
 import io.mpreg.engine.consensus.log.ReplicaLog;
+import io.mpreg.engine.consensus.raft.ConsensusProtocol;
 import io.mpreg.engine.consensus.raft.RaftReplica;
 import io.mpreg.engine.consensus.raft.ReplicaHost;
 import io.mpreg.engine.consensus.raft.SoleVoter;
+import io.mpreg.engine.consensus.spi.AttachmentSource;
 import io.mpreg.engine.consensus.spi.GroupStatus;
+import io.mpreg.engine.consensus.spi.MachineFiles;
 import io.mpreg.engine.consensus.spi.MachineImage;
 import io.mpreg.engine.consensus.spi.ReplicaDisk;
 import io.mpreg.engine.consensus.spi.ReplicaId;
@@ -30,6 +33,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -48,7 +52,7 @@ final class HostedReplicas {
     private final Cluster cluster;
     private final ReplicaDisk disk;
     private final GroupDirectory directory;
-    private final Function<ReplicaIdentity, ReplicatedMachine> machines;
+    private final BiFunction<ReplicaIdentity, AttachmentSource, ReplicatedMachine> machines;
     private final Map<Long, RaftReplica> byToken = new ConcurrentHashMap<>();
     private final AtomicReference<CompletableFuture<?>> lastChange =
             new AtomicReference<>(CompletableFuture.completedFuture(null));
@@ -59,7 +63,7 @@ final class HostedReplicas {
             ReplicaHost host,
             ReplicaDisk disk,
             GroupDirectory directory,
-            Function<ReplicaIdentity, ReplicatedMachine> machines) {
+            BiFunction<ReplicaIdentity, AttachmentSource, ReplicatedMachine> machines) {
         this.host = host;
         this.cluster = host.cluster();
         this.disk = disk;
@@ -110,7 +114,7 @@ final class HostedReplicas {
     }
 
     private void run(ReplicaLog log) {
-        RaftReplica replica = new RaftReplica(host, log, machines.apply(log.identity()));
+        RaftReplica replica = new RaftReplica(host, log, machines.apply(log.identity(), log));
         replica.start(() -> byToken.put(log.identity().self().token(), replica));
     }
 
@@ -136,6 +140,13 @@ final class HostedReplicas {
         return byToken.values().stream()
                 .filter(replica -> replica.identity().group().equals(group))
                 .findAny();
+    }
+
+    /** Answers a request for a block of a file. */
+    CompletableFuture<MachineFiles.Block> export(ConsensusProtocol.WantedBlock wanted) {
+        return of(wanted.group())
+                .map(replica -> replica.export(wanted.file(), wanted.from()))
+                .orElseGet(() -> CompletableFuture.completedFuture(MachineFiles.Block.UNKNOWN));
     }
 
     /** Creates a replica, in place of an earlier one of its group. */
@@ -185,7 +196,11 @@ final class HostedReplicas {
 
     /** Returns the groups that have a replica here. */
     List<String> groups() {
-        return byToken.values().stream().map(replica -> replica.identity().group()).toList();
+        return identities().stream().map(ReplicaIdentity::group).toList();
+    }
+
+    List<ReplicaIdentity> identities() {
+        return byToken.values().stream().map(RaftReplica::identity).toList();
     }
 
     /** Deletes this node's replica of a group. */

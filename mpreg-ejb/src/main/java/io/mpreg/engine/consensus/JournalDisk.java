@@ -13,6 +13,7 @@ import io.mpreg.engine.journal.spi.MovedRecords;
 import io.mpreg.engine.journal.spi.RecordSink;
 import io.mpreg.engine.journal.spi.ReplayListener;
 import io.mpreg.engine.journal.spi.SyncLevel;
+import io.mpreg.engine.journal.stream.StreamLogs;
 import io.mpreg.engine.time.Platform;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,16 +25,23 @@ import java.util.concurrent.CompletionException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The replicas' disk on a journal of its own.
+ * The replicas' disk on a journal of its own. Their stream logs are in a subfolder, so that both
+ * are moved or copied together.
  *
  * <p><b>Threads.</b> Thread-safe.
  */
 public final class JournalDisk implements ReplicaDisk {
+    private static final String STREAMS = "streams";
+
     private final Path folder;
     private final JournalSettings settings;
     private final Platform platform;
     private final MovedRecords moves = new MovedRecords();
     private volatile @Nullable Journal journal;
+
+    // Guarded by this.
+    private @Nullable StreamLogs streams;
+    private boolean closed;
 
     /** Creates a disk that makes no file until it is opened. */
     public JournalDisk(Path folder, JournalSettings settings, Platform platform) {
@@ -123,8 +131,29 @@ public final class JournalDisk implements ReplicaDisk {
     }
 
     @Override
-    public void close() {
-        Optional.ofNullable(journal).ifPresent(Journal::close);
+    public synchronized boolean hasStreams() {
+        return streams != null || Files.isDirectory(folder.resolve(STREAMS));
+    }
+
+    @Override
+    public synchronized StreamLogs streams() {
+        if (closed) {
+            throw MpregException.of(ErrorCode.UNAVAILABLE, "the node is stopping");
+        }
+        if (streams == null) {
+            streams = StreamLogs.open(folder.resolve(STREAMS));
+        }
+        return streams;
+    }
+
+    @Override
+    public synchronized void close() {
+        closed = true;
+        try {
+            Optional.ofNullable(streams).ifPresent(StreamLogs::close);
+        } finally {
+            Optional.ofNullable(journal).ifPresent(Journal::close);
+        }
     }
 
     private long[] resolve(long[] positions) {

@@ -59,7 +59,7 @@ public final class VotingGroups implements AutoCloseable {
                                 new LongAdder()),
                         disk,
                         directory,
-                        identity -> machines.get());
+                        (identity, attachments) -> machines.get());
     }
 
     /** Restores this node's replicas. It accepts a new one if its group passes a test. */

@@ -73,7 +73,7 @@ final class ClusterPlacement implements QueuePlacement {
         replicas = new QueueReplicas(Optional.of(replicated));
         try {
             replicated.groups().metrics(metrics);
-            replicated.groups().start();
+            replicated.start();
             List<Integer> foreign = own.unlistForeign();
             cluster =
                     new ClusterQueues(

@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.engine.consensus.spi.ReplicaDisk;
+import io.mpreg.engine.journal.SimDisk;
 import io.mpreg.engine.journal.spi.JournalRecord;
 import io.mpreg.engine.journal.spi.ReplayListener;
+import io.mpreg.engine.journal.stream.StreamLogs;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
@@ -38,6 +40,9 @@ public final class HeapDisk implements ReplicaDisk {
     private long capacity = Long.MAX_VALUE;
     private int errorType;
     private int errorIn;
+    private SimDisk streamDisk = new SimDisk();
+    private SimDisk streamsAtPowerLoss;
+    private StreamLogs streams;
 
     /** Creates a disk whose record limit is also the interval of snapshots. */
     public HeapDisk(int recordBytes) {
@@ -120,8 +125,23 @@ public final class HeapDisk implements ReplicaDisk {
         next.current.putAll(durable);
         next.durable.putAll(durable);
         next.positions = positions;
+        if (streamsAtPowerLoss != null) {
+            next.streamDisk = streamsAtPowerLoss;
+        } else if (hasStreams()) {
+            next.streamDisk = streamDisk.afterPowerLoss(random);
+        }
 
         return next;
+    }
+
+    /** Returns the disk of the stream logs. */
+    public synchronized SimDisk streamDisk() {
+        return streamDisk;
+    }
+
+    /** Removes the stream logs of a node that does not run. */
+    public synchronized void loseStreams() {
+        streamDisk = new SimDisk();
     }
 
     public synchronized long liveBytes() {
@@ -139,6 +159,7 @@ public final class HeapDisk implements ReplicaDisk {
             throw MpregException.of(ErrorCode.STORAGE, "the disk has failed");
         }
         if (--operationsLeft == -1) {
+            streamsAtPowerLoss = streamDisk.afterPowerLoss(new Random(positions));
             onPowerLoss.run();
         }
         return operationsLeft >= 0;
@@ -213,5 +234,23 @@ public final class HeapDisk implements ReplicaDisk {
     }
 
     @Override
-    public void close() {}
+    public synchronized boolean hasStreams() {
+        return streams != null || !streamDisk.files().isEmpty();
+    }
+
+    @Override
+    public synchronized StreamLogs streams() {
+        if (streams == null) {
+            streams = StreamLogs.open(streamDisk);
+        }
+        return streams;
+    }
+
+    @Override
+    public synchronized void close() {
+        if (streams != null) {
+            streams.close();
+            streams = null;
+        }
+    }
 }

@@ -85,6 +85,7 @@ public enum FrameType {
     REPLICA_PLACE(85),
     REPLICA_SURVEY(86),
     REPLICA_SECEDE(87),
+    REPLICA_FILES(88),
 
     // The cache.
     CACHE_MESSAGES(92),

@@ -1,6 +1,7 @@
 package io.mpreg.engine.consensus.log;
 
 import io.mpreg.engine.consensus.spi.Attachment;
+import io.mpreg.engine.consensus.spi.AttachmentSource;
 import io.mpreg.engine.consensus.spi.EntryContent;
 import io.mpreg.engine.consensus.spi.ReplicaDisk;
 import io.mpreg.engine.consensus.spi.ReplicaId;
@@ -10,6 +11,7 @@ import java.io.ByteArrayOutputStream;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.LongStream;
@@ -25,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p><b>Threads.</b> Used by the replica's thread; any thread may read attachments.
  */
-public final class ReplicaLog {
+public final class ReplicaLog implements AttachmentSource {
     private static final byte[] NOTHING = new byte[0];
     private static final long CACHE_BYTES = 2 << 20;
     private static final int PART_BYTES = 512 << 10;
@@ -259,6 +261,21 @@ public final class ReplicaLog {
             all.add(Objects.requireNonNull(one, "an attachment above the floor"));
         }
         return new EntryContent(entry.kind, body(entry.position), all);
+    }
+
+    @Override
+    public Attachment attachment(long ref) {
+        long index = ref / Attachment.MAX_PER_ENTRY;
+        if (!cached.isEmpty() && cached.getFirst().index <= index) {
+            // The newest comes first, since a replaced entry stays in the cache.
+            for (Iterator<EntryHandle> all = cached.descendingIterator(); all.hasNext(); ) {
+                EntryHandle entry = all.next();
+                if (entry.index == index) {
+                    return content(entry).attachments().get((int) (ref % Attachment.MAX_PER_ENTRY));
+                }
+            }
+        }
+        return Objects.requireNonNull(readAlone(ref), "an attachment that is still needed");
     }
 
     public byte @Nullable [] summary(long ref) {

@@ -5,6 +5,7 @@ import io.mpreg.engine.cluster.spi.FrameType;
 import io.mpreg.engine.cluster.spi.Lane;
 import io.mpreg.engine.cluster.spi.MemberQuestion;
 import io.mpreg.engine.consensus.spi.Attachment;
+import io.mpreg.engine.consensus.spi.MachineFiles;
 import io.mpreg.engine.consensus.spi.ReplicaIdentity;
 import io.mpreg.wire.form.Nothing;
 import java.time.Duration;
@@ -29,8 +30,19 @@ public record ConsensusProtocol(
      */
     public record Wanted(long token, List<Long> refs) {}
 
+    /** The place in a group's {@link MachineFiles} from which a replica lacks records. */
+    public record WantedBlock(String group, int file, long from) {}
+
     /** The timeout of the questions. */
     public static final Duration TIMEOUT = Duration.ofSeconds(10);
+
+    /** The request for a block of a file. Only the groups of queues have files. */
+    public static final MemberQuestion<WantedBlock, MachineFiles.Block> FILES =
+            question(
+                            FrameType.REPLICA_FILES,
+                            BodyCodec.of(WantedBlock.class),
+                            BodyCodec.binary(MachineFiles.Block::write, MachineFiles.Block::read))
+                    .in(Lane.BULK);
 
     /** The groups of replicated queues. */
     public static final ConsensusProtocol QUEUES =

@@ -69,6 +69,7 @@ final class Followers {
 
         boolean full;
         boolean stopping;
+        boolean incomplete;
         @Nullable AppendEntriesSuccessResponse held;
 
         Progress(long now, Optional<Member> process) {
@@ -116,6 +117,7 @@ final class Followers {
         one.heard = now();
         one.unknownSince = Long.MAX_VALUE;
         one.stopping = frame.stopping();
+        one.incomplete = frame.incomplete();
         if (one.full != frame.full()) {
             one.full = frame.full();
             findFullNode();
@@ -272,11 +274,15 @@ final class Followers {
         return silence(member) < SILENT_MS;
     }
 
-    /** Returns whether a member answers and has the entries that were committed a moment ago. */
+    /**
+     * Returns whether a member answers, and has its files and the entries that were committed a
+     * moment ago.
+     */
     boolean isCurrent(RaftEndpoint member) {
         return member.equals(node.getLocalEndpoint())
                 || (answers(member)
                         && of(member).verified
+                        && !of(member).incomplete
                         && of(member).stored >= Math.max(1, earlierCommit));
     }
 

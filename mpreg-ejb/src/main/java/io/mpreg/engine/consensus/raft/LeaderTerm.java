@@ -51,6 +51,7 @@ final class LeaderTerm implements Leadership {
     private final long clockOffset;
     private final @Nullable VoterRules voting;
     private int reviews;
+    private boolean due;
     private boolean begun;
     private boolean ready;
     private boolean transferred;
@@ -76,9 +77,13 @@ final class LeaderTerm implements Leadership {
                         : null;
     }
 
-    /** Lets the machine lead, once the first entry of the term is applied. */
+    /**
+     * Lets the machine lead, once the first entry of the term is applied. While its files are
+     * incomplete, each tick tries again or hands over.
+     */
     void begin() {
-        if (!leaving) {
+        due = true;
+        if (!leaving && machine.files().isComplete()) {
             begun = true;
             machine.lead(this);
         }
@@ -124,6 +129,12 @@ final class LeaderTerm implements Leadership {
             return;
         }
         node.broadcastAppendEntriesRequest();
+        if (due && !begun) {
+            begin();
+            if (!begun && followers.successors().findAny().isPresent()) {
+                handOver(any -> true);
+            }
+        }
         keepMembers(placement);
     }
 
@@ -245,7 +256,9 @@ final class LeaderTerm implements Leadership {
 
     @Override
     public Optional<String> fullNode() {
-        return log.isFull() ? Optional.of(log.identity().self().node()) : followers.fullNode();
+        return log.isFull() || machine.files().isFull()
+                ? Optional.of(log.identity().self().node())
+                : followers.fullNode();
     }
 
     @Override

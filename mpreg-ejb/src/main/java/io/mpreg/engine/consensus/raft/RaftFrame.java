@@ -13,6 +13,7 @@ import io.mpreg.wire.bin.BinaryWriter;
  *
  * @param full true if the sender's disk is full
  * @param stopping true if the sender's node is stopping
+ * @param incomplete true if the sender's files lack records
  * @param stamp the leader's monotonic time of a request, which the response returns; 0 for none
  * @param groupTime the group's wall clock at the sender
  * @param lastIndex the end of the sender's log
@@ -20,12 +21,13 @@ import io.mpreg.wire.bin.BinaryWriter;
 record RaftFrame(
         boolean full,
         boolean stopping,
+        boolean incomplete,
         long stamp,
         long groupTime,
         long lastIndex,
         RaftMessage message) {
     void write(BinaryWriter out, ReplicaLog log) {
-        out.octet((full ? 1 : 0) | (stopping ? 2 : 0))
+        out.octet((full ? 1 : 0) | (stopping ? 2 : 0) | (incomplete ? 4 : 0))
                 .number(stamp)
                 .number(groupTime)
                 .number(lastIndex);
@@ -37,6 +39,7 @@ record RaftFrame(
         return new RaftFrame(
                 (flags & 1) != 0,
                 (flags & 2) != 0,
+                (flags & 4) != 0,
                 in.number(),
                 in.number(),
                 in.number(),

@@ -15,6 +15,7 @@ import io.mpreg.engine.cluster.spi.Member;
 import io.mpreg.engine.cluster.spi.OutboxPolicy;
 import io.mpreg.engine.cluster.spi.SendResult;
 import io.mpreg.engine.consensus.log.ReplicaLog;
+import io.mpreg.engine.consensus.spi.MachineFiles;
 import io.mpreg.engine.consensus.spi.ReplicaId;
 import io.mpreg.wire.bin.BinaryWriter;
 import java.util.Arrays;
@@ -38,6 +39,7 @@ final class RaftLinks implements Transport {
 
     private final ReplicaHost host;
     private final ReplicaLog log;
+    private final MachineFiles files;
     private final RaftClock clock;
     private final RunFailure failure;
     private final Supplier<RaftNodeImpl> node;
@@ -54,12 +56,14 @@ final class RaftLinks implements Transport {
     RaftLinks(
             ReplicaHost host,
             ReplicaLog log,
+            MachineFiles files,
             RaftClock clock,
             RunFailure failure,
             Supplier<RaftNodeImpl> node,
             long campaignsFrom) {
         this.host = host;
         this.log = log;
+        this.files = files;
         this.clock = clock;
         this.failure = failure;
         this.node = node;
@@ -136,8 +140,9 @@ final class RaftLinks implements Transport {
                 .number(log.identity().self().token())
                 .number(log.identity().groupHash());
         new RaftFrame(
-                        log.isFull(),
+                        log.isFull() || files.isFull(),
                         stopping,
+                        !files.isComplete(),
                         RaftFrame.isFromLeader(message) ? now : echo,
                         host.platform().clock().millis() + log.vote().clockOffset(),
                         node.get().state().log().lastLogOrSnapshotIndex(),

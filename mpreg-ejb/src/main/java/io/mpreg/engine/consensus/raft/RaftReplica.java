@@ -2,6 +2,7 @@ package io.mpreg.engine.consensus.raft;
 
 import io.mpreg.engine.consensus.log.ReplicaLog;
 import io.mpreg.engine.consensus.spi.Attachment;
+import io.mpreg.engine.consensus.spi.MachineFiles;
 import io.mpreg.engine.consensus.spi.Placement;
 import io.mpreg.engine.consensus.spi.ReplicaId;
 import io.mpreg.engine.consensus.spi.ReplicaIdentity;
@@ -14,6 +15,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -130,6 +132,12 @@ public final class RaftReplica {
         return SnapshotFetch.answer(log, refs);
     }
 
+    /** Answers a request for a block of a file, which a worker reads. */
+    public CompletableFuture<MachineFiles.Block> export(int file, long from) {
+        return CompletableFuture.supplyAsync(() -> machine.files().export(file, from), thread)
+                .thenApplyAsync(Supplier::get, host.cluster().workers());
+    }
+
     /** Replicates a placement; the result is false unless this replica leads until that is done. */
     public CompletableFuture<Boolean> place(Placement placement) {
         return CompletableFuture.supplyAsync(
@@ -181,7 +189,7 @@ public final class RaftReplica {
 
     /** Stops the replica, and returns its log as the only one of a new group. */
     public CompletableFuture<ReplicaLog> secede(String group) {
-        return close(false)
+        return close(false, machine.files()::rewind)
                 .thenApplyAsync(
                         stopped -> {
                             SoleVoter.secede(log, group);
@@ -192,6 +200,11 @@ public final class RaftReplica {
 
     /** Stops the replica, and deletes its data if it is {@code removed} from its group. */
     public CompletableFuture<Void> close(boolean removed) {
+        // The log goes first: files without a log are garbage, a log without files is damaged.
+        return close(removed, removed ? log::delete : () -> {});
+    }
+
+    private CompletableFuture<Void> close(boolean removed, Runnable lastWrite) {
         thread.execute(
                 () -> {
                     thread.stop();
@@ -199,9 +212,10 @@ public final class RaftReplica {
                         if (run != null) {
                             run.stop();
                         }
-                        machine.close(removed);
-                        if (removed) {
-                            log.delete();
+                        try {
+                            lastWrite.run();
+                        } finally {
+                            machine.close(removed);
                         }
                         closed.complete(null);
                     } catch (RuntimeException | Error e) {

@@ -68,6 +68,7 @@ final class RaftRun implements StateMachine, RaftNodeExecutor {
     private final RaftLinks links;
     private final RaftNodeImpl node;
     private final SnapshotFetch fetch;
+    private final GapRepair repair;
     private final SnapshotSchedule snapshots;
     private @Nullable LeaderTerm leading;
     private @Nullable GroupStatus announced;
@@ -100,6 +101,7 @@ final class RaftRun implements StateMachine, RaftNodeExecutor {
                 new RaftLinks(
                         host,
                         log,
+                        machine.files(),
                         clock,
                         failure,
                         this::node,
@@ -118,7 +120,9 @@ final class RaftRun implements StateMachine, RaftNodeExecutor {
                                 .setRandom(random)
                                 .setClock(clock)
                                 .build();
-        fetch = new SnapshotFetch(host, log, node, links);
+        FileFetch blocks = new FileFetch(host.cluster(), identity.group(), node, machine.files());
+        fetch = new SnapshotFetch(host, log, node, links, machine.files(), blocks);
+        repair = new GapRepair(node, machine.files(), blocks);
         snapshots = new SnapshotSchedule(log, machine);
     }
 
@@ -220,6 +224,8 @@ final class RaftRun implements StateMachine, RaftNodeExecutor {
         // The jitter keeps two followers from campaigning at once.
         int pause = machine instanceof ElasticMachine ? SLOW_TICK_MS : TICK_MS;
         schedule(this::tick, pause + (long) random.nextInt(pause), TimeUnit.MILLISECONDS);
+        machine.files().tick();
+        repair.tick();
         if (leading != null && links.stopping) {
             // The replica has won an election that began before the stop, or that needed its log.
             leading.handOver(any -> true);
@@ -352,6 +358,7 @@ final class RaftRun implements StateMachine, RaftNodeExecutor {
                     BinaryReader in = BinaryReader.record(log.snapshotBytes());
                     machine.restore(MachineImage.read(in));
                     placement = Placement.read(in);
+                    storage.snapshotStored();
                 });
     }
 

@@ -150,8 +150,17 @@ final class RaftStorage implements RaftStore {
                     commitIndex.getAsLong());
         } else {
             log.saveSnapshot(chunk.getIndex(), snapshot.refs(log), members, snapshot.bytes(log));
+            snapshotStored();
         }
         snapshot.stored();
+    }
+
+    /** Lets the machine delete the files that only earlier snapshots have needed. */
+    void snapshotStored() {
+        if (machine.files().hasObsolete()) {
+            log.flush();
+            machine.files().deleteObsolete();
+        }
     }
 
     @Override

@@ -7,6 +7,8 @@ import io.mpreg.engine.cluster.spi.Member;
 import io.mpreg.engine.cluster.spi.MemberQuestion;
 import io.mpreg.engine.consensus.log.ReplicaLog;
 import io.mpreg.engine.consensus.spi.Attachment;
+import io.mpreg.engine.consensus.spi.MachineFiles;
+import io.mpreg.engine.consensus.spi.MachineImage;
 import io.mpreg.engine.consensus.spi.ReplicaId;
 import java.util.Arrays;
 import java.util.List;
@@ -14,8 +16,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Holds a snapshot back from MicroRaft until this replica has its attachments. Only the missing
- * ones travel, and they still count when the leader moves on to a later snapshot.
+ * Holds a snapshot back from MicroRaft until this replica has its files and then its attachments.
+ * Only the missing parts travel, and they still count when the leader moves on to a later snapshot.
  *
  * <p><b>Threads.</b> Used by the replica's thread.
  */
@@ -28,36 +30,75 @@ final class SnapshotFetch {
     private final ReplicaLog log;
     private final RaftNodeImpl node;
     private final RaftLinks links;
+    private final MachineFiles files;
+    private final FileFetch blocks;
     private @Nullable RaftFrame held;
     private long[] missing = new long[0];
     private int next;
     private boolean asking;
 
-    SnapshotFetch(ReplicaHost host, ReplicaLog log, RaftNodeImpl node, RaftLinks links) {
+    SnapshotFetch(
+            ReplicaHost host,
+            ReplicaLog log,
+            RaftNodeImpl node,
+            RaftLinks links,
+            MachineFiles files,
+            FileFetch blocks) {
         this.cluster = host.cluster();
         this.question = host.frames().fetch();
         this.log = log;
         this.node = node;
         this.links = links;
+        this.files = files;
+        this.blocks = blocks;
     }
 
-    /** Delivers a frame, or holds it if it has a snapshot with missing attachments. */
+    /** Delivers a frame, or holds it if it has a snapshot with missing parts. */
     void deliver(RaftFrame frame) {
         if (frame.message() instanceof InstallSnapshotRequest request
                 && request.getSnapshotChunk() != null
                 && isNeeded(request)) {
-            missing =
-                    log.missing(
-                            ((SnapshotHandle) request.getSnapshotChunk().getOperation()).refs(log),
-                            node.state().commitIndex());
-            next = 0;
-            held = missing.length > 0 ? frame : null;
-            if (held != null) {
-                ask(frame);
-                return;
-            }
+            offered(frame, (SnapshotHandle) request.getSnapshotChunk().getOperation());
+        } else {
+            links.deliver(frame);
         }
-        links.deliver(frame);
+    }
+
+    /* The files come first: they take longest, and the leader frees attachments meanwhile. */
+    private void offered(RaftFrame frame, SnapshotHandle snapshot) {
+        held = frame;
+        missing = new long[0];
+        next = 0;
+        if (blocks.isRunning()) {
+            return;
+        }
+        MachineImage image = snapshot.adopt(log, files);
+        List<MachineFiles.Range> lacking = files.prepare(image);
+        if (!lacking.isEmpty()) {
+            blocks.start(
+                    RaftMember.nodeOf(frame.message().getSender()),
+                    lacking,
+                    this::resume,
+                    (range, heldFrom) -> held = null);
+            return;
+        }
+        missing = log.missing(image.refs(), node.state().commitIndex());
+        if (missing.length > 0) {
+            ask(frame);
+            return;
+        }
+        held = null;
+        if (files.force()) {
+            links.deliver(frame);
+        }
+    }
+
+    private void resume() {
+        RaftFrame frame = held;
+        held = null;
+        if (frame != null) {
+            deliver(frame);
+        }
     }
 
     private boolean isNeeded(InstallSnapshotRequest request) {
@@ -102,8 +143,7 @@ final class SnapshotFetch {
             ask(frame);
             log.flush();
         } else {
-            held = null;
-            deliver(frame);
+            resume();
         }
     }
 

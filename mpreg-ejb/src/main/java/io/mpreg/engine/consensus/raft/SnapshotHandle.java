@@ -1,8 +1,11 @@
 package io.mpreg.engine.consensus.raft;
 
 import io.mpreg.engine.consensus.log.ReplicaLog;
+import io.mpreg.engine.consensus.spi.MachineFiles;
 import io.mpreg.engine.consensus.spi.MachineImage;
+import io.mpreg.engine.consensus.spi.Placement;
 import io.mpreg.wire.bin.BinaryReader;
+import io.mpreg.wire.bin.BinaryWriter;
 import org.jspecify.annotations.Nullable;
 
 /** The single chunk of a snapshot: its bytes until they are stored, afterwards nothing. */
@@ -24,6 +27,22 @@ final class SnapshotHandle {
 
     long[] refs(ReplicaLog log) {
         return MachineImage.read(BinaryReader.record(bytes(log))).refs();
+    }
+
+    /** Removes from a received snapshot what concerns only its sender, and returns its image. */
+    MachineImage adopt(ReplicaLog log, MachineFiles files) {
+        BinaryReader in = BinaryReader.record(bytes(log));
+        MachineImage sent = MachineImage.read(in);
+        MachineImage image = files.portable(sent);
+        if (image.state().length != sent.state().length) {
+            bytes =
+                    BinaryWriter.record(
+                            out -> {
+                                image.write(out);
+                                Placement.read(in).write(out);
+                            });
+        }
+        return image;
     }
 
     void stored() {

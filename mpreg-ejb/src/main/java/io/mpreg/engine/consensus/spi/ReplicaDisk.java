@@ -4,6 +4,7 @@ import io.mpreg.engine.journal.spi.JournalRecord;
 import io.mpreg.engine.journal.spi.JournalStatus;
 import io.mpreg.engine.journal.spi.RecordSink;
 import io.mpreg.engine.journal.spi.ReplayListener;
+import io.mpreg.engine.journal.stream.StreamLogs;
 import java.util.Optional;
 
 /**
@@ -45,6 +46,16 @@ public interface ReplicaDisk extends AutoCloseable {
     /** Returns the status of the journal, if one is open. */
     default Optional<JournalStatus> status() {
         return Optional.empty();
+    }
+
+    /** Returns whether {@link #streams} has ever been called. */
+    default boolean hasStreams() {
+        return false;
+    }
+
+    /** Returns the stream logs of the replicas, which are closed with the open disk. */
+    default StreamLogs streams() {
+        throw new IllegalStateException("this disk keeps no streams");
     }
 
     @Override

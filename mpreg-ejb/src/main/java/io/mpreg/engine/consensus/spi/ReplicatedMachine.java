@@ -26,7 +26,12 @@ public interface ReplicatedMachine {
     /** Returns the number of attachments that the state needs. */
     int attachments();
 
-    /** Begins a leadership. All earlier entries are applied. */
+    /** Returns the files that belong to the state, the same ones for each call. */
+    default MachineFiles files() {
+        return MachineFiles.NONE;
+    }
+
+    /** Begins a leadership. All earlier entries are applied, and the files are complete. */
     void lead(Leadership leadership);
 
     /**
@@ -46,6 +51,8 @@ public interface ReplicatedMachine {
     /** Ends the leadership. Entries that are not applied yet may or may not be committed. */
     void follow();
 
-    /** Frees the machine's memory; {@code removed} is true if the replica has left its group. */
+    /**
+     * Frees the machine's memory, and its files if the replica is {@code removed} from its group.
+     */
     void close(boolean removed);
 }

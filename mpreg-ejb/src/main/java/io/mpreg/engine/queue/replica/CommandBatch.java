@@ -12,13 +12,16 @@ import io.mpreg.engine.queue.store.RecordFormats;
 import io.mpreg.wire.bin.BinaryWriter;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The writes of one log entry, and the format of its commands: the group's time, then each command
  * with its code, then {@link #END}.
  *
- * <p><b>Threads.</b> Guarded by the store's lock until the entry is taken.
+ * <p><b>Threads.</b> Guarded by the lock of {@link PendingEntries} until the entry is taken.
  */
 final class CommandBatch {
     static final int END = 0;
@@ -44,15 +47,40 @@ final class CommandBatch {
 
     static final int MARK = 8;
 
+    /** Appends the entry's next attachment to a stream, and stores its marks. */
+    static final int APPEND = 9;
+
+    /** Like {@link #APPEND}, unless the message was stored before. */
+    static final int APPEND_REPEAT = 10;
+
+    /** Replaces or removes the cursor of a stream's group. */
+    static final int CURSOR = 11;
+
+    /** Removes the messages of a stream below an offset. */
+    static final int TRIM = 12;
+
     private static final int FULL_BYTES = 512 << 10;
     private static final int FULL_COMMAND_BYTES = 64 << 10;
+
+    /** The most that a cursor's command adds to its state. */
+    private static final int CURSOR_OVERHEAD = 16;
 
     private final BinaryWriter out = new BinaryWriter().begin(0);
     private final List<Attachment> attachments = new ArrayList<>();
     private final List<QueueStore.Progress> sends = new ArrayList<>();
     private final List<QueueStore.Progress> others = new ArrayList<>();
+
+    /** The ordinals of the sends to streams; null for none. */
+    private @Nullable BitSet appends;
+
+    /** The last state of each cursor, which is written at the end; null for none. */
+    private @Nullable Map<CursorKey, byte @Nullable []> cursors;
+
     private String origin = "";
     private long messageBytes;
+    private int cursorBytes;
+
+    private record CursorKey(int queue, int bit) {}
 
     CommandBatch(long groupTime) {
         out.number(groupTime);
@@ -71,17 +99,58 @@ final class CommandBatch {
             String node,
             Attachment attachment,
             QueueStore.Progress progress) {
+        send(message.origin().repeat() ? REPEAT : PUT, message, node, attachment, progress);
+        message.replaced().ifPresent(dead -> finish(dead.ref(), dead.group()));
+    }
+
+    void append(
+            StoredMessage message,
+            String node,
+            Attachment attachment,
+            List<StoredMark> marks,
+            QueueStore.Progress progress) {
+        if (appends == null) {
+            appends = new BitSet();
+        }
+        appends.set(sends.size());
+        send(
+                message.origin().repeat() ? APPEND_REPEAT : APPEND,
+                message,
+                node,
+                attachment,
+                progress);
+        out.list(marks, (mark, to) -> to.sized(RecordFormats.bytes(mark)));
+    }
+
+    private void send(
+            int code,
+            StoredMessage message,
+            String node,
+            Attachment attachment,
+            QueueStore.Progress progress) {
         if (!node.equals(origin)) {
             origin = node;
             out.octet(ORIGIN).text(node);
         }
-        out.octet(message.origin().repeat() ? REPEAT : PUT)
+        out.octet(code)
                 .number(message.head().queue())
                 .number(RecentSends.fingerprint(message.head()));
         attachments.add(attachment);
         sends.add(progress);
         messageBytes += attachment.size();
-        message.replaced().ifPresent(dead -> finish(dead.ref(), dead.group()));
+    }
+
+    void cursor(int queue, int bit, byte @Nullable [] state) {
+        if (cursors == null) {
+            cursors = new LinkedHashMap<>();
+        }
+        byte[] before = cursors.put(new CursorKey(queue, bit), state);
+        cursorBytes += CURSOR_OVERHEAD + (state == null ? 0 : state.length);
+        cursorBytes -= before == null ? 0 : CURSOR_OVERHEAD + before.length;
+    }
+
+    void trim(int queue, long first) {
+        out.octet(TRIM).number(queue).number(first);
     }
 
     void finish(long ref, int group) {
@@ -111,23 +180,41 @@ final class CommandBatch {
     /** Returns whether the batch takes no more writes, given the limit of its commands. */
     boolean isFull(int commandBytes) {
         return messageBytes >= FULL_BYTES
-                || out.size() >= Math.min(FULL_COMMAND_BYTES, commandBytes);
+                || out.size() + cursorBytes >= Math.min(FULL_COMMAND_BYTES, commandBytes);
     }
 
     EntryContent toEntry() {
+        if (cursors != null) {
+            cursors.forEach(this::writeCursor);
+        }
         return new EntryContent(
                 EntryContent.Kind.COMMANDS, out.octet(END).end().toBytes(), attachments);
     }
 
-    /**
-     * Reports the commit; {@code repeats} has the ordinals of the messages that were stored before.
-     */
-    void committed(long index, BitSet repeats) {
+    private void writeCursor(CursorKey key, byte @Nullable [] state) {
+        out.octet(CURSOR).number(key.queue).number(key.bit).flag(state != null);
+        if (state != null) {
+            out.sized(state);
+        }
+    }
+
+    /** Reports the commit. */
+    void committed(long index, AppliedSends applied) {
         for (int i = 0; i < sends.size(); i++) {
-            if (repeats.get(i)) {
-                sends.get(i).storedBefore();
+            QueueStore.Progress send = sends.get(i);
+            long offset = applied.offset(i);
+            if (applied.isRepeat(i)) {
+                if (offset == StreamStates.NO_OFFSET) {
+                    send.storedBefore();
+                } else {
+                    send.storedBefore(offset);
+                }
+            } else if (appends == null || !appends.get(i)) {
+                send.reached(Attachment.ref(index, i), Durability.DISK);
+            } else if (offset == StreamStates.NO_OFFSET) {
+                send.failed(ReplicatedStream.deleted());
             } else {
-                sends.get(i).reached(Attachment.ref(index, i), Durability.DISK);
+                send.reached(offset, Durability.DISK);
             }
         }
         others.forEach(progress -> progress.reached(0, Durability.DISK));

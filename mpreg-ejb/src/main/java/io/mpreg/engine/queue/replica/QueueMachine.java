@@ -2,12 +2,12 @@ package io.mpreg.engine.queue.replica;
 
 import io.mpreg.engine.consensus.spi.EntryContent;
 import io.mpreg.engine.consensus.spi.Leadership;
+import io.mpreg.engine.consensus.spi.MachineFiles;
 import io.mpreg.engine.consensus.spi.MachineImage;
 import io.mpreg.engine.consensus.spi.ReplicaIdentity;
 import io.mpreg.engine.consensus.spi.ReplicatedMachine;
 import io.mpreg.engine.memory.MemoryAccount;
 import io.mpreg.engine.queue.spi.StoredQueue;
-import java.util.BitSet;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -25,6 +25,7 @@ final class QueueMachine implements ReplicatedMachine {
     private final ReplicaIdentity identity;
 
     private final MemoryAccount memory;
+    private final StreamFiles files;
 
     /** True until {@link #restored}, if the node's queues are not in a registry yet. */
     private volatile boolean previews;
@@ -40,11 +41,13 @@ final class QueueMachine implements ReplicatedMachine {
             ReplicatedQueues host,
             ReplicaIdentity identity,
             boolean previews,
-            MemoryAccount memory) {
+            MemoryAccount memory,
+            StreamFiles files) {
         this.host = host;
         this.identity = identity;
         this.previews = previews;
         this.memory = memory;
+        this.files = files;
     }
 
     @Override
@@ -53,7 +56,7 @@ final class QueueMachine implements ReplicatedMachine {
             ReplicatedState ahead =
                     Objects.requireNonNullElseGet(
                             preview, () -> ReplicatedState.of(state.toImage()));
-            ahead.apply(index, commands);
+            ahead.apply(index, commands, StreamStates.Changes.IGNORED);
             preview = ahead;
         }
     }
@@ -68,12 +71,12 @@ final class QueueMachine implements ReplicatedMachine {
 
     @Override
     public void apply(long index, byte @Nullable [] commands) {
-        BitSet repeats = commands == null ? null : state.apply(index, commands);
+        AppliedSends sends = commands == null ? null : state.apply(index, commands, files);
         if (index % BOOKING_INTERVAL == 0) {
             book(state.heapBytes());
         }
-        if (led != null && repeats != null) {
-            led.store().committed(index, repeats);
+        if (led != null && sends != null) {
+            led.store().entries().committed(index, sends);
         }
     }
 
@@ -85,48 +88,56 @@ final class QueueMachine implements ReplicatedMachine {
 
     @Override
     public MachineImage snapshot() {
-        MachineImage image = state.toImage();
+        MachineImage image = new LocalImage(state.toImage(), files.unforced()).toImage();
         book(state.heapBytes());
         return image;
     }
 
     @Override
     public void restore(@Nullable MachineImage image) {
-        state = image == null ? new ReplicatedState() : ReplicatedState.of(image);
-
+        LocalImage local = image == null ? null : LocalImage.of(image);
+        state = local == null ? new ReplicatedState() : ReplicatedState.of(local.shared());
+        files.restore(state, local == null ? List.of() : local.unforced());
         book(state.heapBytes());
     }
 
     @Override
     public int attachments() {
-        return state.messageCount();
+        return state.messageCount() + files.unforcedCount();
+    }
+
+    @Override
+    public MachineFiles files() {
+        return files;
     }
 
     @Override
     public void lead(Leadership leadership) {
-        led = host.attach(identity, leadership, state.contents());
+        files.leads(true);
+        led = host.attach(identity, leadership, state.contents(), files.logs);
     }
 
     @Override
     public @Nullable EntryContent nextEntry(boolean onlyFull) {
-        return Objects.requireNonNull(led).store().nextEntry(onlyFull);
+        return Objects.requireNonNull(led).store().entries().nextEntry(onlyFull);
     }
 
     @Override
     public boolean quiesce(boolean patient) {
         LedQueues queues = Objects.requireNonNull(led);
-        return !(patient && queues.isAtWork()) && queues.store().seal();
+        return !(patient && queues.isAtWork()) && queues.store().entries().seal();
     }
 
     @Override
     public void follow() {
         led = null;
+        files.leads(false);
         host.detach(identity.group());
     }
 
     @Override
     public void close(boolean removed) {
-
         book(0);
+        files.logs.closeAll(removed);
     }
 }

@@ -13,6 +13,10 @@ final class RecentSends {
     static final int WINDOW = 32_768;
 
     private long[] ring = new long[16];
+
+    /** Beside each fingerprint its offset plus one, or 0; empty until a stream gets a message. */
+    private long[] offsets = new long[0];
+
     private long count;
 
     /** Returns 63 bits that stand for a message in a queue. */
@@ -26,23 +30,43 @@ final class RecentSends {
         return bits ^ bits >>> 31;
     }
 
-    void add(long fingerprint) {
+    /** Adds a message with its offset, or with {@link StreamStates#NO_OFFSET}. */
+    void add(long fingerprint, long offset) {
         if (count == ring.length && count < WINDOW) {
             ring = Arrays.copyOf(ring, ring.length * 2);
         }
-        ring[(int) (count++ % WINDOW)] = fingerprint;
+        int slot = (int) (count++ % WINDOW);
+        ring[slot] = fingerprint;
+        setOffset(slot, offset);
     }
 
-    boolean contains(long fingerprint) {
-        for (int i = size() - 1; i >= 0; i--) {
-            if (ring[i] == fingerprint) {
-                return true;
-            }
+    private void setOffset(int slot, long offset) {
+        if (offset >= 0 && slot >= offsets.length) {
+            offsets = Arrays.copyOf(offsets, ring.length);
         }
-        return false;
+        if (slot < offsets.length) {
+            offsets[slot] = offset + 1;
+        }
     }
 
-    int size() {
+    /** Returns the slot of a fingerprint; -1 if it is not there. */
+    int find(long fingerprint) {
+        int slot = size() - 1;
+        while (slot >= 0 && ring[slot] != fingerprint) {
+            slot--;
+        }
+        return slot;
+    }
+
+    long offset(int slot) {
+        return slot < offsets.length ? offsets[slot] - 1 : StreamStates.NO_OFFSET;
+    }
+
+    long heapBytes() {
+        return (long) (size() + offsets.length) * Long.BYTES;
+    }
+
+    private int size() {
         return (int) Math.min(count, WINDOW);
     }
 
@@ -56,8 +80,21 @@ final class RecentSends {
     static RecentSends read(BinaryReader in) {
         RecentSends sends = new RecentSends();
         for (long i = in.number(); i > 0; i--) {
-            sends.add(in.number());
+            sends.add(in.number(), StreamStates.NO_OFFSET);
         }
         return sends;
+    }
+
+    void writeOffsets(BinaryWriter out) {
+        for (long i = count - size(); i < count; i++) {
+            out.number(offset((int) (i % WINDOW)) + 1);
+        }
+    }
+
+    /** Reads the offsets of the fingerprints that were just read. */
+    void readOffsets(BinaryReader in) {
+        for (int slot = 0; slot < size(); slot++) {
+            setOffset(slot, in.number() - 1);
+        }
     }
 }

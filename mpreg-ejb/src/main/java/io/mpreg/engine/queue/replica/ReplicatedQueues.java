@@ -8,6 +8,7 @@ import io.mpreg.engine.cluster.Cluster;
 import io.mpreg.engine.cluster.spi.Member;
 import io.mpreg.engine.consensus.ConsensusGroups;
 import io.mpreg.engine.consensus.GroupDirectory;
+import io.mpreg.engine.consensus.spi.AttachmentSource;
 import io.mpreg.engine.consensus.spi.Leadership;
 import io.mpreg.engine.consensus.spi.ReplicaDisk;
 import io.mpreg.engine.consensus.spi.ReplicaIdentity;
@@ -50,6 +51,7 @@ public final class ReplicatedQueues implements QueueReplication {
     private final QueueContext shared;
     private final Cluster cluster;
     private final MemoryAccount memory;
+    private final ReplicaDisk disk;
     private final ConsensusGroups groups;
     private final QueueDefinitions definitions;
     private final List<Consumer<String>> listeners = new CopyOnWriteArrayList<>();
@@ -62,11 +64,12 @@ public final class ReplicatedQueues implements QueueReplication {
     private final SerialLoop attaching;
     private final Map<String, LedQueues> led = new ConcurrentHashMap<>();
 
-    /** Creates the replication, which {@link ConsensusGroups#start} starts. */
+    /** Creates the replication, which {@link #start} starts. */
     public ReplicatedQueues(
             QueueContext shared, Cluster cluster, QueueDefinitions definitions, ReplicaDisk disk) {
         this.shared = shared;
         this.cluster = cluster;
+        this.disk = disk;
         this.memory = shared.memory.account("replicas");
         this.attaching = cluster.workers().loop(16);
         this.groups =
@@ -88,12 +91,24 @@ public final class ReplicatedQueues implements QueueReplication {
         groups.directory().onLeaderChange(group -> queuesOf(group).forEach(this::report));
     }
 
+    /** Restores this node's replicas. Call it before the cluster starts. */
+    public void start() {
+        groups.start();
+        ReplicaStreamLogs.deleteAllBut(disk, groups.hosted());
+    }
+
     private void report(String name) {
         listeners.forEach(listener -> listener.accept(name));
     }
 
-    private ReplicatedMachine machine(ReplicaIdentity identity) {
-        QueueMachine machine = new QueueMachine(this, identity, previews, memory);
+    private ReplicatedMachine machine(ReplicaIdentity identity, AttachmentSource attachments) {
+        StreamFiles files =
+                new StreamFiles(
+                        identity.group(),
+                        new ReplicaStreamLogs(disk, identity),
+                        attachments,
+                        cluster.workers().loop(1));
+        QueueMachine machine = new QueueMachine(this, identity, previews, memory, files);
         if (previews) {
             restoring.put(identity.group(), machine);
         }
@@ -101,11 +116,14 @@ public final class ReplicatedQueues implements QueueReplication {
     }
 
     LedQueues attach(
-            ReplicaIdentity identity, Leadership leadership, ReplicatedState.Contents contents) {
+            ReplicaIdentity identity,
+            Leadership leadership,
+            ReplicatedState.Contents contents,
+            ReplicaStreamLogs logs) {
         LedQueues queues =
                 new LedQueues(
                         shared,
-                        new ReplicatedStore(shared, groups, identity, leadership, contents),
+                        new ReplicatedStore(shared, groups, identity, leadership, contents, logs),
                         contents.highestNumber(),
                         attaching);
         led.put(identity.group(), queues);

@@ -11,7 +11,6 @@ import io.mpreg.engine.queue.store.RecordFormats;
 import io.mpreg.wire.bin.BinaryReader;
 import io.mpreg.wire.bin.BinaryWriter;
 import java.util.ArrayDeque;
-import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -25,7 +24,11 @@ import java.util.TreeMap;
  * <p><b>Threads.</b> Used by the replica's thread.
  */
 final class ReplicatedState {
-    private static final int VERSION = 1;
+    /** The version of an image without streams. */
+    private static final int PLAIN = 1;
+
+    /** The version that goes on with the streams, and with the offsets of the recent sends. */
+    private static final int WITH_STREAMS = 2;
 
     /** As many as a queue remembers. */
     private static final int MAX_MARKS = 100_000;
@@ -41,6 +44,7 @@ final class ReplicatedState {
     private final Map<Long, StoredCopies> copies = new HashMap<>();
     private final Map<Integer, ArrayDeque<StoredMark>> marks = new TreeMap<>();
     private final Map<String, RecentSends> origins = RecentMap.lastUsed(MAX_ORIGINS);
+    private final StreamStates streams = new StreamStates();
     private int highestNumber;
     private long time;
 
@@ -51,11 +55,17 @@ final class ReplicatedState {
             int highestNumber,
             List<StoredMark> marks,
             long[] refs,
-            Map<Long, StoredCopies> copies) {}
+            Map<Long, StoredCopies> copies,
+            List<StreamStates.Cursor> cursors) {}
 
     Contents contents() {
         return new Contents(
-                queues(), highestNumber, currentMarks(), messages.refs(), new HashMap<>(copies));
+                queues(),
+                highestNumber,
+                currentMarks(),
+                messages.refs(),
+                new HashMap<>(copies),
+                streams.cursors());
     }
 
     List<StoredQueue> queues() {
@@ -66,34 +76,71 @@ final class ReplicatedState {
         return queues.containsKey(queue);
     }
 
+    /** Returns whether a queue has existed, and is gone for good. */
+    boolean isDropped(int queue) {
+        return queue <= highestNumber && !has(queue);
+    }
+
+    String nameOf(int queue) {
+        return Objects.requireNonNull(queues.get(queue)).name();
+    }
+
+    StreamStates streams() {
+        return streams;
+    }
+
     int messageCount() {
         return messages.size();
     }
 
-    /** Applies an entry, and returns the ordinals of the messages that were stored before. */
-    BitSet apply(long index, byte[] commands) {
+    /** Applies an entry. */
+    AppliedSends apply(long index, byte[] commands, StreamStates.Changes changes) {
         BinaryReader in = BinaryReader.record(commands);
         time = in.number();
-        BitSet repeats = new BitSet(0);
+        AppliedSends sends = new AppliedSends();
         RecentSends origin = null;
         int ordinal = 0;
         for (int code = in.octet(); code != CommandBatch.END; code = in.octet()) {
             switch (code) {
-                case CommandBatch.DEFINE -> define(RecordFormats.queue(in.sized()));
-                case CommandBatch.DROP -> drop((int) in.number());
+                case CommandBatch.DEFINE -> define(RecordFormats.queue(in.sized()), changes);
+                case CommandBatch.DROP -> drop((int) in.number(), changes);
                 case CommandBatch.ORIGIN -> origin = origin(in.text());
                 case CommandBatch.PUT, CommandBatch.REPEAT -> {
                     int queue = (int) in.number();
                     long fingerprint = in.number();
                     RecentSends recent = Objects.requireNonNull(origin);
-                    if (code == CommandBatch.REPEAT && recent.contains(fingerprint)) {
-                        repeats.set(ordinal);
+                    if (code == CommandBatch.REPEAT && recent.find(fingerprint) >= 0) {
+                        sends.repeated(ordinal);
                     } else if (has(queue)) {
-                        recent.add(fingerprint);
+                        recent.add(fingerprint, StreamStates.NO_OFFSET);
                         messages.add(Attachment.ref(index, ordinal), queue);
                     }
                     ordinal++;
                 }
+                case CommandBatch.APPEND, CommandBatch.APPEND_REPEAT -> {
+                    int queue = (int) in.number();
+                    long fingerprint = in.number();
+                    List<byte[]> keys = in.list(BinaryReader::sized);
+                    RecentSends recent = Objects.requireNonNull(origin);
+                    int slot = code == CommandBatch.APPEND ? -1 : recent.find(fingerprint);
+                    if (slot >= 0) {
+                        sends.repeated(ordinal);
+                        sends.offset(ordinal, recent.offset(slot));
+                    } else if (streams.has(queue)) {
+                        long offset =
+                                streams.append(queue, Attachment.ref(index, ordinal), changes);
+                        recent.add(fingerprint, offset);
+                        sends.offset(ordinal, offset);
+                        keys.forEach(key -> mark(RecordFormats.mark(key)));
+                    }
+                    ordinal++;
+                }
+                case CommandBatch.CURSOR ->
+                        streams.cursor(
+                                (int) in.number(),
+                                (int) in.number(),
+                                in.flag() ? in.sized() : null);
+                case CommandBatch.TRIM -> streams.trim((int) in.number(), in.number(), changes);
                 case CommandBatch.FINISH -> finish(in.number());
                 case CommandBatch.PROGRESS ->
                         progress(in.number(), RecordFormats.copies(in.sized()));
@@ -101,19 +148,23 @@ final class ReplicatedState {
                 default -> throw UnknownFormat.of("command", code);
             }
         }
-        return repeats;
+        return sends;
     }
 
     /* A change that arrives after the deletion must not bring the queue back. */
-    private void define(StoredQueue queue) {
+    private void define(StoredQueue queue, StreamStates.Changes changes) {
         if (queue.number() > highestNumber || has(queue.number())) {
             queues.put(queue.number(), queue);
             highestNumber = Math.max(highestNumber, queue.number());
+            if (queue.settings().isStream()) {
+                streams.define(queue, changes);
+            }
         }
     }
 
-    private void drop(int number) {
+    private void drop(int number, StreamStates.Changes changes) {
         if (queues.remove(number) != null) {
+            streams.drop(number, changes);
             marks.remove(number);
             messages.removeQueue(number);
             copies.keySet().removeIf(ref -> !messages.contains(ref));
@@ -159,7 +210,8 @@ final class ReplicatedState {
         return messages.size() * MESSAGE_BYTES
                 + (copies.size() + marks.values().stream().mapToLong(ArrayDeque::size).sum())
                         * OBJECT_BYTES
-                + origins.values().stream().mapToLong(RecentSends::size).sum() * Long.BYTES;
+                + origins.values().stream().mapToLong(RecentSends::heapBytes).sum()
+                + streams.heapBytes();
     }
 
     MachineImage toImage() {
@@ -167,7 +219,7 @@ final class ReplicatedState {
                 messages.refs(),
                 BinaryWriter.record(
                         out -> {
-                            out.octet(VERSION);
+                            out.octet(streams.isEmpty() ? PLAIN : WITH_STREAMS);
                             out.list(
                                     queues.values(),
                                     (queue, to) -> to.sized(RecordFormats.bytes(queue)));
@@ -183,17 +235,27 @@ final class ReplicatedState {
                             out.list(
                                     origins.entrySet(),
                                     (one, to) -> one.getValue().write(to.text(one.getKey())));
+                            if (!streams.isEmpty()) {
+                                streams.write(out);
+                                origins.values().forEach(recent -> recent.writeOffsets(out));
+                            }
                         }));
+    }
+
+    static boolean hasStreams(MachineImage image) {
+        return BinaryReader.record(image.state()).octet() == WITH_STREAMS;
     }
 
     static ReplicatedState of(MachineImage image) {
         BinaryReader in = BinaryReader.record(image.state());
         int version = in.octet();
-        if (version != VERSION) {
+        if (version != PLAIN && version != WITH_STREAMS) {
             throw UnknownFormat.of("snapshot version", version);
         }
         ReplicatedState state = new ReplicatedState();
-        in.list(BinaryReader::sized).forEach(queue -> state.define(RecordFormats.queue(queue)));
+        for (byte[] queue : in.list(BinaryReader::sized)) {
+            state.define(RecordFormats.queue(queue), StreamStates.Changes.IGNORED);
+        }
         state.highestNumber = (int) in.number();
         state.time = in.number();
         for (long ref : image.refs()) {
@@ -205,6 +267,10 @@ final class ReplicatedState {
         in.list(BinaryReader::sized).forEach(mark -> state.mark(RecordFormats.mark(mark)));
         for (long i = in.number(); i > 0; i--) {
             state.origins.put(in.text(), RecentSends.read(in));
+        }
+        if (version == WITH_STREAMS) {
+            state.streams.read(in);
+            state.origins.values().forEach(recent -> recent.readOffsets(in));
         }
         return state;
     }

@@ -130,6 +130,14 @@ public final class ReplicaLab implements AutoCloseable {
         return group().nodes().stream().filter(id -> !id.equals(leader)).findFirst().orElseThrow();
     }
 
+    /** Hands the leadership of {@link #QUEUE} to one of its replicas. */
+    public void lead(String id) {
+        awaitHealth();
+        replicas().place(QUEUE, group().nodes(), Optional.of(id));
+        until(id + " as leader", 30, () -> group().leader().equals(Optional.of(id)));
+        awaitHealth();
+    }
+
     public void awaitHealth() {
         advance(1_000);
         until(

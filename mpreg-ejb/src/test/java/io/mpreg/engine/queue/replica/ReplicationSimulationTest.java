@@ -3,23 +3,12 @@ package io.mpreg.engine.queue.replica;
 import static io.mpreg.engine.queue.replica.ReplicaLab.QUEUE;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.mpreg.api.MpregClient;
-import io.mpreg.api.queue.Consumer;
-import io.mpreg.api.queue.Delivery;
-import io.mpreg.api.queue.QueueMessage;
 import io.mpreg.api.queue.QueueSpec;
-import io.mpreg.api.queue.QueueStats;
-import io.mpreg.api.queue.Refusal;
 import io.mpreg.engine.cluster.SeedRun;
-import io.mpreg.engine.cluster.SimulatedNetwork;
+import io.mpreg.engine.queue.replica.FaultRun.Fault;
 import io.mpreg.history.QueueAudit;
-import java.time.Duration;
-import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.Random;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -27,22 +16,7 @@ import org.junit.jupiter.api.Test;
  * faults.
  */
 class ReplicationSimulationTest {
-    private static final List<String> NODES = List.of("a", "b", "c", "d");
     private static final int FAULTS = 6;
-
-    private enum Fault {
-        KILL,
-        KILL_IN_A_WRITE,
-        KILL_ALL,
-        STOP,
-        LOSE_DISK,
-        GONE_FOR_GOOD,
-        ISOLATE,
-        CUT_ONE_WAY,
-        CUT_IN_HALVES,
-        PAUSE,
-        MOVE
-    }
 
     @Test
     void noFaultLosesRepeatsOrReordersAConfirmedMessage() {
@@ -52,9 +26,9 @@ class ReplicationSimulationTest {
                 (seed, report) -> {
                     try (ReplicaLab lab =
                             new ReplicaLab(seed, Map.of("mpreg.queue.replace-after", "12s"))) {
-                        Run run = new Run(lab);
+                        FaultRun run = new FaultRun(lab, QueueSpec.builder(QUEUE));
                         for (int i = 0; i < FAULTS; i++) {
-                            run.strike(Fault.values()[lab.random.nextInt(Fault.values().length)]);
+                            run.strikeAny();
                         }
                         QueueAudit.Totals totals = run.finish();
                         assertThat(List.of(totals.missing(), totals.back(), totals.outOfOrder()))
@@ -74,198 +48,13 @@ class ReplicationSimulationTest {
     @Test
     void theAuditNoticesDisksThatLoseFlushedWrites() {
         try (ReplicaLab lab = new ReplicaLab(1, Map.of())) {
-            Run run = new Run(lab);
+            FaultRun run = new FaultRun(lab, QueueSpec.builder(QUEUE));
 
             lab.disks.values().forEach(disk -> disk.losePowerAfter(0, () -> {}));
             run.load(1_000);
             run.strike(Fault.KILL_ALL);
             assertThat(run.finish().missing()).isPositive();
             assertThat(run.audit.violations()).isNotEmpty();
-        }
-    }
-
-    private static final class Run {
-        final QueueAudit audit = new QueueAudit();
-        final List<String> faults = new ArrayList<>();
-        private final ReplicaLab lab;
-        private final Random random;
-        private final SimulatedNetwork network;
-        private final Map<MpregClient, Consumer> consumers = new HashMap<>();
-        private String paused = "";
-
-        Run(ReplicaLab lab) {
-            this.lab = lab;
-            random = lab.random;
-            network = lab.nodes.network();
-            NODES.forEach(this::start);
-            lab.advance(200);
-            lab.queues("a")
-                    .create(
-                            QueueSpec.builder(QUEUE)
-                                    .replicas(3)
-                                    .maxRetries(1_000)
-                                    .backoff(Duration.ZERO)
-                                    .build());
-            lab.awaitHealth();
-            network.loss(random.nextBoolean() ? 0 : 0.02);
-        }
-
-        private void start(String id) {
-            lab.start(id, Duration.ofHours(NODES.indexOf(id) - 1L));
-        }
-
-        void strike(Fault fault) {
-            String victim = random.nextBoolean() ? lab.leader() : any();
-            faults.add(fault + " " + victim);
-            switch (fault) {
-                case KILL -> lab.kill(victim);
-                case KILL_IN_A_WRITE -> killInAWrite(victim);
-                case KILL_ALL -> NODES.forEach(lab::kill);
-                case STOP -> lab.stop(victim);
-                case LOSE_DISK -> {
-                    lab.awaitHealth();
-                    lab.kill(victim);
-                    lab.disks.remove(victim);
-                }
-                case GONE_FOR_GOOD -> {
-                    lab.kill(victim);
-                    load(12_000);
-                }
-                case ISOLATE -> network.isolate(victim);
-                case CUT_ONE_WAY -> network.cutOneWay(victim, any());
-                case CUT_IN_HALVES ->
-                        List.of("a", "b")
-                                .forEach(
-                                        one ->
-                                                List.of("c", "d")
-                                                        .forEach(other -> network.cut(one, other)));
-                case PAUSE -> {
-                    paused = victim;
-                    network.pause(victim);
-                }
-                case MOVE -> {
-                    lab.awaitHealth();
-                    lab.replicas().replace(victim);
-                    load(random.nextInt(1_200));
-                    // The next fault meets the move.
-                    return;
-                }
-            }
-            load(random.nextInt(6_000));
-            repair();
-            load(500 + random.nextInt(5_000));
-            if (fault == Fault.LOSE_DISK || random.nextBoolean()) {
-                lab.awaitHealth();
-                consume(random.nextInt(4) > 0);
-                load(random.nextInt(1_000));
-            }
-        }
-
-        private void killInAWrite(String victim) {
-            lab.disks
-                    .get(victim)
-                    .losePowerAfter(
-                            random.nextInt(100),
-                            () -> {
-                                paused = victim;
-                                network.kill(victim);
-                            });
-            load(2_000);
-            lab.kill(victim);
-            paused = "";
-        }
-
-        private void repair() {
-            if (!paused.isEmpty()) {
-                network.resume(paused);
-                lab.advance(10);
-                paused = "";
-            }
-            network.heal();
-            NODES.stream().filter(id -> !lab.running.containsKey(id)).forEach(this::start);
-        }
-
-        private String any() {
-            return NODES.get(random.nextInt(NODES.size()));
-        }
-
-        /* It ends while messages are under way. */
-        void load(int millis) {
-            for (int passed = 0; passed < millis; passed += 100) {
-                lab.advance(100);
-                for (int i = random.nextInt(6); i > 0; i--) {
-                    send(any());
-                }
-            }
-            lab.nodes.advance(Duration.ofNanos(random.nextInt(4_000_000)));
-        }
-
-        private void send(String id) {
-            if (!lab.running.containsKey(id) || id.equals(paused)) {
-                return;
-            }
-            String key = "k" + random.nextInt(3);
-            int number = audit.sending(id, key);
-            var unused =
-                    lab.queues(id)
-                            .sendAsync(QUEUE, QueueMessage.of(number).orderingKey(key))
-                            .thenRun(() -> audit.confirmed(number));
-        }
-
-        /* Without consumers a backlog grows, which snapshots must carry. */
-        private void consume(boolean wanted) {
-            consumers.keySet().retainAll(lab.running.values());
-
-            lab.running.forEach(
-                    (id, client) -> {
-                        if (!wanted) {
-                            Optional.ofNullable(consumers.remove(client))
-                                    .ifPresent(Consumer::close);
-                        } else if (!consumers.containsKey(client)) {
-                            consumers.put(
-                                    client,
-                                    client.queues()
-                                            .consume(
-                                                    QUEUE,
-                                                    Integer.class,
-                                                    delivery -> receive(id, delivery)));
-                        }
-                    });
-        }
-
-        private void receive(String id, Delivery<Integer> delivery) {
-            if (id.equals(paused)) {
-                // The delivery may have left the queue before the pause.
-                network.time()
-                        .schedule(Duration.ofMillis(20), () -> delivery.nack(Refusal.release()));
-                return;
-            }
-            int number = delivery.body();
-            audit.delivered(number);
-            var unused =
-                    delivery.ack()
-                            .thenAccept(
-                                    settled -> {
-                                        if (settled) {
-                                            audit.acknowledged(number);
-                                        }
-                                    });
-        }
-
-        QueueAudit.Totals finish() {
-            lab.awaitHealth();
-            consume(true);
-            load(500);
-            lab.advance(5_000);
-            lab.until(
-                    "an empty queue after " + faults,
-                    60,
-                    () -> {
-                        QueueStats stats =
-                                lab.queues(lab.leader()).info(QUEUE).orElseThrow().stats();
-                        return stats.depth() + stats.inFlight() == 0;
-                    });
-            return audit.totals();
         }
     }
 }

@@ -1,0 +1,327 @@
+package io.mpreg.engine.queue.replica;
+
+import io.mpreg.api.ErrorCode;
+import io.mpreg.api.MpregException;
+import io.mpreg.engine.consensus.spi.AttachmentSource;
+import io.mpreg.engine.consensus.spi.MachineFiles;
+import io.mpreg.engine.consensus.spi.MachineImage;
+import io.mpreg.engine.journal.stream.StreamLog;
+import io.mpreg.engine.queue.spi.StoredQueue;
+import io.mpreg.engine.queue.store.RetainedMessages;
+import java.lang.System.Logger;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.Executor;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The stream logs of one replica, which follow its {@link ReplicatedState}. A log may be ahead of
+ * the state, after a restart or a fetch, but only with what the group has committed.
+ *
+ * <p><b>Threads.</b> Used by the replica's thread. Forces and deletions run on a serial executor.
+ */
+final class StreamFiles implements MachineFiles, StreamStates.Changes {
+    private static final Logger LOG = System.getLogger(StreamFiles.class.getName());
+    private static final int BLOCK_BYTES = 1 << 20;
+    private static final int TICKS_PER_FORCE = 4;
+    private static final byte[] NOTHING = new byte[0];
+
+    final ReplicaStreamLogs logs;
+    private final String group;
+    private final AttachmentSource attachments;
+    private final Executor background;
+    private final Map<Integer, StreamCopier> copiers = new TreeMap<>();
+
+    /** The dropped streams, whose empty logs stay as long as the stored snapshot has them. */
+    private final Set<Integer> obsolete = new TreeSet<>();
+
+    /** Null until the logs agree with it. */
+    private @Nullable ReplicatedState state;
+
+    private boolean leads;
+    private boolean complete = true;
+    private volatile boolean full;
+    private int ticks;
+
+    StreamFiles(
+            String group,
+            ReplicaStreamLogs logs,
+            AttachmentSource attachments,
+            Executor background) {
+        this.group = group;
+        this.logs = logs;
+        this.attachments = attachments;
+        this.background = background;
+    }
+
+    /** Follows a state that replaces the last one. */
+    void restore(ReplicatedState restored, List<StreamAttachment> unforced) {
+        state = null;
+        copiers.clear();
+        obsolete.clear();
+        logs.queues().stream().filter(restored::isDropped).forEach(obsolete::add);
+        for (Range stream : restored.streams().retained()) {
+            open(stream.file(), stream.to()).log.trim(stream.from());
+        }
+        restored.queues().stream().filter(one -> one.settings().isStream()).forEach(this::defined);
+        unforced.forEach(message -> copier(message.queue()).add(message));
+        state = restored;
+        review();
+        for (Range gap : gaps()) {
+            LOG.log(
+                    Logger.Level.WARNING,
+                    "MPREG-3002: {0} are missing on this node, which fetches them from the other replicas and does not lead meanwhile",
+                    describe(gap));
+        }
+    }
+
+    private StreamCopier open(int queue, long next) {
+        StreamLog log = logs.open(queue);
+        if (StreamCopier.fault(log).isPresent()) {
+            logs.close(queue);
+            log = logs.open(queue);
+        }
+        StreamCopier copier = new StreamCopier(queue, log, next, attachments, background);
+        copiers.put(queue, copier);
+        return copier;
+    }
+
+    private StreamCopier copier(int queue) {
+        StreamCopier copier = copiers.get(queue);
+        return copier != null ? copier : open(queue, 0);
+    }
+
+    /** Begins or ends a leadership, during which every applied message is readable. */
+    void leads(boolean now) {
+        leads = now;
+        if (now) {
+            review();
+        }
+    }
+
+    /** Returns the messages that a snapshot must keep. */
+    List<StreamAttachment> unforced() {
+        return copiers.values().stream().flatMap(StreamCopier::unforced).toList();
+    }
+
+    int unforcedCount() {
+        return copiers.values().stream().mapToInt(StreamCopier::release).sum();
+    }
+
+    @Override
+    public void defined(StoredQueue stream) {
+        RetainedMessages.limits(copier(stream.number()).log, stream.settings());
+    }
+
+    @Override
+    public void appended(StreamAttachment message) {
+        StreamCopier copier = copier(message.queue());
+        copier.add(message);
+        copier.write(leads);
+        if (!copier.log.hasRoom()) {
+            full = true;
+        }
+    }
+
+    @Override
+    public void trimmed(int queue, long first) {
+        StreamCopier copier = copier(queue);
+        copier.log.trim(first);
+        copier.forceLater();
+    }
+
+    @Override
+    public void dropped(int queue) {
+        empty(queue);
+        copiers.remove(queue);
+        obsolete.add(queue);
+    }
+
+    private void empty(int queue) {
+        StreamCopier copier = copier(queue);
+        trimmed(queue, Math.max(copier.next(), copier.log.next()));
+    }
+
+    @Override
+    public boolean isFull() {
+        return full;
+    }
+
+    @Override
+    public boolean isComplete() {
+        return complete;
+    }
+
+    @Override
+    public void tick() {
+        boolean forces = ++ticks % TICKS_PER_FORCE == 0;
+        for (StreamCopier copier : copiers.values()) {
+            copier.check();
+            copier.release();
+            if (forces) {
+                copier.forceLater();
+            }
+        }
+        review();
+    }
+
+    private void review() {
+        boolean allComplete = true;
+        boolean anyFull = false;
+        for (StreamCopier copier : copiers.values()) {
+            copier.write(leads);
+            allComplete &= copier.isComplete();
+            anyFull |= !copier.log.hasRoom();
+        }
+        complete = allComplete;
+        full = anyFull;
+    }
+
+    @Override
+    public List<Range> gaps() {
+        return copiers.values().stream().flatMap(copier -> copier.gap().stream()).toList();
+    }
+
+    @Override
+    public void skip(Range lost) {
+        LOG.log(
+                Logger.Level.WARNING,
+                "MPREG-3002: {0} are lost on all replicas, and count as missed",
+                describe(lost));
+        copier(lost.file()).log.skipTo(lost.to());
+        review();
+    }
+
+    private String describe(Range range) {
+        return "the offsets "
+                + range.from()
+                + " to "
+                + (range.to() - 1)
+                + " of stream '"
+                + restored().nameOf(range.file())
+                + "' in replica group "
+                + group;
+    }
+
+    @Override
+    public MachineImage portable(MachineImage image) {
+        return LocalImage.of(image).shared();
+    }
+
+    @Override
+    public List<Range> prepare(MachineImage image) {
+        List<Integer> present = logs.queues();
+        if (present.isEmpty() && !ReplicatedState.hasStreams(image)) {
+            return List.of();
+        }
+        ReplicatedState offered = ReplicatedState.of(image);
+        present.stream()
+                .filter(queue -> offered.isDropped(queue) && !restored().isDropped(queue))
+                .forEach(this::empty);
+        offered.queues().stream().filter(one -> one.settings().isStream()).forEach(this::defined);
+        List<Range> lacking = new ArrayList<>();
+        for (Range stream : offered.streams().retained()) {
+            trimmed(stream.file(), stream.from());
+            long next = copier(stream.file()).log.next();
+            if (next < stream.to()) {
+                lacking.add(new Range(stream.file(), next, stream.to()));
+            }
+        }
+        return lacking;
+    }
+
+    @Override
+    public boolean force() {
+        return copiers.values().stream().allMatch(StreamCopier::force);
+    }
+
+    @Override
+    public Supplier<Block> export(int file, long from) {
+        if (restored().isDropped(file)) {
+            return () -> new Block(Long.MAX_VALUE, Long.MAX_VALUE, NOTHING);
+        }
+        StreamCopier copier = copiers.get(file);
+        if (copier == null) {
+            return () -> Block.UNKNOWN;
+        }
+        if (from >= copier.log.next()) {
+            Block none = new Block(copier.log.first(), copier.waitingFrom(from), NOTHING);
+            return () -> none;
+        }
+        return () ->
+                new Block(copier.log.first(), from, copier.log.export(from, BLOCK_BYTES).bytes());
+    }
+
+    @Override
+    public long accept(Range asked, Block block) {
+        StreamCopier copier = copiers.get(asked.file());
+        if (copier == null) {
+            return asked.to();
+        }
+        copier.log.trim(Math.min(block.first(), asked.to()));
+        if (block.records().length > 0) {
+            copier.accept(block.records());
+        }
+        review();
+        return copier.log.next();
+    }
+
+    @Override
+    public boolean hasObsolete() {
+        return !obsolete.isEmpty();
+    }
+
+    @Override
+    public void deleteObsolete() {
+        obsolete.forEach(queue -> background.execute(() -> delete(queue)));
+        obsolete.clear();
+    }
+
+    private void delete(int queue) {
+        try {
+            logs.delete(queue);
+        } catch (MpregException e) {
+            // The next start of the replica tries again.
+            LOG.log(Logger.Level.WARNING, "{0}", e.getMessage());
+        }
+    }
+
+    @Override
+    public void rewind() {
+        for (int queue : logs.queues()) {
+            if (restored().streams().has(queue)) {
+                rewind(queue, Objects.requireNonNull(copiers.get(queue)));
+            } else if (!restored().isDropped(queue)) {
+                logs.delete(queue);
+            }
+        }
+    }
+
+    private void rewind(int queue, StreamCopier copier) {
+        if (copier.log.first() > copier.next()) {
+            logs.delete(queue);
+            StreamLog empty = logs.open(queue);
+            empty.trim(copier.next());
+            empty.force();
+        } else if (copier.log.next() > copier.next()) {
+            copier.log.truncate(copier.next());
+        }
+    }
+
+    private ReplicatedState restored() {
+        if (state == null) {
+            throw MpregException.of(
+                    ErrorCode.UNAVAILABLE,
+                    "the replica of group "
+                            + group
+                            + " cannot start on this node; its log names the reason");
+        }
+        return state;
+    }
+}

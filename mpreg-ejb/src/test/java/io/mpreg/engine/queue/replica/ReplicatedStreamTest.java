@@ -1,0 +1,309 @@
+package io.mpreg.engine.queue.replica;
+
+import static io.mpreg.engine.queue.replica.ReplicaLab.QUEUE;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.mpreg.api.Guarantee;
+import io.mpreg.api.queue.ConsumerSpec;
+import io.mpreg.api.queue.Delivery;
+import io.mpreg.api.queue.QueueClient;
+import io.mpreg.api.queue.QueueMessage;
+import io.mpreg.api.queue.QueueSpec;
+import io.mpreg.api.queue.SendReceipt;
+import io.mpreg.api.stream.StreamInfo;
+import io.mpreg.api.stream.StreamPage;
+import io.mpreg.api.stream.StreamPosition;
+import io.mpreg.engine.journal.SimDisk;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** The promises of a replicated stream, one fault at a time. */
+class ReplicatedStreamTest {
+    private static final List<String> NODES = List.of("a", "b", "c");
+    private static final String PADDING = "x".repeat(4_000);
+
+    private final ReplicaLab lab = new ReplicaLab(1, Map.of()).start("a", "b", "c");
+
+    @AfterEach
+    void stop() {
+        lab.close();
+    }
+
+    private static QueueSpec.Builder stream() {
+        return QueueSpec.builder(QUEUE).replicas(3).retainBytes(1 << 30);
+    }
+
+    private void create(QueueSpec.Builder spec) {
+        lab.queues("a").create(spec.build());
+        lab.lead("a");
+    }
+
+    private QueueClient leader() {
+        return lab.queues(lab.leader());
+    }
+
+    private static QueueMessage message(String name) {
+        return QueueMessage.of(PADDING).header("name", name);
+    }
+
+    private static List<String> names(String prefix, int from, int to) {
+        return IntStream.range(from, to).mapToObj(i -> prefix + i).toList();
+    }
+
+    private long send(List<String> names) {
+        QueueClient queues = leader();
+        List<CompletionStage<SendReceipt>> sent = new ArrayList<>();
+        names.forEach(name -> sent.add(queues.sendAsync(QUEUE, message(name))));
+        return sent.stream()
+                .mapToLong(one -> lab.nodes.await(one).offset().orElseThrow())
+                .max()
+                .orElseThrow();
+    }
+
+    private List<String> read() {
+        List<String> names = new ArrayList<>();
+        for (long offset = info().firstOffset(); offset < info().nextOffset(); ) {
+            StreamPage page = leader().read(QUEUE, StreamPosition.offset(offset), 500);
+            page.messages().forEach(one -> names.add(one.headers().values().get("name")));
+            offset = page.next();
+        }
+        return names;
+    }
+
+    private StreamInfo info() {
+        return leader().info(QUEUE).orElseThrow().stream().orElseThrow();
+    }
+
+    private void assertEveryReplicaHas(List<String> names) {
+        lab.awaitHealth();
+        for (String node : lab.group().nodes()) {
+            lab.lead(node);
+            assertThat(read()).as("on %s", node).isEqualTo(names);
+        }
+    }
+
+    private SimDisk disk(String node) {
+        return lab.disks.get(node).streamDisk();
+    }
+
+    private long storedBytes(String node) {
+        return disk(node).files().stream().mapToLong(file -> disk(node).bytes(file).length).sum();
+    }
+
+    /* The entries below the last snapshot are gone afterwards. */
+    private void awaitSnapshots() {
+        lab.advance(45_000);
+    }
+
+    private void restartAll() {
+        NODES.forEach(lab::kill);
+        lab.start("a", "b", "c").awaitHealth();
+    }
+
+    @Test
+    void cursorsAndKeysSurviveInTheLogAndInASnapshot() {
+        create(stream());
+        QueueMessage once = message("once").guarantee(Guarantee.EXACTLY_ONCE).dedupeId("key");
+        assertThat(lab.nodes.await(lab.queues("b").sendAsync(QUEUE, once)).offset()).hasValue(0);
+        send(names("m", 1, 5));
+        leader().seek(QUEUE, "readers", StreamPosition.offset(3));
+        for (int round = 0; round < 2; round++) {
+            restartAll();
+            assertThat(lab.nodes.await(leader().sendAsync(QUEUE, once)).duplicate()).isTrue();
+            assertThat(info().groups()).contains(new StreamInfo.Group("readers", 3, 2, 0));
+            awaitSnapshots();
+        }
+        assertThat(read()).containsExactly("once", "m1", "m2", "m3", "m4");
+    }
+
+    @Test
+    void aSendWhoseConfirmationWasLostGetsItsOffsetFromTheNextLeader() {
+        create(stream());
+        send(names("m", 0, 3));
+        lab.start("d");
+        lab.nodes.await(lab.queues("d").sendAsync(QUEUE, message("m3")));
+        lab.nodes.network().cutOneWay("a", "d");
+        CompletionStage<SendReceipt> sent = lab.queues("d").sendAsync(QUEUE, message("m4"));
+        lab.advance(100);
+        assertThat(send(List.of("m5"))).isEqualTo(5);
+        lab.kill("a");
+        assertThat(lab.nodes.await(sent).offset()).hasValue(4);
+        assertThat(read()).isEqualTo(names("m", 0, 6));
+    }
+
+    @Test
+    void theRaftLogFreesMessagesThatTheStreamLogHasForced() {
+        create(stream());
+        send(names("m", 0, 300));
+        lab.advance(3_000);
+        leader().seek(QUEUE, "readers", StreamPosition.FIRST);
+        awaitSnapshots();
+        for (String node : NODES) {
+            assertThat(lab.disks.get(node).liveBytes()).isLessThan(20_000);
+            assertThat(storedBytes(node)).isGreaterThan(1_200_000);
+        }
+    }
+
+    @Test
+    void aNewReplicaIsFilledWhileTheLeaderAppendsAndTrimsAndTheOldOneFreesItsFiles() {
+        create(stream().retainBytes(3 << 20));
+        send(names("m", 0, 700));
+        awaitSnapshots();
+        lab.start("d");
+        lab.replicas().place(QUEUE, List.of("a", "b", "d"), Optional.empty());
+        int count = 700;
+        for (; lab.group().nodes().contains("c") || count < 1_000; count += 5) {
+            assertThat(count).isLessThan(5_000);
+            send(names("m", count, count + 5));
+            lab.advance(20);
+        }
+        lab.advance(3_000);
+        assertThat(info().firstOffset()).isPositive();
+        assertEveryReplicaHas(names("m", (int) info().firstOffset(), count));
+        assertThat(disk("c").files()).isEmpty();
+    }
+
+    @Test
+    void aReplicaThatHasLostItsStreamFilesFetchesThemBeforeItLeads() {
+        create(stream());
+        send(names("m", 0, 600));
+        awaitSnapshots();
+        lab.kill("b");
+        // Only the replica without files can win the election, as its Raft log is longer.
+        send(List.of("m600"));
+        lab.kill("a");
+        lab.kill("c");
+        lab.disks.get("a").loseStreams();
+        lab.start("a", "b");
+        assertThat(read()).isEqualTo(names("m", 0, 601));
+        lab.start("c");
+        assertEveryReplicaHas(names("m", 0, 601));
+    }
+
+    @Test
+    void lostMessagesAreGivenUpOnlyWhenAllReplicasLackThemAndCountAsMissed() {
+        create(stream());
+        leader().seek(QUEUE, "readers", StreamPosition.FIRST);
+        send(names("m", 0, 10));
+        lab.advance(3_000);
+        leader().seek(QUEUE, "others", StreamPosition.FIRST);
+        awaitSnapshots();
+        for (String node : NODES) {
+            lab.kill(node);
+            lab.disks.get(node).loseStreams();
+        }
+        lab.start("a", "b").advance(20_000);
+        assertThat(lab.group().leader()).isEmpty();
+
+        lab.start("c").awaitHealth();
+        assertThat(send(List.of("later"))).isEqualTo(10);
+        List<Delivery<String>> deliveries = new ArrayList<>();
+        leader().<String>consume(
+                        ConsumerSpec.of(QUEUE).group("readers"), String.class, deliveries::add);
+        lab.advance(500);
+        assertThat(deliveries).extracting(Delivery::missed).containsExactly(10L);
+        assertEveryReplicaHas(List.of("later"));
+    }
+
+    @Test
+    void aFullStreamDiskRefusesSendsAndLosesNoConfirmedOneInACrash() {
+        create(stream());
+        send(List.of("m0"));
+        lab.advance(2_000);
+        NODES.forEach(node -> disk(node).capacity(storedBytes(node)));
+        send(names("m", 1, 20));
+        lab.advance(2_000);
+        assertThatThrownBy(() -> send(List.of("refused"))).hasMessageContaining("is full");
+        leader().seek(QUEUE, "readers", StreamPosition.FIRST);
+        awaitSnapshots();
+        assertThat(read()).isEqualTo(names("m", 0, 20));
+
+        restartAll();
+        assertThat(send(List.of("m20"))).isEqualTo(20);
+        assertEveryReplicaHas(names("m", 0, 21));
+    }
+
+    @Test
+    void aPurgeMakesRoomOnAFollowersFullDisk() {
+        create(stream());
+        send(names("m", 0, 100));
+        lab.advance(2_000);
+        disk("c").capacity(storedBytes("c"));
+        send(names("m", 100, 110));
+        lab.advance(2_000);
+        assertThatThrownBy(() -> send(List.of("refused"))).hasMessageContaining("node 'c' is full");
+        leader().purge(QUEUE);
+        lab.advance(2_000);
+        assertThat(send(List.of("later"))).isEqualTo(110);
+        assertEveryReplicaHas(List.of("later"));
+    }
+
+    @Test
+    void aReplicaWhoseStreamLogFailsStartsAgainAndLosesNothing() {
+        create(stream());
+        send(List.of("m0"));
+        lab.advance(2_000);
+        disk("c").failAt(disk("c").operations() + 1);
+        send(names("m", 1, 10));
+        lab.until("a failure", 5, () -> !lab.errors.isEmpty());
+        send(names("m", 10, 20));
+        lab.advance(3_000);
+        assertThat(lab.errors).singleElement().asString().contains("starts again");
+        lab.errors.clear();
+        assertEveryReplicaHas(names("m", 0, 20));
+    }
+
+    @Test
+    void aDeletedStreamFreesItsFilesAndItsNameBeginsAtZero() {
+        create(stream());
+        send(names("old", 0, 50));
+        lab.kill("c");
+        leader().delete(QUEUE);
+        lab.advance(1_000);
+        assertThat(storedBytes("b")).isLessThan(20_000);
+        lab.queues("a").create(stream().build());
+        assertThat(send(names("new", 0, 3))).isEqualTo(2);
+        awaitSnapshots();
+        lab.start("c");
+        assertEveryReplicaHas(names("new", 0, 3));
+        NODES.forEach(node -> assertThat(disk(node).folders()).hasSize(1));
+    }
+
+    @Test
+    void aQueueBecomesAStreamOnEveryReplica() {
+        create(QueueSpec.builder(QUEUE).replicas(3));
+        leader().configure(stream().build());
+        send(names("m", 0, 5));
+        restartAll();
+        assertEveryReplicaHas(names("m", 0, 5));
+    }
+
+    @Test
+    void aRecoveredGroupGivesOtherMessagesTheOffsetsThatItsReplicaHadOnlyFetched() {
+        create(stream());
+        send(names("m", 0, 3));
+        lab.advance(3_000);
+        lab.stop("c");
+        send(names("lost", 3, 900));
+        awaitSnapshots();
+        lab.start("c", Duration.ZERO);
+        for (int steps = 0; storedBytes("c") < 500_000; steps++) {
+            assertThat(steps).isLessThan(100_000);
+            lab.nodes.advance(Duration.ofNanos(100_000));
+        }
+        lab.kill("a");
+        lab.kill("b");
+        lab.advance(15_000);
+        lab.nodes.node("c").repair().orElseThrow().recover();
+        assertThat(send(names("m", 3, 6))).isEqualTo(5);
+        assertThat(read()).isEqualTo(names("m", 0, 6));
+    }
+}
