@@ -66,6 +66,11 @@ public final class SimJournal {
         }
     }
 
+    /** Prepares the files that further appends need. */
+    public void prepare() {
+        journal.keep();
+    }
+
     /** Leaves room for that many files of the journal. */
     public void files(int most) {
         disk.capacity((long) most * SEGMENT);
