@@ -162,7 +162,9 @@ public final class DeferredSends {
         }
         try {
             placement.parking().checkRoom(queue);
-            destination.writer().checkGuarantee(message.guarantee());
+            if (message.topic().isEmpty()) {
+                destination.writer().checkGuarantee(message.guarantee());
+            }
             return reservation.take(destination, reservation.content.size(), false);
         } finally {
             destination.unpin();

@@ -90,6 +90,23 @@ class StreamSendTest {
     }
 
     @Test
+    void aBroadcastOrQuorumWithATopicIsKeptForEachGroup() {
+        node.create();
+        DeferredSends deferred = node.world.engine.deferred();
+
+        node.client().send("s", QueueMessage.of("a").topic("t.a").guarantee(Guarantee.BROADCAST));
+        deferred.send(
+                List.of(
+                        deferred.reserveCopy(
+                                "s", encoded("b").topic("t.b").guarantee(Guarantee.QUORUM))),
+                new byte[1],
+                0);
+
+        assertThat(node.acking(fromFirst("g")).bodies()).containsExactly("a", "b");
+        assertThat(node.acking(fromFirst("h")).bodies()).containsExactly("a", "b");
+    }
+
+    @Test
     void noLimitOfDepthOrBytesAppliesAndAStoredMessageHoldsNoCapacity() {
         StreamFixture small = new StreamFixture(QueueTestSettings.limits(10, 500, 10), 1);
         small.client().create(QueueSpec.builder("s").maxDepth(2).build());

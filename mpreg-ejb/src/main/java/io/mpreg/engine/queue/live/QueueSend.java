@@ -41,12 +41,15 @@ public record QueueSend(
     /** Adds the send time, the consumer groups and the queue's defaults. */
     public StoredMessage stamped(LiveQueue queue, SendOrigin origin) {
         long now = queue.shared().millis();
+        // A stream records its topics, whatever their publishers ask of other receivers.
+        boolean recorded = queue.streamOrNull() != null && content.topic().isPresent();
+        DeliveryTerms given = recorded ? terms.undirected() : terms;
         StoredHead head =
                 new StoredHead(
                         queue.number(),
                         id,
                         now,
-                        terms.in(queue.settings(), now, ownLife),
+                        given.in(queue.settings(), now, ownLife),
                         deadReason.isEmpty() ? queue.receivers() : 1);
         return new StoredMessage(head, content, Optional.empty(), origin);
     }

@@ -78,6 +78,20 @@ public record DeliveryTerms(
         return guarantee == Guarantee.BROADCAST || guarantee == Guarantee.QUORUM;
     }
 
+    /** Returns these terms for a message of which each group gets one copy. */
+    public DeliveryTerms undirected() {
+        return isDirected()
+                ? new DeliveryTerms(
+                        Guarantee.AT_LEAST_ONCE,
+                        priority,
+                        notBefore,
+                        expiresAt,
+                        orderingKey,
+                        dedupeId,
+                        1)
+                : this;
+    }
+
     /** Returns whether this is the shared {@link #PLAIN} instance; see {@link #canonical}. */
     @SuppressWarnings("ReferenceEquality") // Canonical terms need no comparison of fields.
     public boolean isPlain() {
