@@ -17,8 +17,9 @@ import java.util.OptionalLong;
  * @param parked whether the message waits on the disk of the sender's node for its queue's owner,
  *     which has not yet checked it for duplicates
  * @param offset the number of the message in a stream. Empty for a queue that is no stream, and
- *     where the send does not learn it: for a duplicate, a message that waits for a commit or is
- *     parked, a stream in another cluster, and rarely for a send that was repeated after a fault
+ *     where the send does not learn it: for a message that waits for a commit or is parked, a
+ *     stream in another cluster, and sometimes for a duplicate or a send that was repeated after a
+ *     fault
  * @since 0.1
  */
 public record SendReceipt(
