@@ -59,7 +59,7 @@ class ForwardedStreamTest {
     }
 
     @ParameterizedTest
-    @ValueSource(ints = 1)
+    @ValueSource(ints = {1, 3})
     void everyOperationActsAtTheOwner(int replicas) {
         create(replicas);
         assertThat(lab.send("b", "s", 0, 600))
@@ -109,7 +109,7 @@ class ForwardedStreamTest {
     }
 
     @ParameterizedTest
-    @ValueSource(ints = 1)
+    @ValueSource(ints = {1, 3})
     void aConsumerThatFollowsItsStreamKeepsItsPosition(int replicas) {
         create(replicas);
         lab.send("b", "s", 0, 3);
