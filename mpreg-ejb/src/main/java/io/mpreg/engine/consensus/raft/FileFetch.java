@@ -8,14 +8,17 @@ import io.mpreg.engine.consensus.spi.MachineFiles.Block;
 import io.mpreg.engine.consensus.spi.MachineFiles.Range;
 import java.lang.System.Logger;
 import java.util.ArrayDeque;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.ObjLongConsumer;
-import org.jspecify.annotations.Nullable;
+import java.util.function.Predicate;
 
 /**
  * Copies ranges of the {@link MachineFiles} from another replica, one block at a time. The files
- * are its only lasting state, so a later fetch goes on where an earlier one has ended.
+ * are its only lasting state, so a later fetch goes on where an earlier one has ended. For a block
+ * with damage it asks the other replicas too, and takes the best answer.
  *
  * <p><b>Threads.</b> Used by the replica's thread.
  */
@@ -65,31 +68,53 @@ final class FileFetch {
             job.onComplete.run();
         } else if (!files.isFull()) {
             asking = true;
-            var unused =
-                    cluster.questions()
-                            .ask(
-                                    job.source,
-                                    ConsensusProtocol.FILES,
-                                    new ConsensusProtocol.WantedBlock(
-                                            group, range.file(), range.from()))
-                            .whenComplete(
-                                    (block, failure) ->
-                                            node.getExecutor()
-                                                    .submit(
-                                                            () ->
-                                                                    received(
-                                                                            job, range, block,
-                                                                            failure)));
+            ask(job.source, range, block -> received(job, range, block));
         }
     }
 
-    private void received(
-            Job job, Range range, @Nullable Block block, @Nullable Throwable failure) {
-        asking = false;
-        if (block == null) {
-            LOG.log(Logger.Level.DEBUG, "a block of group " + group + " has not come", failure);
+    private void ask(Member source, Range range, Consumer<Optional<Block>> then) {
+        ConsensusProtocol.WantedBlock wanted =
+                new ConsensusProtocol.WantedBlock(group, range.file(), range.from());
+        var unused =
+                cluster.questions()
+                        .ask(source, ConsensusProtocol.FILES, wanted)
+                        .thenApply(Optional::of)
+                        .exceptionally(this::failed)
+                        .thenAccept(block -> node.getExecutor().submit(() -> then.accept(block)));
+    }
+
+    private Optional<Block> failed(Throwable cause) {
+        LOG.log(Logger.Level.DEBUG, "a block of group " + group + " has not come", cause);
+        return Optional.empty();
+    }
+
+    private void received(Job job, Range range, Optional<Block> block) {
+        if (block.isEmpty()) {
+            asking = false;
             return;
         }
+        List<Member> others =
+                node.state().remoteMembers().stream()
+                        .flatMap(other -> cluster.member(RaftMember.nodeOf(other)).stream())
+                        .filter(other -> !other.equals(job.source))
+                        .toList();
+        improve(job, range, block.get(), others.iterator());
+    }
+
+    private void improve(Job job, Range range, Block best, Iterator<Member> others) {
+        if (best.lost() == 0 || !others.hasNext()) {
+            store(job, range, best);
+            return;
+        }
+        Predicate<Block> better = block -> block.records().length > 0 && block.lost() < best.lost();
+        ask(
+                others.next(),
+                range,
+                block -> improve(job, range, block.filter(better).orElse(best), others));
+    }
+
+    private void store(Job job, Range range, Block block) {
+        asking = false;
         long next = files.accept(range, block);
         if (next == range.from()) {
             job.onLack.accept(range, block.heldFrom());

@@ -26,18 +26,24 @@ public interface MachineFiles {
      * @param heldFrom the lowest offset, from the requested one on, that the replica holds in its
      *     files or its log; {@link Long#MAX_VALUE} for none
      * @param records empty if its files lack the first of them
+     * @param lost the number of offsets among the records that damage has left without one
      */
     @SuppressWarnings("ArrayRecordComponent") // The records are neither copied nor compared.
-    record Block(long first, long heldFrom, byte[] records) {
+    record Block(long first, long heldFrom, byte[] records, long lost) {
         /** The answer of a node that knows nothing of a file. */
-        public static final Block UNKNOWN = new Block(0, Long.MAX_VALUE, new byte[0]);
+        public static final Block UNKNOWN = empty(0, Long.MAX_VALUE);
+
+        /** Returns an answer without records. */
+        public static Block empty(long first, long heldFrom) {
+            return new Block(first, heldFrom, new byte[0], 0);
+        }
 
         public void write(BinaryWriter out) {
-            out.number(first).number(heldFrom).sized(records);
+            out.number(first).number(heldFrom).sized(records).number(lost);
         }
 
         public static Block read(BinaryReader in) {
-            return new Block(in.number(), in.number(), in.sized());
+            return new Block(in.number(), in.number(), in.sized(), in.number());
         }
     }
 

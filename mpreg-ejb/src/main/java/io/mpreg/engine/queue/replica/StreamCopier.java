@@ -4,12 +4,14 @@ import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.engine.consensus.spi.Attachment;
 import io.mpreg.engine.consensus.spi.AttachmentSource;
+import io.mpreg.engine.consensus.spi.MachineFiles.Block;
 import io.mpreg.engine.consensus.spi.MachineFiles.Range;
 import io.mpreg.engine.journal.stream.StreamLog;
 import io.mpreg.engine.queue.store.RecordFormats;
 import java.util.ArrayDeque;
 import java.util.Optional;
 import java.util.concurrent.Executor;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -22,6 +24,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class StreamCopier {
     private static final long FORCE_BYTES = 4 << 20;
+    private static final int BLOCK_BYTES = 1 << 20;
 
     /** The bytes that a follower appends at a time, so that it goes on answering. */
     private static final long STEP_BYTES = 8 << 20;
@@ -109,7 +112,7 @@ final class StreamCopier {
 
     /** Has the log forced, unless that is under way or needless. */
     void forceLater() {
-        if (forcing || !log.needsForce()) {
+        if (forcing || !isDue()) {
             return;
         }
         forcing = true;
@@ -129,7 +132,7 @@ final class StreamCopier {
     /** Forces the log on the calling thread; false if the disk has no space for all of it. */
     boolean force() {
         try {
-            if (log.needsForce()) {
+            if (isDue()) {
                 log.force();
             }
             return log.forced() >= log.next();
@@ -139,6 +142,11 @@ final class StreamCopier {
             }
             throw e;
         }
+    }
+
+    /* An empty log that could not be created learns of new space only by trying. */
+    private boolean isDue() {
+        return log.needsForce() || !log.hasRoom();
     }
 
     /** Throws the failure of a write or a force, which only a new start of the replica mends. */
@@ -171,10 +179,29 @@ final class StreamCopier {
                 : Optional.empty();
     }
 
-    /** Returns the lowest waiting offset from one on; {@link Long#MAX_VALUE} for none. */
-    long waitingFrom(long offset) {
-        long lowest = Math.max(offset, firstWaiting());
-        return lowest < next ? lowest : Long.MAX_VALUE;
+    /** Returns the reading of a block for another replica, which any thread may do. */
+    Supplier<Block> export(long from) {
+        if (from >= log.next()) {
+            long held = Math.max(from, firstWaiting());
+            Block none = Block.empty(log.first(), held < next ? held : Long.MAX_VALUE);
+            return () -> none;
+        }
+        return () -> {
+            byte[] records = log.export(from, BLOCK_BYTES).bytes();
+            return new Block(log.first(), from, records, log.damaged().isEmpty() ? 0 : lost(from));
+        };
+    }
+
+    private long lost(long from) {
+        long[] found = {0};
+        long start = Math.max(from, log.first());
+        long end =
+                log.read(
+                        start,
+                        Integer.MAX_VALUE,
+                        BLOCK_BYTES,
+                        (offset, time, header, body) -> found[0]++);
+        return end - start - found[0];
     }
 
     private long firstWaiting() {

@@ -28,9 +28,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class StreamFiles implements MachineFiles, StreamStates.Changes {
     private static final Logger LOG = System.getLogger(StreamFiles.class.getName());
-    private static final int BLOCK_BYTES = 1 << 20;
     private static final int TICKS_PER_FORCE = 4;
-    private static final byte[] NOTHING = new byte[0];
 
     final ReplicaStreamLogs logs;
     private final String group;
@@ -244,18 +242,10 @@ final class StreamFiles implements MachineFiles, StreamStates.Changes {
     @Override
     public Supplier<Block> export(int file, long from) {
         if (restored().isDropped(file)) {
-            return () -> new Block(Long.MAX_VALUE, Long.MAX_VALUE, NOTHING);
+            return () -> Block.empty(Long.MAX_VALUE, Long.MAX_VALUE);
         }
         StreamCopier copier = copiers.get(file);
-        if (copier == null) {
-            return () -> Block.UNKNOWN;
-        }
-        if (from >= copier.log.next()) {
-            Block none = new Block(copier.log.first(), copier.waitingFrom(from), NOTHING);
-            return () -> none;
-        }
-        return () ->
-                new Block(copier.log.first(), from, copier.log.export(from, BLOCK_BYTES).bytes());
+        return copier == null ? () -> Block.UNKNOWN : copier.export(from);
     }
 
     @Override

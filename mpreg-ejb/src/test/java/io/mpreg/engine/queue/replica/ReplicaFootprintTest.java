@@ -10,6 +10,7 @@ import io.mpreg.api.queue.QueueClient;
 import io.mpreg.api.queue.QueueMessage;
 import io.mpreg.api.queue.QueueSpec;
 import io.mpreg.api.queue.SendReceipt;
+import io.mpreg.api.stream.StreamPosition;
 import io.mpreg.engine.cluster.SimulatedNetwork;
 import io.mpreg.engine.node.LocalNode;
 import io.mpreg.engine.node.SimulatedNodes;
@@ -151,6 +152,32 @@ class ReplicaFootprintTest {
                                             ByteBuffer.wrap(delivery.payload().bytes()).getInt()));
             nodes.advance(Duration.ofSeconds(2));
             assertThat(numbers).isEqualTo(IntStream.range(0, MESSAGES).boxed().toList());
+        }
+    }
+
+    @Test
+    void aStreamLivesInTheFilesOfEachReplica(@TempDir Path data) {
+        try (SimulatedNodes nodes =
+                ReplicaLab.configured(1, data, Map.of("mpreg.journal.segment-size", "1MiB"))
+                        .start("a", "b", "c")) {
+            QueueClient queues = nodes.client("a").queues();
+            queues.create(QueueSpec.builder(QUEUE).replicas(3).retainBytes(1 << 30).build());
+            nodes.stop("c");
+            List<WeakReference<byte[]>> bodies = new ArrayList<>();
+            Stream.generate(() -> send(queues, bodies)).limit(120).toList().forEach(nodes::await);
+            nodes.advance(Duration.ofSeconds(12));
+            nodes.start("c").advance(Duration.ofSeconds(5));
+            assertThat(data.resolve("c/replicas/streams")).isNotEmptyDirectory();
+
+            List.of("a", "b", "c").forEach(nodes::stop);
+            nodes.start("a", "b", "c").advance(Duration.ofSeconds(6));
+            nodes.client("a").replicas().place(QUEUE, List.of("a", "b", "c"), Optional.of("c"));
+            nodes.advance(Duration.ofSeconds(3));
+            QueueClient filled = nodes.client("c").queues();
+            assertThat(filled.info(QUEUE).orElseThrow().leader()).contains("c");
+            assertThat(filled.read(QUEUE, StreamPosition.offset(110), 20).messages())
+                    .extracting(one -> ByteBuffer.wrap(one.payload().bytes()).getInt())
+                    .isEqualTo(IntStream.range(110, 120).boxed().toList());
         }
     }
 

@@ -10,6 +10,8 @@ import io.mpreg.api.queue.QueueClient;
 import io.mpreg.api.queue.QueueMessage;
 import io.mpreg.engine.consensus.HeapDisk;
 import io.mpreg.engine.consensus.log.LogRecovery;
+import io.mpreg.engine.consensus.spi.MachineImage;
+import io.mpreg.wire.bin.BinaryReader;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -45,6 +47,16 @@ class ReplicaFormatTest {
             lab.advance(500);
             assertThat(bodies).containsExactly("snapshot", "log");
         }
+    }
+
+    @Test
+    void theImageOfAGroupWithoutStreamsKeepsItsBytes() throws IOException {
+        byte[] snapshot = LogRecovery.open(sample("a")).get(0).snapshotBytes();
+        MachineImage released = MachineImage.read(BinaryReader.record(snapshot));
+        MachineImage again =
+                new LocalImage(ReplicatedState.of(released).toImage(), List.of()).toImage();
+        assertThat(again.refs()).isNotEmpty().isEqualTo(released.refs());
+        assertThat(again.state()).isEqualTo(released.state());
     }
 
     @Test

@@ -17,6 +17,7 @@ import io.mpreg.api.stream.StreamPosition;
 import io.mpreg.engine.journal.SimDisk;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -189,6 +190,37 @@ class ReplicatedStreamTest {
     }
 
     @Test
+    void aNewReplicaGetsTheMessagesOfTheLeadersDamagedFileFromAnother() {
+        create(stream());
+        send(names("m", 0, 20));
+        awaitSnapshots();
+        byte[] file =
+                disk("a").files().stream()
+                        .map(disk("a")::bytes)
+                        .max(Comparator.comparingInt(bytes -> bytes.length))
+                        .orElseThrow();
+        file[file.length / 2 + 1_000] ^= 1;
+        assertThat(read()).hasSize(19);
+        assertThat(info().damagedFiles()).hasSize(1);
+
+        lab.start("d");
+        lab.replicas().place(QUEUE, List.of("a", "b", "d"), Optional.of("d"));
+        lab.until("d as leader", 30, () -> lab.group().leader().equals(Optional.of("d")));
+        assertThat(read()).isEqualTo(names("m", 0, 20));
+    }
+
+    @Test
+    void aStartDeletesTheStreamLogsOfReplicasThatAreGone() {
+        create(stream());
+        lab.stop("c");
+        lab.disks.get("c").streams().open("removed-1").force();
+        lab.disks.get("c").close();
+        assertThat(disk("c").folders()).hasSize(2);
+        lab.start("c");
+        assertThat(disk("c").folders()).hasSize(1).doesNotContain("removed-1");
+    }
+
+    @Test
     void lostMessagesAreGivenUpOnlyWhenAllReplicasLackThemAndCountAsMissed() {
         create(stream());
         leader().seek(QUEUE, "readers", StreamPosition.FIRST);
@@ -226,9 +258,27 @@ class ReplicatedStreamTest {
         awaitSnapshots();
         assertThat(read()).isEqualTo(names("m", 0, 20));
 
-        restartAll();
+        for (String node : NODES) {
+            lab.kill(node);
+            disk(node).capacity(storedBytes(node));
+        }
+        lab.start("a", "b", "c").awaitHealth();
+        assertThat(read()).isEqualTo(names("m", 0, 20));
+        NODES.forEach(node -> disk(node).capacity(Long.MAX_VALUE));
+        lab.advance(2_000);
         assertThat(send(List.of("m20"))).isEqualTo(20);
         assertEveryReplicaHas(names("m", 0, 21));
+    }
+
+    @Test
+    void aStreamIsCreatedWhileAFollowersStreamDiskIsFull() {
+        disk("c").capacity(0);
+        create(stream());
+        assertThatThrownBy(() -> send(List.of("refused"))).hasMessageContaining("node 'c' is full");
+        disk("c").capacity(Long.MAX_VALUE);
+        lab.advance(2_000);
+        send(List.of("m0"));
+        assertEveryReplicaHas(List.of("m0"));
     }
 
     @Test
