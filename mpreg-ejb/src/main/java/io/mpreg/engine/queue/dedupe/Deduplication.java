@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
 public final class Deduplication {
 
     /** The maximum number of keys that are not pinned. */
-    public static final int MAX_KEYS = 100_000;
+    public static final int MAX_KEYS = StoredMark.MAX_PER_QUEUE;
 
     private volatile Dedupe dedupe;
     private long window;

@@ -43,8 +43,8 @@ final class MarkWriter {
     }
 
     /** Registers a recovered record. */
-    void known(long position, List<StoredMark> marks) {
-        keep(position, marks.size(), marks.stream().mapToLong(StoredMark::until).max().orElse(0));
+    void known(Kept record) {
+        keep(record.position, record.marks, record.until);
     }
 
     /**
@@ -105,5 +105,6 @@ final class MarkWriter {
         releaseExpired();
     }
 
-    private record Kept(long position, int marks, long until) {}
+    /** A record with the number of its marks, and the end of the last one. */
+    record Kept(long position, int marks, long until) {}
 }

@@ -21,7 +21,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 
 /** Collects the journal's records and passes them to recovery in order. Used by one thread. */
 final class QueueReplay implements ReplayListener {
@@ -30,7 +29,8 @@ final class QueueReplay implements ReplayListener {
     private final Map<Long, Latest<StoredCopies>> states = new HashMap<>();
     private final RecoveredMessages messages = new RecoveredMessages();
     private final Map<Long, List<Integer>> replaced = new HashMap<>();
-    private final List<Marked> marks = new ArrayList<>();
+    private final Map<Integer, List<StoredMark>> marks = new TreeMap<>();
+    private final List<MarkWriter.Kept> markRecords = new ArrayList<>();
     private final List<Long> superseded = new ArrayList<>();
     private final List<Note> notes = new ArrayList<>();
     private final StreamReplay streams = new StreamReplay();
@@ -60,8 +60,7 @@ final class QueueReplay implements ReplayListener {
                 StateRecord.Parsed stated = StateRecord.read(entry.header());
                 keepLatest(states, stated.sequence(), entry, stated.states());
             }
-            case JournalStore.MARKS ->
-                    marks.add(new Marked(entry.position(), MarkRecord.read(entry.header())));
+            case JournalStore.MARKS -> marks(entry.position(), MarkRecord.read(entry.header()));
             case JournalStore.INTENT ->
                     intents.put(
                             BatchWriter.batch(entry.header()),
@@ -80,6 +79,27 @@ final class QueueReplay implements ReplayListener {
                                     + ", which this node does not know; start the version of MPREG"
                                     + " that wrote it");
         }
+    }
+
+    private void marks(long position, List<StoredMark> found) {
+        long until = found.stream().mapToLong(StoredMark::until).max().orElse(0);
+        markRecords.add(new MarkWriter.Kept(position, found.size(), until));
+        found.forEach(this::remember);
+    }
+
+    /* The journal may have ten times the marks that a queue keeps, and a start has no more heap. */
+    private void remember(StoredMark mark) {
+        List<StoredMark> ofQueue = marks.computeIfAbsent(mark.queue(), queue -> new ArrayList<>());
+        ofQueue.add(mark);
+        if (ofQueue.size() >= StoredMark.MAX_PER_QUEUE * 3 / 2) {
+            keepLast(ofQueue);
+        }
+    }
+
+    /* Sorts the marks of a queue by their ends, and removes those that it would forget. */
+    private static void keepLast(List<StoredMark> ofQueue) {
+        ofQueue.sort(Comparator.comparingLong(StoredMark::until));
+        ofQueue.subList(0, Math.max(0, ofQueue.size() - StoredMark.MAX_PER_QUEUE)).clear();
     }
 
     private <K, T> void keepLatest(Map<K, Latest<T>> all, K key, JournalRecord entry, T value) {
@@ -114,12 +134,11 @@ final class QueueReplay implements ReplayListener {
             recovery.queue(definition.value);
         }
         streams.presentCursors(recovery);
-        Stream.concat(
-                        marks.stream().flatMap(record -> record.marks.stream()),
-                        streams.marks().stream())
-                .sorted(Comparator.comparingLong(StoredMark::until))
-                .forEach(recovery::mark);
-        marks.forEach(record -> work.marks.known(record.position, record.marks));
+        streams.marks().forEach(this::remember);
+        marks.values().forEach(QueueReplay::keepLast);
+        marks.values().forEach(ofQueue -> ofQueue.forEach(recovery::mark));
+        marks.clear();
+        markRecords.forEach(work.marks::known);
         messages.forEach(
                 (sequence, position, head, size, batch) -> {
                     Latest<StoredCopies> known = states.remove(sequence);
@@ -191,8 +210,6 @@ final class QueueReplay implements ReplayListener {
     }
 
     private record Latest<T>(long sequence, long position, T value) {}
-
-    private record Marked(long position, List<StoredMark> marks) {}
 
     private record Intent(long sequence, long position) {}
 

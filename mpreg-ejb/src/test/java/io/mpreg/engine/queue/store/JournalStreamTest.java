@@ -8,15 +8,19 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
+import io.mpreg.api.Ulid;
 import io.mpreg.engine.journal.QuietJournalLog;
+import io.mpreg.engine.queue.spi.DedupeKey;
 import io.mpreg.engine.queue.spi.QueueEngineSettings;
 import io.mpreg.engine.queue.spi.QueueStore.Progress;
+import io.mpreg.engine.queue.spi.StoredMark;
 import io.mpreg.engine.queue.spi.StoredQueue;
 import io.mpreg.engine.queue.spi.StreamStore;
 import io.mpreg.engine.queue.store.StreamStoreLab.Outcome;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -101,6 +105,26 @@ class JournalStreamTest {
         restart();
         assertThat(lab.read(1)).hasSize(10);
         assertThat(lab.found.marked).hasSize(10);
+    }
+
+    @Test
+    void aStartPresentsOnlyTheMarksThatAQueueRemembers() {
+        lab.create(1);
+        int count = StoredMark.MAX_PER_QUEUE + 500;
+        long later = lab.time.millis() + 3_600_000;
+        List<StoredMark> marks = new ArrayList<>();
+        for (int number = count - 1; number >= 0; number--) {
+            Ulid id = new Ulid(1, number);
+            marks.add(new StoredMark(1, new DedupeKey.MessageId(id), id, later + number));
+            if (number % 500 == 0) {
+                lab.store.putMarks(marks);
+                lab.journal.work();
+                marks.clear();
+            }
+        }
+        restart();
+        assertThat(lab.found.marked.size()).isEqualTo(StoredMark.MAX_PER_QUEUE);
+        assertThat(Collections.min(lab.found.marked)).isEqualTo(500);
     }
 
     @Test
