@@ -75,6 +75,8 @@ public enum FrameType {
     STREAM_READ(132),
     STREAM_SEEK(133),
     STREAM_DELETE_GROUP(134),
+    STREAM_COPY(135),
+    STREAM_PROBE(136),
 
     // The replicas of queues.
     REPLICA_RAFT(80),

@@ -60,6 +60,20 @@ final class StreamLogErrors {
                 null);
     }
 
+    static MpregException tooLarge(Disk disk, long bytes, long free) {
+        return MpregException.of(
+                ErrorCode.STORAGE_FULL,
+                "A stream of "
+                        + bytes
+                        + " bytes would take more than half of the "
+                        + free
+                        + " bytes that are free in "
+                        + disk.name()
+                        + ". Free space there, or lower the stream's retention.",
+                Map.of("folder", disk.name()),
+                null);
+    }
+
     static MpregException closed(Disk disk) {
         return MpregException.of(ErrorCode.UNAVAILABLE, subject(disk) + "is closed.");
     }

@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
@@ -30,6 +31,9 @@ public final class StreamLogs implements AutoCloseable {
     /** The suffix of a folder that is being deleted, so that no crash leaves half a log. */
     private static final String DELETED = ".deleted";
 
+    /** The suffix of a folder that is being copied from another node. */
+    private static final String STAGED = ".staged";
+
     private final DiskTree root;
     private final Disk.Lock lock;
     private final OpenFiles descriptors;
@@ -37,6 +41,8 @@ public final class StreamLogs implements AutoCloseable {
     private final IndexFiles indexes = new IndexFiles(blocks);
     private final Set<String> keys = new TreeSet<>();
     private final Map<String, StreamLog> open = new HashMap<>();
+    private final Map<String, StreamLog> staged = new HashMap<>();
+    private long stagings;
     private boolean closed;
 
     private StreamLogs(DiskTree root, Disk.Lock lock, int descriptors) {
@@ -78,7 +84,7 @@ public final class StreamLogs implements AutoCloseable {
             for (String name : root.folders()) {
                 if (KEY.matcher(name).matches()) {
                     logs.keys.add(name);
-                } else if (name.endsWith(DELETED)) {
+                } else if (name.endsWith(DELETED) || name.endsWith(STAGED)) {
                     root.deleteFolder(name);
                 }
             }
@@ -106,12 +112,56 @@ public final class StreamLogs implements AutoCloseable {
         check(key);
         StreamLog log = open.get(key);
         if (log == null) {
-            DiskTree disk = root.folder(key);
-            log = new StreamLog(new StreamFolder(root, key, disk, descriptors, blocks, indexes));
+            log = openFolder(key);
             keys.add(key);
             open.put(key, log);
         }
         return log;
+    }
+
+    /**
+     * Begins the copy of another node's log.
+     *
+     * @param bytes its size, which may take half of the free space, so that the other logs go on
+     * @throws io.mpreg.api.MpregStorageException {@code MPREG-3004} if it is larger
+     */
+    public synchronized StagedLog stage(long bytes) {
+        checkOpen();
+        try {
+            if (bytes > root.free() / 2) {
+                throw StreamLogErrors.tooLarge(root, bytes, root.free());
+            }
+        } catch (IOException e) {
+            throw StreamLogErrors.refused(root, "created", e);
+        }
+        String folder = ++stagings + STAGED;
+        StreamLog log = openFolder(folder);
+        staged.put(folder, log);
+        return new StagedLog(this, folder, log);
+    }
+
+    synchronized void install(String folder, String key) {
+        delete(key);
+        Optional.ofNullable(staged.remove(folder)).ifPresent(StreamLog::close);
+        try {
+            root.renameFolder(folder, key);
+            keys.add(key);
+            root.forceNames();
+        } catch (IOException e) {
+            throw StreamLogErrors.refused(root.folder(folder), "renamed", e);
+        }
+    }
+
+    synchronized void discard(String folder) {
+        if (closed) {
+            return;
+        }
+        Optional.ofNullable(staged.remove(folder)).ifPresent(StreamLog::close);
+        try {
+            root.deleteFolder(folder);
+        } catch (IOException e) {
+            throw StreamLogErrors.refused(root.folder(folder), "deleted", e);
+        }
     }
 
     /** Forces and closes a log if it is open. Its files stay. */
@@ -159,6 +209,7 @@ public final class StreamLogs implements AutoCloseable {
             return;
         }
         closed = true;
+        staged.values().forEach(StreamLog::close);
         List.copyOf(open.keySet()).forEach(this::close);
         try {
             lock.close();
@@ -171,8 +222,17 @@ public final class StreamLogs implements AutoCloseable {
         if (!KEY.matcher(key).matches()) {
             throw new IllegalArgumentException("the key must match " + KEY + ", was " + key);
         }
+        checkOpen();
+    }
+
+    private void checkOpen() {
         if (closed) {
             throw StreamLogErrors.closed(root);
         }
+    }
+
+    private StreamLog openFolder(String name) {
+        return new StreamLog(
+                new StreamFolder(root, name, root.folder(name), descriptors, blocks, indexes));
     }
 }

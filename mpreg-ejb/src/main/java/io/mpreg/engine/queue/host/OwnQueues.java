@@ -12,6 +12,7 @@ import io.mpreg.engine.queue.live.QueueContext;
 import io.mpreg.engine.queue.live.QueueRecovery;
 import io.mpreg.engine.queue.spi.StoredNote;
 import io.mpreg.engine.queue.spi.StoredQueue;
+import io.mpreg.engine.queue.spi.StreamStore;
 import io.mpreg.engine.queue.spi.client.ConsumerEnd;
 import io.mpreg.engine.queue.state.QueueContents;
 import io.mpreg.engine.queue.state.QueueState;
@@ -19,6 +20,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
@@ -113,6 +115,25 @@ public final class OwnQueues implements AutoCloseable {
         nameWatcher.accept(name, true);
         shared.definitionChanged(name);
         return true;
+    }
+
+    /** Creates a stream with the messages of a staged copy; empty if the name is taken. */
+    public synchronized Optional<LiveQueue> adopt(StoredQueue wanted, StreamStore.Staging log) {
+        checkOpen();
+        if (queues.containsKey(wanted.name())) {
+            return Optional.empty();
+        }
+        int number = numbers + 1;
+        try {
+            log.install(wanted.numbered(number));
+            create(wanted, null);
+        } catch (MpregException e) {
+            // No other queue may find these messages under its number.
+            numbers = number;
+            shared.store.drop(number, new long[0]);
+            throw e;
+        }
+        return Optional.ofNullable(find(wanted.name()));
     }
 
     /** Throws if a client, which is null if it is the node, may not create a further queue. */

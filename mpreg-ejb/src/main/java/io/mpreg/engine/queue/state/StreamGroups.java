@@ -274,7 +274,6 @@ public final class StreamGroups {
 
     /** Takes the cursors of the stream's former owner, whose groups may have had other numbers. */
     public void adopt(List<byte[]> states) {
-        feeds.refresh();
         for (byte[] state : states) {
             GroupCursor cursor = read(state);
             if (cursor.standing() != Standing.DELETED) {
@@ -284,6 +283,8 @@ public final class StreamGroups {
                         .ifPresent(group -> place(group, cursor));
             }
         }
+        // Until now the groups stood at 0, where the retention would seem to have overtaken them.
+        feeds.refresh();
         // The highest epoch must last even if no group has come.
         markDeleted(StreamStore.OWN_CURSOR, Optional.empty());
     }

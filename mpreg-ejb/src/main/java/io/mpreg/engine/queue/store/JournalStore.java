@@ -4,6 +4,7 @@ import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.MpregStorageException;
 import io.mpreg.api.queue.Durability;
+import io.mpreg.api.queue.QueueSettings;
 import io.mpreg.engine.journal.Journal;
 import io.mpreg.engine.journal.spi.AppendListener;
 import io.mpreg.engine.journal.spi.JournalRecord;
@@ -188,6 +189,11 @@ public final class JournalStore implements QueueStore {
             finish(ref, ALL, Durability.OS, Progress.IGNORED);
         }
         work().streams.drop(queue);
+    }
+
+    @Override
+    public StreamStore.Staging stage(QueueSettings settings, long bytes) {
+        return work().streams.stage(settings, bytes);
     }
 
     @Override

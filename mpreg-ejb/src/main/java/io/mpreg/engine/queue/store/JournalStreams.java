@@ -6,6 +6,7 @@ import io.mpreg.api.queue.QueueSettings;
 import io.mpreg.engine.journal.spi.AppendListener;
 import io.mpreg.engine.journal.spi.JournalRecord;
 import io.mpreg.engine.journal.spi.JournalStatus;
+import io.mpreg.engine.journal.stream.StagedLog;
 import io.mpreg.engine.journal.stream.StreamLog;
 import io.mpreg.engine.journal.stream.StreamLogs;
 import io.mpreg.engine.queue.spi.StoredQueue;
@@ -105,6 +106,19 @@ final class JournalStreams {
             logs().delete(key);
         }
         return open(queue, new StreamReplay.Found());
+    }
+
+    /** Begins the copy of another node's stream. */
+    synchronized StreamStore.Staging stage(QueueSettings settings, long bytes) {
+        StagedLog staged = logs().stage(bytes);
+        return RetainedMessages.staging(staged, settings, queue -> install(staged, queue));
+    }
+
+    private synchronized void install(StagedLog staged, StoredQueue queue) {
+        // A creation that has failed may have left an empty stream of this number.
+        drop(queue.number());
+        staged.install(KEY + queue.number());
+        open(queue, new StreamReplay.Found());
     }
 
     private JournalStream open(StoredQueue queue, StreamReplay.Found found) {

@@ -3,6 +3,7 @@ package io.mpreg.engine.queue.cluster;
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.queue.Durability;
+import io.mpreg.api.queue.QueueSettings;
 import io.mpreg.engine.queue.HeapStreams;
 import io.mpreg.engine.queue.spi.MessageContent;
 import io.mpreg.engine.queue.spi.QueueStore;
@@ -40,6 +41,11 @@ public final class HeapQueueDisk {
 
     int size() {
         return messages.size();
+    }
+
+    /** Returns the folders of the streams' logs, staged ones included. */
+    List<String> logs() {
+        return streams.folders();
     }
 
     /** Returns the disk as the next start finds it, which the node's last steps do not reach. */
@@ -91,6 +97,11 @@ public final class HeapQueueDisk {
         @Override
         public StreamStore stream(StoredQueue queue) {
             return streams.of(queue, this::append);
+        }
+
+        @Override
+        public StreamStore.Staging stage(QueueSettings settings, long bytes) {
+            return streams.stage(settings, bytes);
         }
 
         private void append(Runnable append, List<StoredMark> keys, boolean drive) {

@@ -72,6 +72,11 @@ public class OwnerLab implements AutoCloseable {
         return disks.computeIfAbsent(id, key -> new HeapQueueDisk());
     }
 
+    /** Gives a node that does not run another disk for its queues. */
+    final void disk(String id, HeapQueueDisk disk) {
+        disks.put(id, disk);
+    }
+
     /** Starts a node without letting time pass. */
     public final void launch(String id) {
         SimulatedGroup group =
@@ -96,6 +101,12 @@ public class OwnerLab implements AutoCloseable {
     public void kill(String id) {
         nodes.kill(id);
         pass(2_000);
+    }
+
+    /** Ends a node for the others and for its disk. It runs on, so that its stop can return. */
+    void crash(String id) {
+        nodes.network().isolate(id);
+        disks.put(id, disk(id).copy());
     }
 
     /** Gives a node that does not run an empty disk. */

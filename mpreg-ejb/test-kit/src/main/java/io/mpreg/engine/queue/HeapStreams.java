@@ -2,6 +2,8 @@ package io.mpreg.engine.queue;
 
 import io.mpreg.api.MpregException;
 import io.mpreg.api.queue.Durability;
+import io.mpreg.api.queue.QueueSettings;
+import io.mpreg.engine.journal.stream.StagedLog;
 import io.mpreg.engine.journal.stream.StreamLog;
 import io.mpreg.engine.journal.stream.StreamLogs;
 import io.mpreg.engine.queue.spi.QueueStore.Progress;
@@ -61,6 +63,10 @@ public final class HeapStreams {
     public void recover(Recovery recovery) {
         Map<Integer, Map<Integer, byte[]>> all = new TreeMap<>();
         synchronized (this) {
+            if (!folder.folders().isEmpty()) {
+                // Opening removes the copies that were staged.
+                logs();
+            }
             cursors.forEach((queue, states) -> all.put(queue, new TreeMap<>(states)));
         }
         all.forEach(
@@ -76,6 +82,23 @@ public final class HeapStreams {
                         number -> new HeapStream(logs().open("queue-" + number), number, appends));
         configure(queue);
         return stream;
+    }
+
+    /** Begins the copy of another node's stream. */
+    public synchronized StreamStore.Staging stage(QueueSettings settings, long bytes) {
+        StagedLog staged = logs().stage(bytes);
+        return RetainedMessages.staging(
+                staged,
+                settings,
+                queue -> {
+                    drop(queue.number());
+                    staged.install("queue-" + queue.number());
+                });
+    }
+
+    /** Returns the names of the folders of all logs. */
+    public List<String> folders() {
+        return folder.folders();
     }
 
     /** Follows a change of a queue's settings. */

@@ -258,11 +258,18 @@ public final class QueueKeeper {
         OptionalLong lapse = registry.lapsedAt();
         if ((replaced || undecided)
                 && lapse.isPresent()
-                && held.queue().call(state -> QueueContents.hasSince(state, lapse.getAsLong()))) {
+                && hasSince(held.queue(), lapse.getAsLong())) {
             return false;
         }
         context.host().remove(held);
         return true;
+    }
+
+    private static boolean hasSince(LiveQueue queue, long millis) {
+        return queue.call(state -> QueueContents.hasSince(state, millis))
+                || queue.stream()
+                        .filter(one -> one.store().offsetAt(millis) < one.store().next())
+                        .isPresent();
     }
 
     private void create(KnownQueue known) {

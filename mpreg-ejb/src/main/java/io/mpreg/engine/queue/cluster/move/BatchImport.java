@@ -113,17 +113,20 @@ final class BatchImport {
 
     private void matchGroups() {
         for (StoredQueue.StoredGroup group : batch.definition().groups()) {
-            groups.put(
-                    group.bit(),
-                    group.name()
-                            .map(name -> queue.call(state -> state.groups().join(name).mask()))
-                            .orElseGet(queue::receivers));
+            groups.put(group.bit(), group.name().map(this::join).orElseGet(queue::receivers));
         }
         others =
                 batch.handOver()
                         ? 0
                         : groups.values().stream()
                                 .reduce(queue.receivers(), (rest, bits) -> rest & ~bits);
+    }
+
+    private long join(String group) {
+        if (!queue.definition().groupNames().contains(group)) {
+            queue.join(group);
+        }
+        return queue.call(state -> state.groups().join(group).mask());
     }
 
     /*

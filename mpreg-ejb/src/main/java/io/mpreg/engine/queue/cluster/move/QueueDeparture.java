@@ -2,6 +2,7 @@ package io.mpreg.engine.queue.cluster.move;
 
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
+import io.mpreg.engine.cluster.spi.ErrorCodec;
 import io.mpreg.engine.queue.cluster.directory.OwnerContext;
 import io.mpreg.engine.queue.cluster.directory.QueueKeeper;
 import io.mpreg.engine.queue.host.HeldQueue;
@@ -11,7 +12,7 @@ import io.mpreg.engine.queue.live.WriteResult;
 import io.mpreg.engine.queue.spi.QueueStore;
 import io.mpreg.engine.queue.spi.StoredMessage;
 import io.mpreg.engine.queue.state.QueueContents;
-import io.mpreg.wire.form.Nothing;
+import io.mpreg.engine.queue.state.QueueState;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -20,7 +21,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Function;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -28,6 +29,9 @@ import org.jspecify.annotations.Nullable;
  * One attempt to move a queue of this node to another. The queue stops taking requests, lets its
  * consumers settle for a moment, and closes. Each batch leaves this store only after the other has
  * it. If the attempt fails, the queue opens again with the rest.
+ *
+ * <p>A stream's log goes before the ordinary messages: as a {@link LogCopy} in a hand-over, and as
+ * a {@link LogMerge} in a merge.
  *
  * <p><b>Threads.</b> Used by one worker at a time.
  */
@@ -44,23 +48,32 @@ final class QueueDeparture {
     /** The time before which messages are deleted instead of moved. */
     private final long since;
 
-    private final Function<byte[], CompletableFuture<Nothing>> carrier;
+    private final MoveCarrier carrier;
+    private final LogCopy copy;
     private final CompletableFuture<Integer> outcome = new CompletableFuture<>();
     private QueueContents contents = new QueueContents(List.of(), List.of());
     private int messagesMoved;
     private int marksMoved;
+    private int retainedMoved;
+    private List<byte[]> cursors = List.of();
+    private Optional<LogMerge> retained = Optional.empty();
+
+    /** The finished copy of the log, until a batch has named it. */
+    private Optional<TransferBatch.Copied> copied = Optional.empty();
+
+    /** Whether the receiver may be the home of this stream by now. */
+    private boolean offered;
 
     /**
      * Prepares a move.
      *
      * @param merge empty for a hand-over
-     * @param carrier brings a batch to the other node
      */
     QueueDeparture(
             OwnerContext context,
             HeldQueue source,
             Optional<QueueKeeper.Merge> merge,
-            Function<byte[], CompletableFuture<Nothing>> carrier) {
+            MoveCarrier carrier) {
         this.context = context;
         this.source = source;
         this.queue = source.queue();
@@ -68,10 +81,23 @@ final class QueueDeparture {
         this.handOver = merge.isEmpty();
         this.since = merge.map(QueueKeeper.Merge::since).orElse(Long.MIN_VALUE);
         this.carrier = carrier;
+        this.copy = new LogCopy(context, source, carrier);
     }
 
-    /** Moves a queue that has begun to leave. The result is the number of its messages. */
-    CompletableFuture<Integer> run() {
+    /**
+     * Moves the queue. The result is the number of its messages, without those of a copied log.
+     *
+     * @param wanted false once a stream that is handed over must stay, because its copy is too slow
+     */
+    CompletableFuture<Integer> run(BooleanSupplier wanted) {
+        return handOver && queue.stream().isPresent()
+                ? copy.catchUp(wanted).thenCompose(nearlyDone -> leave())
+                : leave();
+    }
+
+    private CompletableFuture<Integer> leave() {
+        queue.beginLeaving();
+        context.shared().definitionChanged(queue.name());
         CompletableFuture.completedFuture(true)
                 .thenComposeAsync(
                         begun ->
@@ -83,10 +109,7 @@ final class QueueDeparture {
                 .thenCompose(
                         unused -> {
                             queue.freeze();
-                            return context.workers()
-                                    .until(
-                                            () -> queue.call(s -> s.deliveries().unsettled()) == 0,
-                                            SETTLING);
+                            return context.workers().until(() -> !queue.isAtWork(), SETTLING);
                         })
                 .thenRun(this::close)
                 .exceptionally(
@@ -105,10 +128,7 @@ final class QueueDeparture {
                 MpregException.of(
                         ErrorCode.UNAVAILABLE,
                         "queue '" + queue.name() + "' moves to another node; try again"));
-        QueueContents all =
-                queue.call(
-                        state ->
-                                QueueContents.of(state, queue.number(), context.shared().millis()));
+        QueueContents all = queue.call(this::takeContents);
         Map<Boolean, List<QueueContents.Held>> moves =
                 all.messages().stream()
                         .collect(Collectors.partitioningBy(held -> held.head().sentAt() >= since));
@@ -117,22 +137,68 @@ final class QueueDeparture {
                         Objects.requireNonNull(moves.get(true)),
                         since == Long.MIN_VALUE ? all.marks() : List.of());
         release(Objects.requireNonNull(moves.get(false)))
-                .thenApply(deleted -> false)
+                .thenComposeAsync(deleted -> beginLog(), context.workers())
+                .thenApply(begun -> false)
                 .whenCompleteAsync(this::released, context.workers());
+    }
+
+    /* One step, so that a dying message is an open offset, a dead letter or both. */
+    private QueueContents takeContents(QueueState state) {
+        QueueContents all = QueueContents.of(state, queue.number(), context.shared().millis());
+        cursors = queue.stream().isPresent() ? state.streamGroups().export() : List.of();
+        return all;
+    }
+
+    private CompletableFuture<Void> beginLog() {
+        if (!isStream()) {
+            return CompletableFuture.completedFuture(null);
+        }
+        if (handOver) {
+            return copy.catchUp(() -> true).thenRun(() -> copied = Optional.of(copy.with(cursors)));
+        }
+        LogMerge merge =
+                new LogMerge(context, source, queue.stream("a merge").store(), carrier, since);
+        retained = Optional.of(merge);
+        return merge.begin();
+    }
+
+    /* A queue that became a stream after its definition was frozen has no retained message. */
+    private boolean isStream() {
+        return queue.definition().settings().isStream();
     }
 
     private void next() {
         CompletableFuture.supplyAsync(this::batch, Runnable::run)
-                .thenCompose(
-                        batch ->
-                                carrier.apply(batch.toBytes(context.shared().millis()))
-                                        .thenComposeAsync(
-                                                stored -> release(batch), context.workers()))
+                .thenCompose(this::send)
                 .whenCompleteAsync(this::released, context.workers());
     }
 
-    /* The marks go last, or they would make duplicates of their own messages. */
+    private CompletableFuture<Boolean> send(TransferBatch batch) {
+        copied = Optional.empty();
+        offered = handOver && isStream() && batch.last();
+        return carrier.ask(QueueArrivals.TRANSFER, batch.toBytes(context.shared().millis()))
+                .thenComposeAsync(stored -> release(batch), context.workers());
+    }
+
+    /* A dead letter holds the deduplication keys of its retained message, so it goes later. */
     private TransferBatch batch() {
+        return retained.filter(LogMerge::hasMore).map(this::batchOf).orElseGet(this::ordinaryBatch);
+    }
+
+    private TransferBatch batchOf(LogMerge merge) {
+        return new TransferBatch(
+                queue.definition().identified(id),
+                false,
+                retainedMoved == 0,
+                false,
+                merge.read(BATCH_ITEMS, BATCH_BYTES),
+                List.of(),
+                true,
+                Optional.empty());
+    }
+
+    /* The marks go last, or they would make duplicates of their own messages. */
+    private TransferBatch ordinaryBatch() {
         List<TransferBatch.Moved> messages = new ArrayList<>();
         long bytes = 0;
         for (QueueContents.Held held : rest()) {
@@ -153,7 +219,9 @@ final class QueueDeparture {
                 messagesMoved == 0,
                 allMessages && marksEnd == contents.marks().size(),
                 messages,
-                contents.marks().subList(marksMoved, marksEnd));
+                contents.marks().subList(marksMoved, marksEnd),
+                false,
+                copied);
     }
 
     private List<QueueContents.Held> rest() {
@@ -162,6 +230,10 @@ final class QueueDeparture {
 
     /** Removes a confirmed batch from the store; the result is true after the last one. */
     private CompletableFuture<Boolean> release(TransferBatch batch) {
+        if (batch.retained()) {
+            retainedMoved += batch.messages().size();
+            return retained.orElseThrow().release().thenApply(trimmed -> false);
+        }
         List<QueueContents.Held> moved = rest().subList(0, batch.messages().size());
         messagesMoved += moved.size();
         marksMoved += batch.marks().size();
@@ -187,11 +259,13 @@ final class QueueDeparture {
     private void released(Boolean last, @Nullable Throwable failure) {
         try {
             if (failure != null) {
-                reopen();
+                if (!offered || wasRefused(failure)) {
+                    reopen();
+                }
                 outcome.completeExceptionally(failure);
             } else if (last) {
                 context.host().remove(source);
-                outcome.complete(messagesMoved);
+                outcome.complete(messagesMoved + retainedMoved);
             } else {
                 next();
             }
@@ -200,9 +274,20 @@ final class QueueDeparture {
         }
     }
 
+    /*
+     * Otherwise the stream stays closed, or two nodes could give one offset to different messages.
+     * Its node is stopping, and learns the home from the registry at its next start.
+     */
+    private static boolean wasRefused(Throwable failure) {
+        return Boolean.FALSE.equals(ErrorCodec.typed(failure).details().get("uncertain"));
+    }
+
     private void reopen() {
         QueueRecovery recovery = new QueueRecovery(queue.shared());
         recovery.queue(queue.definition());
+        if (isStream()) {
+            recovery.queues().values().forEach(rebuilt -> StreamCursors.adopt(rebuilt, cursors));
+        }
         contents.marks().forEach(recovery::mark);
         rest().forEach(
                         held ->

@@ -1,18 +1,14 @@
 package io.mpreg.engine.queue.cluster.move;
 
-import io.mpreg.api.ErrorCode;
-import io.mpreg.api.MpregException;
 import io.mpreg.engine.cluster.spi.ErrorCodec;
 import io.mpreg.engine.cluster.spi.Member;
 import io.mpreg.engine.queue.cluster.directory.OwnerContext;
 import io.mpreg.engine.queue.cluster.directory.QueueDirectory;
 import io.mpreg.engine.queue.cluster.directory.QueueKeeper;
-import io.mpreg.engine.queue.cluster.protocol.OwnerCodec;
 import io.mpreg.engine.queue.host.HeldQueue;
 import io.mpreg.engine.queue.live.LiveQueue;
 import io.mpreg.engine.time.SerialLoop;
 import io.mpreg.engine.topic.TopicName;
-import io.mpreg.wire.form.Nothing;
 import io.mpreg.wire.text.LogText;
 import java.lang.System.Logger;
 import java.time.Duration;
@@ -40,6 +36,9 @@ public final class QueueMoves {
     /** The number of queues that move at a time. */
     private static final int PARALLEL = 8;
 
+    /** The number of those that are streams, whose long copies must not hold the others up. */
+    private static final int PARALLEL_COPIES = 4;
+
     private static final Duration ROLL_CALL = Duration.ofMillis(500);
     private static final Duration ELECTION = Duration.ofSeconds(5);
     private static final Duration AFTER_FAILURE = Duration.ofSeconds(5);
@@ -54,6 +53,9 @@ public final class QueueMoves {
 
     /** The names whose last move has failed a moment ago. */
     private final Set<String> resting = ConcurrentHashMap.newKeySet();
+
+    /** The names of the streams that are being handed over. */
+    private final Set<String> copying = ConcurrentHashMap.newKeySet();
 
     private final AtomicInteger moving = new AtomicInteger();
     private final LongAdder merged = new LongAdder();
@@ -110,7 +112,15 @@ public final class QueueMoves {
                     Logger.Level.WARNING,
                     "the hand-over of the queues has not ended within {0} ms (mpreg.queue.hand-over-time); the rest waits for this node''s return",
                     limit.toMillis());
+            names.stream().filter(this::isStream).forEach(QueueMoves::warnOfStay);
         }
+    }
+
+    private static void warnOfStay(String stream) {
+        LOG.log(
+                Logger.Level.WARNING,
+                "stream ''{0}'' was not copied in time, and waits whole for this node''s return; a stream with replicas needs no copy",
+                stream);
     }
 
     /** Ends the hand-overs of other nodes that have broken off. */
@@ -134,6 +144,9 @@ public final class QueueMoves {
         for (Iterator<String> names = due.iterator();
                 names.hasNext() && moving.get() < PARALLEL; ) {
             String name = names.next();
+            if (copying.size() >= PARALLEL_COPIES && isStream(name)) {
+                continue;
+            }
             names.remove();
             if (!resting.contains(name)) {
                 consider(name);
@@ -142,6 +155,11 @@ public final class QueueMoves {
         if (moving.get() == 0 && due.isEmpty()) {
             handOver.complete(true);
         }
+    }
+
+    private boolean isStream(String name) {
+        LiveQueue own = context.host().own().find(name);
+        return own != null && own.stream().isPresent();
     }
 
     private void consider(String name) {
@@ -166,18 +184,17 @@ public final class QueueMoves {
         LiveQueue queue = source.queue();
         boolean merge = into.isPresent();
         String name = queue.name();
-        if (queue.settings().isStream()) {
-            LOG.log(Logger.Level.WARNING, "stream ''{0}'' stays on this node with its files", name);
-            return;
+        boolean copies = !merge && queue.stream().isPresent();
+        if (copies) {
+            copying.add(name);
         }
         moving.incrementAndGet();
         resting.add(name);
-        queue.beginLeaving();
-        context.shared().definitionChanged(name);
-        new QueueDeparture(context, source, into, batch -> carry(to, batch, context.now()))
-                .run()
+        new QueueDeparture(context, source, into, new MoveCarrier(context, to))
+                .run(() -> !handOver.isDone())
                 .whenComplete(
                         (messages, failure) -> {
+                            copying.remove(name);
                             Runnable again =
                                     () -> {
                                         resting.remove(name);
@@ -189,7 +206,9 @@ public final class QueueMoves {
                                         Logger.Level.INFO,
                                         merge
                                                 ? "the {1} messages that this node had of queue ''{0}'' are merged into the queue on node ''{2}''"
-                                                : "queue ''{0}'' is handed over with {1} messages to node ''{2}''",
+                                                : copies
+                                                        ? "stream ''{0}'' is handed over to node ''{2}''"
+                                                        : "queue ''{0}'' is handed over with {1} messages to node ''{2}''",
                                         name,
                                         messages,
                                         LogText.of(to.node()));
@@ -211,18 +230,5 @@ public final class QueueMoves {
                             moving.decrementAndGet();
                             loop.wake();
                         });
-    }
-
-    /* The leader of a replicated queue of that name may be this node. */
-    private CompletableFuture<Nothing> carry(Member to, byte[] batch, long since) {
-
-        CompletableFuture<Nothing> answer =
-                context.cluster().questions().ask(to, QueueArrivals.TRANSFER, batch);
-        MpregException unsent = OwnerCodec.failureOf(answer);
-        boolean full =
-                unsent != null
-                        && unsent.code() == ErrorCode.LIMIT_REACHED
-                        && context.now() - since < QueueArrivals.TRANSFER.timeout().toMillis();
-        return full ? context.later(() -> carry(to, batch, since)) : answer;
     }
 }

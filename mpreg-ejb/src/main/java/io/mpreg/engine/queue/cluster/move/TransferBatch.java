@@ -12,6 +12,7 @@ import io.mpreg.wire.bin.BinaryReader;
 import io.mpreg.wire.bin.BinaryWriter;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -21,6 +22,8 @@ import java.util.stream.Collectors;
  * @param handOver true if the receiver is to create the queue, false if it has one of that name
  * @param first true for the first batch of an attempt, which may repeat the last one of an earlier
  *     attempt
+ * @param retained true if the messages are retained ones of a stream that is merged
+ * @param copied present in the batch that begins the hand-over of a stream
  */
 record TransferBatch(
         StoredQueue definition,
@@ -28,7 +31,18 @@ record TransferBatch(
         boolean first,
         boolean last,
         List<Moved> messages,
-        List<StoredMark> marks) {
+        List<StoredMark> marks,
+        boolean retained,
+        Optional<Copied> copied) {
+
+    /**
+     * A finished {@link LogCopy}, with the cursors of the stream's groups.
+     *
+     * @param copy its number
+     * @param next the offset behind its last message
+     */
+    record Copied(long copy, long next, List<byte[]> cursors) {}
+
     /** A message with the progress of its copies, by the sender's groups. */
     record Moved(StoredMessage message, StoredCopies copies) {}
 
@@ -50,7 +64,14 @@ record TransferBatch(
                     out.sized(RecordFormats.bytes(definition))
                             .flag(handOver)
                             .flag(first)
-                            .flag(last);
+                            .flag(last)
+                            .flag(retained)
+                            .flag(copied.isPresent());
+                    copied.ifPresent(
+                            one ->
+                                    out.fixed(one.copy)
+                                            .number(one.next)
+                                            .list(one.cursors, (state, to) -> to.sized(state)));
                 });
     }
 
@@ -73,6 +94,16 @@ record TransferBatch(
                             Deadlines.after(mark.until(), -ahead)));
         }
         return new TransferBatch(
-                RecordFormats.queue(in.sized()), in.flag(), in.flag(), in.flag(), messages, marks);
+                RecordFormats.queue(in.sized()),
+                in.flag(),
+                in.flag(),
+                in.flag(),
+                messages,
+                marks,
+                in.flag(),
+                in.flag()
+                        ? Optional.of(
+                                new Copied(in.fixed(), in.number(), in.list(BinaryReader::sized)))
+                        : Optional.empty());
     }
 }

@@ -1,0 +1,131 @@
+package io.mpreg.engine.queue.cluster.move;
+
+import io.mpreg.api.Guarantee;
+import io.mpreg.api.MpregException;
+import io.mpreg.api.Ulid;
+import io.mpreg.engine.queue.live.LiveQueue;
+import io.mpreg.engine.queue.live.WriteResult;
+import io.mpreg.engine.queue.spi.StoredHead;
+import io.mpreg.engine.queue.spi.StoredMessage;
+import io.mpreg.engine.queue.spi.StreamStore;
+import io.mpreg.engine.queue.stream.LiveStream;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+
+/**
+ * Appends a batch of another part's retained messages to a stream of this node, with new offsets.
+ * An append cannot be taken back, so a repeated batch is compared with the log.
+ *
+ * <p><b>Threads.</b> Used by one worker at a time.
+ */
+final class RetainedImport {
+
+    /** The messages of other senders that may lie between and behind those of a batch. */
+    private static final int INTERLEAVED = 1_024;
+
+    private static final int MAX_COMPARED_BYTES = 64 << 20;
+
+    private final LiveQueue queue;
+    private final LiveStream stream;
+    private final StreamStore log;
+    private final TransferBatch batch;
+    private long begin;
+
+    RetainedImport(LiveQueue queue, LiveStream stream, TransferBatch batch) {
+        this.queue = queue;
+        this.stream = stream;
+        this.log = stream.store();
+        this.batch = batch;
+        this.begin = log.next();
+    }
+
+    /** Returns an offset that no message of the batch lies below, also after a failure. */
+    long begin() {
+        return begin;
+    }
+
+    /**
+     * Appends the messages that the stream lacks. After a failure it may have some of them.
+     *
+     * @param earlier the {@link #begin} of the sender's last batch; negative if it is unknown
+     */
+    CompletableFuture<Void> run(long earlier, Executor workers) {
+        int window = batch.messages().size() + INTERLEAVED;
+        long from = earlier >= 0 ? earlier : Math.max(0, log.next() - window);
+        Set<Integer> present = batch.first() ? present(from, window) : Set.of();
+        List<WriteResult> writes = new ArrayList<>();
+        for (int i = 0; i < batch.messages().size(); i++) {
+            StoredMessage message = batch.messages().get(i).message();
+            if (!present.contains(i) && !isDuplicate(message.head())) {
+                WriteResult write = append(message);
+                writes.add(write);
+                if (write.isCompletedExceptionally()) {
+                    break;
+                }
+            }
+        }
+        queue.shared().store.drive();
+        return CompletableFuture.allOf(writes.toArray(WriteResult[]::new))
+                .whenCompleteAsync(
+                        (stored, failure) -> {
+                            queue.run(state -> state.streamFeeds().refresh());
+                            stream.watch();
+                        },
+                        workers);
+    }
+
+    /** Returns the indexes of the batch's messages that a stretch of the log has. */
+    private Set<Integer> present(long from, int count) {
+        Map<Ulid, List<Integer>> byId = new HashMap<>();
+        for (int i = 0; i < batch.messages().size(); i++) {
+            Ulid id = batch.messages().get(i).message().head().id();
+            byId.computeIfAbsent(id, key -> new ArrayList<>(1)).add(i);
+        }
+        Set<Integer> present = new HashSet<>();
+        log.read(
+                from,
+                count,
+                MAX_COMPARED_BYTES,
+                (offset, head, content) -> {
+                    // A sender may have given two messages one id.
+                    for (int i : byId.getOrDefault(head.id(), List.of())) {
+                        if (batch.messages().get(i).message().content().equals(content)
+                                && present.add(i)) {
+                            begin = Math.min(begin, offset);
+                            return;
+                        }
+                    }
+                });
+        return present;
+    }
+
+    private boolean isDuplicate(StoredHead head) {
+        return head.terms().guarantee() == Guarantee.EXACTLY_ONCE
+                && queue.call(
+                        state -> {
+                            var keys = state.deduplication().lasting(head.terms(), head.id());
+                            return state.deduplication().find(keys, state.now()) != null;
+                        });
+    }
+
+    private WriteResult append(StoredMessage from) {
+        StoredHead head = from.head();
+        StoredMessage message =
+                new StoredMessage(
+                        new StoredHead(queue.number(), head.id(), head.sentAt(), head.terms(), 0),
+                        from.content());
+        WriteResult result = new WriteResult();
+        try {
+            log.append(message, List.of(), queue.settings().durability(), result, false);
+        } catch (MpregException e) {
+            result.failed(e);
+        }
+        return result;
+    }
+}
