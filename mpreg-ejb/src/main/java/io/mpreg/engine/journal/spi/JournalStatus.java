@@ -42,4 +42,28 @@ public record JournalStatus(
         long refused,
         long moved,
         long recycled,
-        RecoveryReport recovery) {}
+        RecoveryReport recovery) {
+
+    /** Returns this status with another state. */
+    public JournalStatus with(JournalState other, String why) {
+        return new JournalStatus(
+                other,
+                why,
+                segments,
+                spareSegments,
+                bytes,
+                liveBytes,
+                liveRecords,
+                pendingBytes,
+                pendingRecords,
+                appended,
+                releases,
+                forces,
+                forceTimes,
+                waits,
+                refused,
+                moved,
+                recycled,
+                recovery);
+    }
+}

@@ -30,10 +30,10 @@ import java.util.TreeSet;
 final class BatchWriter {
     private static final byte VERSION = 1;
     private static final byte[] NOTHING = new byte[0];
-    private final JournalStore.OpenJournal work;
+    private final OpenJournal work;
     private final MovedRecords moves;
 
-    BatchWriter(JournalStore.OpenJournal work, MovedRecords moves) {
+    BatchWriter(OpenJournal work, MovedRecords moves) {
         this.work = work;
         this.moves = moves;
     }
@@ -41,7 +41,7 @@ final class BatchWriter {
     /** Reads the batch number from the header of an intent or a note; 0 for a note on its own. */
     static long batch(ByteBuffer header) {
         FieldReader in = new FieldReader(header);
-        RecordVersions.check("batch", in.bits8(), VERSION);
+        FieldReader.checkVersion("batch", in.bits8(), VERSION);
         return in.bits64();
     }
 

@@ -85,15 +85,24 @@ final class CheckpointedLog {
             keep(one.offset(), one.position(), one.marks(), one.bytes());
         }
         log.skipTo(end);
-        if (!found.messages.isEmpty() || log.needsForce()) {
+        if (!found.messages.isEmpty() || log.needsForce() || !log.hasRoom()) {
             log.flush();
             checkpointSoon();
         }
+        // A log from another node, or one that has outlived the journal's end, has no bounds yet.
+        if (found.messages.isEmpty() && log.next() > end) {
+            storeBounds(Progress.IGNORED);
+        }
+    }
+
+    /** Returns the reason why the stream takes no messages now, if any. */
+    @Nullable MpregException problem() {
+        return failure != null ? failure : log.problem().orElse(null);
     }
 
     /** Returns if the stream can take a message; may run a checkpoint first. */
     void admit() {
-        MpregException problem = failure != null ? failure : log.problem().orElse(null);
+        MpregException problem = problem();
         if (problem == null && unforcedBytes > OVERDUE * shared.checkpointBytes()) {
             problem = checkpoint();
         }
@@ -101,8 +110,6 @@ final class CheckpointedLog {
             throw MpregException.of(ErrorCode.NOT_FOUND, "the stream is deleted");
         }
         if (problem != null) {
-            // A checkpoint finds out whether there is room again.
-            checkpointLater();
             throw shared.refused(problem);
         }
     }
@@ -231,7 +238,8 @@ final class CheckpointedLog {
         if (!forced.isEmpty()) {
             storeBounds(new Release(forced));
         }
-        if (log.needsForce() || unforcedBytes > 0) {
+        // Only a checkpoint finds out whether there is room again.
+        if (log.needsForce() || unforcedBytes > 0 || !log.hasRoom()) {
             checkpointLater();
         }
         return refusal;

@@ -30,7 +30,7 @@ final class CursorWriter {
 
     private static final Duration RETRY = Duration.ofMillis(5);
 
-    private final JournalStore.OpenJournal work;
+    private final OpenJournal work;
     private final Scheduler retries;
     private final int queue;
 
@@ -38,7 +38,7 @@ final class CursorWriter {
     private final Map<Integer, Slot> slots = new HashMap<>();
     private boolean dropped;
 
-    CursorWriter(JournalStore.OpenJournal work, Scheduler retries, int queue) {
+    CursorWriter(OpenJournal work, Scheduler retries, int queue) {
         this.work = work;
         this.retries = retries;
         this.queue = queue;

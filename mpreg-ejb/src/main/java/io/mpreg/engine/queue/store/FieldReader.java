@@ -1,5 +1,7 @@
 package io.mpreg.engine.queue.store;
 
+import io.mpreg.api.ErrorCode;
+import io.mpreg.api.MpregException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
@@ -94,5 +96,20 @@ final class FieldReader {
 
     Optional<String> optionalText() {
         return bits8() == 0 ? Optional.empty() : Optional.of(text());
+    }
+
+    /** Refuses a record whose version this node does not know. */
+    static void checkVersion(String what, int found, int known) {
+        if (found != known) {
+            throw MpregException.of(
+                    ErrorCode.STORAGE_CORRUPT,
+                    "a record of a "
+                            + what
+                            + " has version "
+                            + found
+                            + ", this node knows "
+                            + known
+                            + "; start the version of MPREG that wrote it");
+        }
     }
 }

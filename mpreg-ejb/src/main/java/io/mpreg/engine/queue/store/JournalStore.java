@@ -1,7 +1,5 @@
 package io.mpreg.engine.queue.store;
 
-import io.mpreg.api.ErrorCode;
-import io.mpreg.api.MpregException;
 import io.mpreg.api.MpregStorageException;
 import io.mpreg.api.queue.Durability;
 import io.mpreg.api.queue.QueueSettings;
@@ -24,7 +22,6 @@ import io.mpreg.engine.queue.spi.StoredMessage;
 import io.mpreg.engine.queue.spi.StoredQueue;
 import io.mpreg.engine.queue.spi.StreamStore;
 import io.mpreg.engine.time.Platform;
-import io.mpreg.engine.time.Scheduler;
 import io.mpreg.engine.time.UlidSource;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -132,9 +129,12 @@ public final class JournalStore implements QueueStore {
         return work == null ? 0 : work.streams.refused();
     }
 
-    /** Returns the journal's status; empty before it is open. */
+    /**
+     * Returns the journal's status, whose state also tells of a stream that takes no messages;
+     * empty before the journal is open.
+     */
     public Optional<JournalStatus> status() {
-        return Optional.ofNullable(work).map(open -> open.journal.status());
+        return Optional.ofNullable(work).map(open -> open.streams.worsen(open.journal.status()));
     }
 
     @Override
@@ -329,103 +329,13 @@ public final class JournalStore implements QueueStore {
 
     @Override
     public void close() {
-        if (work == null) {
-            return;
-        }
-        try {
-            work.streams.finish();
-            work.onDisk.finish();
-            work.written.finish();
-        } finally {
-            try {
-                work.journal.close();
-            } finally {
-                work.streams.close();
-            }
+        if (work != null) {
+            work.close();
         }
     }
 
     private OpenJournal work() {
         return Objects.requireNonNull(work, "the store was not recovered");
-    }
-
-    /** The open journal and its writers. */
-    static final class OpenJournal {
-        final Journal journal;
-        final StateWriter states;
-        final MarkWriter marks;
-        final JournalStreams streams;
-        private final BatchWriter batches;
-        private final MovedRecords moves;
-        private final ReleaseWriter onDisk;
-        private final ReleaseWriter written;
-
-        OpenJournal(Journal journal, MovedRecords moves, LogFolder logs, Platform platform) {
-            this.journal = journal;
-            this.moves = moves;
-            // A write that the workers refuse is repeated on the timer's thread.
-            Scheduler retries = new Scheduler(platform.workers(), platform, () -> true);
-            this.states = new StateWriter(this, moves, retries);
-            this.marks = new MarkWriter(this, journal, platform);
-            this.batches = new BatchWriter(this, moves);
-            this.onDisk = new ReleaseWriter(journal, marks, SyncLevel.DISK, retries);
-            this.written = new ReleaseWriter(journal, marks, SyncLevel.OS, retries);
-            this.streams = new JournalStreams(this, logs, platform, retries);
-        }
-
-        /** Reads a record that must be live. */
-        JournalRecord read(long position) {
-            return journal.read(moves.resolve(position))
-                    .orElseThrow(
-                            () ->
-                                    MpregException.of(
-                                            ErrorCode.STORAGE,
-                                            "the message at position "
-                                                    + position
-                                                    + " is not in the journal any more"));
-        }
-
-        /** Releases records in their order and before any later append; may wait for room. */
-        void releaseNow(List<Long> positions) {
-            for (int from = 0; from < positions.size(); from += Journal.MAX_RELEASE) {
-                long[] part =
-                        positions.stream()
-                                .skip(from)
-                                .limit(Journal.MAX_RELEASE)
-                                .mapToLong(moves::forget)
-                                .toArray();
-                journal.release(part, SyncLevel.OS, AppendListener.IGNORED);
-            }
-        }
-
-        /** Releases a record, and {@code another} unless that is 0. */
-        void release(long position, long another, Durability level, Progress progress) {
-            release(position, another, List.of(), level, progress);
-        }
-
-        /** Releases a record that is no longer needed, without waiting. */
-        void discard(long position) {
-            release(position, 0, Durability.OS, Progress.IGNORED);
-        }
-
-        /** Releases the records and stores deduplication marks in their place. */
-        void release(
-                long position,
-                long another,
-                List<StoredMark> known,
-                Durability level,
-                Progress progress) {
-            long now = moves.forget(position);
-            long other = another == 0 ? 0 : moves.forget(another);
-            switch (level) {
-                case DISK -> onDisk.add(now, other, known, progress);
-                case OS -> written.add(now, other, known, progress);
-                case MEMORY -> {
-                    written.add(now, other, List.of(), Progress.IGNORED);
-                    progress.reached(position, Durability.MEMORY);
-                }
-            }
-        }
     }
 
     /** Forwards the result of an append. */

@@ -5,6 +5,7 @@ import io.mpreg.api.MpregException;
 import io.mpreg.api.queue.QueueSettings;
 import io.mpreg.engine.journal.spi.AppendListener;
 import io.mpreg.engine.journal.spi.JournalRecord;
+import io.mpreg.engine.journal.spi.JournalState;
 import io.mpreg.engine.journal.spi.JournalStatus;
 import io.mpreg.engine.journal.stream.StagedLog;
 import io.mpreg.engine.journal.stream.StreamLog;
@@ -40,7 +41,7 @@ final class JournalStreams {
     private static final String KEY = "queue-";
     private static final long MAX_CHECKPOINT_BYTES = 8 << 20;
 
-    final JournalStore.OpenJournal work;
+    final OpenJournal work;
 
     /** Runs the checkpoints of all streams, so that they take one worker at most. */
     final SerialLoop checkpoints;
@@ -59,10 +60,7 @@ final class JournalStreams {
     private volatile boolean closed;
 
     JournalStreams(
-            JournalStore.OpenJournal work,
-            JournalStore.LogFolder folder,
-            Platform platform,
-            Scheduler retries) {
+            OpenJournal work, JournalStore.LogFolder folder, Platform platform, Scheduler retries) {
         this.work = work;
         this.folder = folder;
         this.platform = platform;
@@ -84,7 +82,10 @@ final class JournalStreams {
         }
         for (String key : folder.exists().getAsBoolean() ? logs().list() : List.<String>of()) {
             if (key.startsWith(KEY) && !keys.contains(key)) {
-                LOG.log(Logger.Level.INFO, "removing {0}, the files of a deleted stream", key);
+                LOG.log(
+                        Logger.Level.INFO,
+                        "removing the files of {0}, which is no stream in the journal",
+                        key);
                 delete(key);
             }
         }
@@ -199,6 +200,22 @@ final class JournalStreams {
                     "the files of a deleted stream stay until the next start: {0}",
                     e.getMessage());
         }
+    }
+
+    /** Returns a status with the state of the worst stream, if that is worse than its own. */
+    JournalStatus worsen(JournalStatus status) {
+        JournalStatus worst = status;
+        for (JournalStream stream : byQueue.values()) {
+            MpregException problem = stream.files.problem();
+            if (problem != null) {
+                boolean full = problem.code() == ErrorCode.STORAGE_FULL;
+                JournalState state = full ? JournalState.FULL : JournalState.FAILED;
+                if (state.compareTo(worst.state()) > 0) {
+                    worst = status.with(state, String.valueOf(problem.getMessage()));
+                }
+            }
+        }
+        return worst;
     }
 
     /** Returns the unforced bytes of a stream at which a checkpoint begins. */

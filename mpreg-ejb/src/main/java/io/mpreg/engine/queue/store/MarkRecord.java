@@ -43,7 +43,7 @@ final class MarkRecord {
 
     static List<StoredMark> read(ByteBuffer record) {
         FieldReader in = new FieldReader(record);
-        RecordVersions.check("mark", in.bits8(), VERSION);
+        FieldReader.checkVersion("mark", in.bits8(), VERSION);
         List<StoredMark> marks = new ArrayList<>();
         while (in.hasMore()) {
             int queue = (int) in.number();

@@ -25,7 +25,7 @@ final class MarkWriter {
     private static final byte[] NOTHING = new byte[0];
     private static final Duration MIN_WAIT = Duration.ofSeconds(1);
 
-    private final JournalStore.OpenJournal work;
+    private final OpenJournal work;
     private final Journal journal;
     private final Platform platform;
     private final Object lock = new Object();
@@ -36,7 +36,7 @@ final class MarkWriter {
     private long count;
     private boolean awaited;
 
-    MarkWriter(JournalStore.OpenJournal work, Journal journal, Platform platform) {
+    MarkWriter(OpenJournal work, Journal journal, Platform platform) {
         this.work = work;
         this.journal = journal;
         this.platform = platform;

@@ -196,7 +196,7 @@ final class MessageRecord {
     private static void checkVersion(FieldReader in) {
         int version = in.bits8();
         if (version != EARLIER) {
-            RecordVersions.check("message", version, VERSION);
+            FieldReader.checkVersion("message", version, VERSION);
         }
     }
 

@@ -88,7 +88,7 @@ final class QueueRecord {
         FieldReader in = new FieldReader(record);
         int version = in.bits8();
         if (version != EARLIER && version != VERSION) {
-            RecordVersions.check("queue", version, STREAM);
+            FieldReader.checkVersion("queue", version, STREAM);
         }
         int number = (int) in.number();
         String name = in.text();

@@ -125,7 +125,7 @@ final class QueueReplay implements ReplayListener {
     /** Passes everything to recovery and releases orphaned records. */
     void present(
             Recovery recovery,
-            JournalStore.OpenJournal work,
+            OpenJournal work,
             Map<Integer, Long> definitions,
             ClockCorrection elapsed) {
         restoreStreams(work);
@@ -176,7 +176,7 @@ final class QueueReplay implements ReplayListener {
         }
     }
 
-    private void restoreStreams(JournalStore.OpenJournal work) {
+    private void restoreStreams(OpenJournal work) {
         Map<Integer, StoredQueue> retaining = new TreeMap<>();
         for (Latest<StoredQueue> definition : queues.values()) {
             if (definition.value.settings().isStream()) {

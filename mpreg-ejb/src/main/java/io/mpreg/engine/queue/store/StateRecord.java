@@ -83,7 +83,7 @@ final class StateRecord {
         FieldReader in = new FieldReader(record);
         int version = in.bits8();
         if (version < FIRST || version > WITH_PAUSES) {
-            RecordVersions.check("message's state", version, WITH_PAUSES);
+            FieldReader.checkVersion("message's state", version, WITH_PAUSES);
         }
         long sequence = in.bits64();
         long finished = in.bits64();

@@ -29,14 +29,14 @@ final class StateWriter {
 
     private static final Duration RETRY = Duration.ofMillis(5);
 
-    private final JournalStore.OpenJournal work;
+    private final OpenJournal work;
     private final MovedRecords moves;
     private final Scheduler retries;
 
     /** The states by message reference. The map's monitor also guards the order of appends. */
     private final Map<Long, State> byRef = new HashMap<>();
 
-    StateWriter(JournalStore.OpenJournal work, MovedRecords moves, Scheduler retries) {
+    StateWriter(OpenJournal work, MovedRecords moves, Scheduler retries) {
         this.work = work;
         this.moves = moves;
         this.retries = retries;

@@ -45,7 +45,7 @@ final class StreamRecords {
 
     static Appended appended(ByteBuffer header) {
         FieldReader in = new FieldReader(header);
-        RecordVersions.check("stream's message", in.bits8(), VERSION);
+        FieldReader.checkVersion("stream's message", in.bits8(), VERSION);
         long offset = in.bits64();
         long batch = in.number();
         List<StoredMark> marks = new ArrayList<>(0);
@@ -62,7 +62,7 @@ final class StreamRecords {
 
     static Cursor cursor(ByteBuffer header) {
         FieldReader in = new FieldReader(header);
-        RecordVersions.check("cursor", in.bits8(), VERSION);
+        FieldReader.checkVersion("cursor", in.bits8(), VERSION);
         return new Cursor((int) in.number(), (int) in.number(), in.hasMore() ? in.sized() : null);
     }
 }

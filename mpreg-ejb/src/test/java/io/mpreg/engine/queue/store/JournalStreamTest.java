@@ -10,6 +10,7 @@ import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.Ulid;
 import io.mpreg.engine.journal.QuietJournalLog;
+import io.mpreg.engine.journal.spi.JournalState;
 import io.mpreg.engine.queue.spi.DedupeKey;
 import io.mpreg.engine.queue.spi.QueueEngineSettings;
 import io.mpreg.engine.queue.spi.QueueStore.Progress;
@@ -221,6 +222,8 @@ class JournalStreamTest {
         assertThat(refusal.code()).isEqualTo(ErrorCode.STORAGE_FULL);
         assertThat(refusal).hasMessageContaining("retention");
         assertThat(lab.store.refusedByStreams()).isOne();
+        assertThat(lab.journal.status().state()).isEqualTo(JournalState.OK);
+        assertThat(lab.store.status().orElseThrow().state()).isEqualTo(JournalState.FULL);
         lab.settle();
         long next = stream.next();
         assertThat(lab.read(1)).hasSize((int) next);
@@ -236,11 +239,25 @@ class JournalStreamTest {
         lab.settle();
         assertThat(cursor).isCompleted();
         assertThat(trim).isCompleted();
+        assertThat(lab.store.status().orElseThrow().state()).isEqualTo(JournalState.OK);
         Outcome resumed = lab.append(1, next, 4_000, DISK);
         lab.settle();
         assertThat(resumed).isCompletedWithValue(next);
         restart();
         assertThat(lab.read(1).keySet()).startsWith(30L).hasSize((int) next + 1 - 30);
+    }
+
+    @Test
+    void aLogThatFailsTakesNoMoreMessagesAndLosesNone() {
+        lab.create(1);
+        append(0, 3, 10);
+        lab.journal.disk().failAt(lab.journal.disk().operations());
+        lab.settle();
+        assertThat(lab.store.status().orElseThrow().state()).isEqualTo(JournalState.FAILED);
+        assertThat(fill(() -> lab.append(1, 3, 10, DISK)).code()).isEqualTo(ErrorCode.STORAGE);
+        lab.settle();
+        restart();
+        assertThat(lab.read(1)).isEqualTo(Map.of(0L, 0L, 1L, 1L, 2L, 2L));
     }
 
     @Test
