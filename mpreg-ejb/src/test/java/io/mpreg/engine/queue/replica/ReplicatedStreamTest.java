@@ -183,8 +183,13 @@ class ReplicatedStreamTest {
         lab.kill("a");
         lab.kill("c");
         lab.disks.get("a").loseStreams();
+        // Without space it cannot end its fetch.
+        disk("a").capacity(0);
         lab.start("a", "b");
+        assertThat(lab.leader()).isEqualTo("b");
         assertThat(read()).isEqualTo(names("m", 0, 601));
+        assertThat(lab.group().behind()).contains("a");
+        disk("a").capacity(Long.MAX_VALUE);
         lab.start("c");
         assertEveryReplicaHas(names("m", 0, 601));
     }
