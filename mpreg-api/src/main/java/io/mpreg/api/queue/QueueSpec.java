@@ -37,7 +37,7 @@ import java.util.OptionalLong;
  *     be read again from any {@link io.mpreg.api.stream.StreamPosition}. A stream is FIFO and on
  *     disk, and has no {@code maxDepth}
  * @param retainBytes the size on disk above which a stream drops its oldest messages; at least 1.
- *     Whole files go, so a stream may keep somewhat more than either limit says
+ *     Whole files go, and the newest one stays
  * @since 0.1
  */
 public record QueueSpec(
