@@ -678,7 +678,7 @@ export class Mpreg {
   }
 
   /**
-   * Moves a group of a stream, also backwards and while it consumes.
+   * Moves a group of a stream, also backwards and while it consumes. A missing group is created.
    *
    * @param {string} queue
    * @param {string} group empty for the default group

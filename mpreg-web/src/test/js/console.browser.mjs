@@ -25,7 +25,7 @@ const see = (text, within = page) => within.getByText(text).filter({ visible: tr
 const press = (name, within = page) => within.getByRole("button", { name, exact: true }).first().click();
 const row = (text) => page.getByRole("row").filter({ hasText: text });
 
-/* Runs in the page: a small shop with dead letters, a graph that keeps running, and a cache. */
+/* Runs in the page: a small shop with dead letters, a stream, a graph that keeps running, and a cache. */
 async function fillNode(markup) {
   const { connect, ticket } = await import("/mpreg/mpreg.js");
   const shop = await connect(undefined, { ticket, client: "shop", timeoutMs: 300_000 });
@@ -42,6 +42,10 @@ async function fillNode(markup) {
   await consumer.close();
   await shop.consume("review", () => {});
   await Promise.all(Array.from({ length: 12 }, (_, index) => shop.send("mail", index)));
+  await shop.createQueue("ledger", { retainMs: 7 * 86_400_000, retainBytes: 2 ** 30 });
+  for (const group of ["audit", undefined]) await (await shop.consume("ledger", () => {}, { group })).close();
+  for (let entry = 0; entry < 12; entry++)
+    await shop.send("ledger", { entry, note: markup }, { topic: `booked.${entry % 2 ? "eu" : "us"}` });
   await shop.register("prices.total", () => 119);
   await shop.register("stock.reserve", ({ progress }) => new Promise(() => progress(40, markup)));
   const commands = [
@@ -62,6 +66,7 @@ afterEach(async () => {
 for (const [name, address, expected] of [
   ["queues", "queues", "invoices"],
   ["queue", "queues/invoices", MARKUP],
+  ["stream", "queues/ledger", "offsets 0 to 11"],
   ["topics", "topics/orders.eu.placed", "orders.*.placed"],
   ["calls", "calls", "checkout-1"],
   ["call", "calls/checkout-1", "running · 40 %"],
@@ -155,6 +160,57 @@ test("a queue is paged, configured, and purged only with its name", async () => 
   await dialog.getByRole("textbox").fill("mail");
   await press("Purge");
   await see("0 ready");
+});
+
+test("a stream is read from an offset or a time, and by pattern", async () => {
+  const messages = page.getByRole("region", { name: "Messages" });
+  async function read(from, pattern = "") {
+    await messages.getByLabel("From").fill(from);
+    await messages.getByLabel("Topic pattern").fill(pattern);
+    await press("Show", messages);
+  }
+  const startsAt = (offset) => messages.locator("tbody tr:first-child td:first-child", { hasText: new RegExp(`^${offset}$`) }).waitFor();
+  await visit("queues");
+  await see("stream of", row("ledger"));
+  await visit("queues/ledger");
+  await see("keeps 7 d, at most 1 GiB");
+  await press("Next", messages);
+  await startsAt(10);
+  await read("4", "*.eu");
+  await startsAt(5);
+  await press("Payload", messages);
+  await see('"entry": 5', dialog);
+  await press("Close");
+  await read("2020-01-31 14:00");
+  await startsAt(0);
+  await read("99");
+  await see("outside the retained messages");
+  await read("2026-02-31");
+  await see("is no position");
+});
+
+test("a group is moved, and deleted only with its name", async () => {
+  await visit("queues/ledger");
+  await press("Move…", row("audit"));
+  await dialog.getByLabel("New position").fill("99");
+  await press("Move");
+  await see("outside the retained messages. The group goes on at offset 12.");
+  await press("Close");
+  await press("Move…", row("default"));
+  await dialog.getByLabel("New position").fill("9");
+  await press("Move");
+  await press("Close");
+  await see("3 largest lag");
+  await press("Delete…", row("audit"));
+  await press("Delete");
+  await see("Type audit to confirm.", dialog.getByRole("status"));
+  await dialog.getByRole("textbox").fill("audit");
+  await press("Delete");
+  await row("audit").waitFor({ state: "detached" });
+  await press("Configure…");
+  await page.getByLabel("retainMs").fill("3600000");
+  await press("Configure");
+  await see("keeps 1 h");
 });
 
 test("a published message appears live", async () => {

@@ -30,9 +30,10 @@ export function Table({ columns, rows, empty = "None", sort, onSort }) {
 
 /**
  * A list of the REST interface. The page's address keeps its filter and order. `filter` is the hint of the filter
- * field, `ordered` says that the order is fixed, and an `optional` list is hidden while it is empty.
+ * field, `ordered` says that the order is fixed, and an `optional` list is hidden while it is empty. `notice` gets
+ * each page, and returns what stands above it.
  */
-export function List({ from, title, query, filter, limit = 25, ordered, optional, everyMs, children, ...table }) {
+export function List({ from, title, query, filter, limit = 25, ordered, optional, everyMs, notice, children, ...table }) {
   const id = from.split("/").at(-1);
   const { [`${id}.filter`]: wanted, [`${id}.sort`]: sort } = currentRoute().query;
   const parameters = { filter: wanted, sort, limit, ...query };
@@ -46,9 +47,9 @@ export function List({ from, title, query, filter, limit = 25, ordered, optional
     typing.current = setTimeout(() => target.isConnected && setQuery({ [`${id}.filter`]: target.value.trim() }), TYPING_MS);
   };
   const heading = title && html`<h2>${title}</h2>`;
-  const page = ({ items, cursor, total }) =>
+  const page = ({ items, cursor, total, ...rest }) =>
     (items.length > 0 || !optional) &&
-    html`${optional && heading}
+    html`${optional && heading}${notice?.(rest)}
     <${Table} ...${table} empty=${wanted ? "Nothing matches the filter" : table.empty} rows=${items} sort=${sort}
       onSort=${!ordered && ((by) => setQuery({ [`${id}.sort`]: by }))} />
     ${

@@ -10,10 +10,13 @@ import { actions, List, numeric, text } from "../ui/table.js";
 /** Browsing reads the disk, so it is repeated less often than counters. */
 export const BROWSE_MS = 8000;
 
-async function showPayload(from, messageId) {
-  const content = await request("GET", withQuery(from, { messageId, payload: true })).then(
+/** Shows a message, which is the first item at an address unless it is gone. */
+export async function showPayload(address, messageId) {
+  const content = await request("GET", address).then(
     ({ items: [message] }) =>
-      message ? html`${facts(message.headers)}<${Payload} payload=${message.payload} />` : "The message has left the queue.",
+      message?.messageId === messageId
+        ? html`${facts(message.headers)}<${Payload} payload=${message.payload} />`
+        : "The message has left the queue.",
     (error) => error.message,
   );
   show(`Message ${messageId}`, content);
@@ -26,7 +29,10 @@ export function Messages({ when, moreActions, ...list }) {
     text("Topic", "topic", (topic) => link("topics", topic)),
     numeric("Attempts", "attempts"),
     numeric("Size", "bytes", bytes),
-    actions((row) => [button("Payload", () => showPayload(list.from, row.messageId)), moreActions?.(row)]),
+    actions((row) => [
+      button("Payload", () => showPayload(withQuery(list.from, { messageId: row.messageId, payload: true }), row.messageId)),
+      moreActions?.(row),
+    ]),
   ];
   return html`<${List} ...${list} ordered limit=${10} everyMs=${BROWSE_MS} columns=${columns} />`;
 }

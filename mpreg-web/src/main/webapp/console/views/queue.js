@@ -1,4 +1,4 @@
-// One queue: its figures, actions, consumers and waiting messages.
+// One queue: its figures, actions, consumers and messages.
 import { path, request } from "../api.js";
 import { count, duration, list, number, time } from "../format.js";
 import { html } from "../preact.js";
@@ -10,18 +10,25 @@ import { messageBody, payloadFields } from "../ui/payload.js";
 import { actions, derived, List, numeric, text } from "../ui/table.js";
 import { DeadLetters } from "./dead-letters.js";
 import { Messages } from "./messages.js";
+import { Groups, groupName, isStream, RetainedMessages, retained, StreamCards } from "./stream.js";
 
-function configure({ queue, settings, etag }, address) {
+/* A stream can get the kind of retention that it lacks. */
+const settingsOf = (data) => ({ ...(isStream(data) && { retainMs: undefined, retainBytes: undefined }), ...data.settings });
+
+function configure(data, address) {
+  const { queue, etag } = data;
+  const settings = settingsOf(data);
   const input = ([name, value]) =>
     typeof value === "boolean"
       ? choice(name, name, [`${value}`, `${!value}`])
-      : field(name, name, { defaultValue: value, required: true, type: typeof value === "number" ? "number" : "text" });
-  const typed = ([name, value]) => [name, { number: Number(value), boolean: value === "true", string: value }[typeof settings[name]]];
+      : field(name, name, { defaultValue: value, required: value !== undefined, type: typeof value === "string" ? "text" : "number" });
+  const typed = ([name, value]) => [name, { boolean: value === "true", string: value }[typeof settings[name]] ?? Number(value)];
   return action("Configure", {
     question: `Changes the settings of ${queue}.`,
     fields: Object.entries(settings).map(input),
     run: async (values) => {
       const changed = Object.entries(values)
+        .filter(([, value]) => value !== "")
         .map(typed)
         .filter(([name, value]) => value !== settings[name]);
       await request("PATCH", address, Object.fromEntries(changed), { "If-Match": etag });
@@ -34,7 +41,10 @@ function toolbar(data, address) {
   const send = action("Send", {
     question: `Sends one message to ${queue}.`,
     fields: payloadFields(),
-    run: async (values) => html`Sent as ${idLink((await request("POST", `${address}/messages`, messageBody(values))).messageId)}`,
+    run: async (values) => {
+      const { messageId, offset } = await request("POST", `${address}/messages`, messageBody(values));
+      return html`Sent as ${idLink(messageId)}${offset !== undefined && ` at offset ${offset}`}`;
+    },
   });
   const verb = paused ? "Resume" : "Pause";
   const administration = [
@@ -44,13 +54,15 @@ function toolbar(data, address) {
     configure(data, address),
     confirmed(
       "Purge",
-      `Discards the ${count(ready + delayed, "waiting message")} of ${queue}.`,
+      isStream(data)
+        ? `Discards the ${count(retained(data), "retained message")} of ${queue}, and moves its groups to the end.`
+        : `Discards the ${count(ready + delayed, "waiting message")} of ${queue}.`,
       () => request("DELETE", `${address}/messages`),
       queue,
     ),
     confirmed(
       "Delete",
-      `Deletes ${queue} with ${count(ready + delayed + unacknowledged + dead, "message")}.`,
+      `Deletes ${queue} with ${count((isStream(data) ? retained(data) : ready + delayed + unacknowledged) + dead, "message")}.`,
       () => request("DELETE", address).then(() => go("queues")),
       queue,
     ),
@@ -58,14 +70,16 @@ function toolbar(data, address) {
   return html`<p class="bar">${may.includes("send") && send}${may.includes("administer") && administration}
     <span class="note">
       ${paused && html`<b class="warn">paused</b> · `}
+      ${isStream(data) && "stream "}
       ${data.replicas.length > 1 ? `replicated on ${list(data.replicas)}; ${data.node} leads` : `on ${data.node}`}
       ${data.bindings.length > 0 && ` · bound to ${list(data.bindings)}`}
     </span>
   </p>`;
 }
 
-const consumerColumns = ({ may }, address) => [
+const consumerColumns = ({ may, groups }, address) => [
   text("Consumer", "name"),
+  ...(groups ? [text("Group", "group", groupName)] : []),
   text("Application", "application"),
   text("Address", "address"),
   text("User", "user"),
@@ -83,22 +97,28 @@ const consumerColumns = ({ may }, address) => [
   ),
 ];
 
+const QueueCards = (data) => html`<div class="cards">
+  <${Card} value=${number(data.ready)} unit="ready">oldest ${duration(data.oldestMs)}<//>
+  <${Card} value=${number(data.unacknowledged)} unit="unacknowledged">p99 of the work ${duration(data.workP99Ms)}<//>
+  <${Card} value=${number(data.delayed)} unit="delayed" />
+  <${Card} value=${number(data.dead)} unit="dead letters" level=${data.dead ? "bad" : ""} />
+</div>`;
+
+const WaitingMessages = ({ address }) =>
+  html`<${Messages} title="Waiting messages" from="${address}/messages" filter="Part of id, topic, header or payload" when=${text("Sent", "sentAt", time)} />`;
+
 export function Queue({ name, query }) {
   const address = path`queues/${name}`;
   const view = (data) => html`${toolbar(data, address)}
-    <div class="cards">
-      <${Card} value=${number(data.ready)} unit="ready">oldest ${duration(data.oldestMs)}<//>
-      <${Card} value=${number(data.unacknowledged)} unit="unacknowledged">p99 of the work ${duration(data.workP99Ms)}<//>
-      <${Card} value=${number(data.delayed)} unit="delayed" />
-      <${Card} value=${number(data.dead)} unit="dead letters" level=${data.dead ? "bad" : ""} />
-    </div>
+    <${isStream(data) ? StreamCards : QueueCards} ...${data} />
     <div class="cards">
       <${Card} value=${number(data.sentPerSecond)} unit="/s sent" series=${data.curves.series.sent ?? []} />
       <${Card} value=${number(data.acknowledgedPerSecond)} unit="/s acknowledged" series=${data.curves.series.acknowledged ?? []} />
     </div>
     <div>${data.dead > 0 && data.may.includes("browse") && html`<${DeadLetters} ...${data} cause=${query.cause} causeId=${query.causeId} />`}</div>
+    ${isStream(data) && html`<${Groups} ...${data} address=${address} />`}
     <${List} title="Consumers" from="${address}/consumers" columns=${consumerColumns(data, address)} />
-    ${data.may.includes("browse") && html`<${Messages} title="Waiting messages" from="${address}/messages" filter="Part of id, topic, header or payload" when=${text("Sent", "sentAt", time)} />`}
-    <h2>Settings</h2>${facts(data.settings)}`;
+    ${data.may.includes("browse") && html`<${isStream(data) ? RetainedMessages : WaitingMessages} address=${address} nextOffset=${data.nextOffset} query=${query} />`}
+    <h2>Settings</h2>${facts(settingsOf(data))}`;
   return html`<h1>${name}</h1><${Resource} from=${address}>${view}<//>`;
 }

@@ -1,17 +1,18 @@
 // The list of queues.
-import { duration, list, number } from "../format.js";
+import { bytes, duration, list, number } from "../format.js";
 import { html } from "../preact.js";
 import { setQuery } from "../route.js";
 import { curve } from "../ui/figures.js";
 import { link } from "../ui/parts.js";
 import { derived, List, numeric, text } from "../ui/table.js";
+import { isStream } from "./stream.js";
 
 export const QUEUE_COLUMNS = [
   text(
     "Queue",
     "queue",
-    (name, { paused, node }) =>
-      html`${link("queues", name)} <small>${list([name.startsWith("mpreg.") && `on ${node}`, paused && "paused"])}</small>`,
+    (name, row) =>
+      html`${link("queues", name)} <small>${list([isStream(row) && `stream of ${bytes(row.retainedBytes)}`, name.startsWith("mpreg.") && `on ${row.node}`, row.paused && "paused"])}</small>`,
   ),
   numeric("Ready", "ready"),
   numeric("Unacked", "unacknowledged"),
