@@ -67,9 +67,11 @@ function desks(nodes) {
 }
 
 function show(summary) {
-  $("state").textContent = summary.failure || STATES[summary.state] || summary.state;
+  const rebuilt = summary.rebuilds ? `, rebuild ${summary.rebuilds}` : "";
+  $("state").textContent = summary.failure || (STATES[summary.state] || summary.state) + rebuilt;
   $("events").textContent = whole.format(summary.events);
   $("total").textContent = `of ${whole.format(summary.total)} in the feed`;
+  $("rebuild").disabled = summary.state === "STARTING";
   $("acknowledged").textContent = whole.format(summary.alerts.acknowledged);
   $("sent").textContent = `of ${whole.format(summary.alerts.sent)} sent`;
   $("hitRate").textContent = `${(100 * summary.cache.hitRate).toFixed(1)} %`;
@@ -84,6 +86,8 @@ function show(summary) {
   timeline(summary.timeline);
 }
 
+let timer;
+
 async function refresh() {
   let pause = 500;
   try {
@@ -96,7 +100,19 @@ async function refresh() {
     $("state").textContent = `no answer from the desk (${error.message}), trying again`;
     pause = 2_000;
   }
-  setTimeout(refresh, pause);
+  clearTimeout(timer);
+  timer = setTimeout(refresh, pause);
 }
 
+async function rebuild() {
+  try {
+    const response = await fetch("api/rebuild", { method: "POST" });
+    if (!response.ok) throw new Error(`HTTP ${response.status}`);
+    refresh();
+  } catch (error) {
+    $("state").textContent = `the desk cannot rebuild now (${error.message})`;
+  }
+}
+
+$("rebuild").addEventListener("click", rebuild);
 refresh();

@@ -38,13 +38,7 @@ public class DeskIT {
 
     @Test
     void theNumbersAreThoseOfTheFeed() throws Exception {
-        await().atMost(Duration.ofMinutes(2))
-                .pollInterval(Duration.ofMillis(500))
-                .untilAsserted(
-                        () ->
-                                assertThat(Node.json("/desk/api/summary"))
-                                        .containsEntry("state", "COMPLETE"));
-        Map<String, Object> summary = Node.json("/desk/api/summary");
+        Map<String, Object> summary = complete();
         List<Map<?, ?>> features = features();
 
         assertThat(summary).containsEntry("events", 1707L).containsEntry("total", 1707L);
@@ -72,12 +66,7 @@ public class DeskIT {
 
     @Test
     void theStrongestHasAnAirportAndAWholeTimeline() throws Exception {
-        await().atMost(Duration.ofMinutes(2))
-                .untilAsserted(
-                        () ->
-                                assertThat(Node.json("/desk/api/summary"))
-                                        .containsEntry("state", "COMPLETE"));
-        Map<String, Object> summary = Node.json("/desk/api/summary");
+        Map<String, Object> summary = complete();
 
         Map<?, ?> first = list(requireNonNull(summary.get("strongest"))).get(0);
         assertThat(first.get("place")).isEqualTo("22km NNE of Hualian, Taiwan");
@@ -91,7 +80,8 @@ public class DeskIT {
         assertThat(types)
                 .containsSubsequence(
                         "message.published",
-                        "message.delivered",
+                        "queue.enqueued",
+                        "queue.delivered",
                         "rpc.started",
                         "rpc.completed",
                         "queue.enqueued",
@@ -102,9 +92,35 @@ public class DeskIT {
     }
 
     @Test
+    void aRebuildThatIsStartedTwiceEndsWithTheSameFigures() throws Exception {
+        Map<String, Object> before = complete();
+
+        for (int press = 0; press < 2; press++) {
+            assertThat(RestClient.send("POST", "/desk/api/rebuild", "").statusCode())
+                    .isEqualTo(204);
+        }
+
+        Map<String, Object> after = complete();
+        assertThat(after).containsEntry("rebuilds", 2L);
+        for (String figure : List.of("events", "byNetwork", "byClass", "strongest", "alerts")) {
+            assertThat(after).containsEntry(figure, before.get(figure));
+        }
+        assertThat(Node.json(RestClient.API + "/queues/alerts")).containsEntry("sent", 85L);
+    }
+
+    @Test
     void thePageIsServed() throws Exception {
         assertThat(Node.get("/desk/")).contains("Earthquake desk");
         assertThat(Node.get("/desk/desk.js")).contains("api/summary");
+    }
+
+    private static Map<String, Object> complete() {
+        return await().atMost(Duration.ofMinutes(2))
+                .pollInterval(Duration.ofMillis(500))
+                .ignoreExceptions()
+                .until(
+                        () -> Node.json("/desk/api/summary"),
+                        summary -> "COMPLETE".equals(summary.get("state")));
     }
 
     private static double magnitude(Map<?, ?> feature) {

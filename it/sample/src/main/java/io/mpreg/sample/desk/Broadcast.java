@@ -4,6 +4,7 @@ import io.mpreg.api.Guarantee;
 import io.mpreg.api.MpregClient;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.MpregUnavailableException;
+import io.mpreg.api.Ulid;
 import io.mpreg.api.topic.Publication;
 import jakarta.annotation.Resource;
 import jakarta.enterprise.concurrent.ManagedExecutorService;
@@ -16,12 +17,14 @@ import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 
 /**
- * Publishes the feed once, when the application has started. In a cluster every desk does so, under
- * the same message ids, so each earthquake is one message for all subscribers.
+ * Publishes the earthquakes that the archive lacks, when the application has started. In a cluster
+ * every desk does so, under the same message ids, so each earthquake is one message for all
+ * subscribers.
  */
 @ApplicationScoped
 public class Broadcast {
@@ -44,6 +47,7 @@ public class Broadcast {
     @Resource ManagedExecutorService executor;
     @Inject MpregClient mpreg;
     @Inject QuakeFeed feed;
+    @Inject Archive archive;
     @Inject Desk desk;
     @Inject Ledger ledger;
 
@@ -71,13 +75,16 @@ public class Broadcast {
 
     private void run() {
         try {
-            int replayed = whenAvailable(desk::open);
+            Set<Ulid> archived = whenAvailable(this::openDesk);
             List<Quake> quakes = feed.quakes();
             total = quakes.size();
             boolean paced = true;
-            for (int i = quakes.size() - 1; i >= 0 && replayed < total && !stopping; i--) {
-                paced = paced && ledger.awaitSize(total - i - LEAD, Duration.ofSeconds(5));
+            for (int i = quakes.size() - 1; i >= 0 && !stopping; i--) {
                 Quake quake = quakes.get(i);
+                if (archived.contains(quake.messageId())) {
+                    continue;
+                }
+                paced = paced && ledger.awaitSize(total - i - LEAD, Duration.ofSeconds(5));
                 Publication once =
                         Publication.on(quake.topic())
                                 .payload(quake)
@@ -96,6 +103,14 @@ public class Broadcast {
             failure = e.code().id() + ": " + e.getMessage();
             LOG.log(Level.ERROR, "the broadcast ended early", e);
         }
+    }
+
+    /* Opening the desk comes last, because only a failure of its own undoes it. */
+    private Set<Ulid> openDesk() {
+        archive.create();
+        Set<Ulid> archived = archive.messageIds();
+        desk.open();
+        return archived;
     }
 
     /* The node may start after the desk, and then waits for the other nodes of its cluster. */

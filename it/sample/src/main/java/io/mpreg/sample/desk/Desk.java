@@ -2,7 +2,6 @@ package io.mpreg.sample.desk;
 
 import static java.util.Objects.requireNonNull;
 
-import io.mpreg.api.Message;
 import io.mpreg.api.MpregClient;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.Registration;
@@ -14,21 +13,17 @@ import io.mpreg.api.rpc.FunctionSpec;
 import io.mpreg.api.rpc.Ref;
 import io.mpreg.api.rpc.RpcRequest;
 import io.mpreg.api.rpc.RpcResult;
-import io.mpreg.api.topic.SlowConsumerPolicy;
-import io.mpreg.api.topic.Subscription;
-import io.mpreg.api.topic.SubscriptionSpec;
 import jakarta.annotation.PreDestroy;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
-import java.time.Duration;
 import java.util.Deque;
 import java.util.concurrent.ConcurrentLinkedDeque;
 
 /**
  * The earthquake desk: receives each earthquake, enriches it, and raises an alert for a strong one.
  *
- * <p>It uses all four systems: a subscription to {@code quake.#}, a graph of three functions, a
- * durable queue for alerts, and a cache behind one of the functions.
+ * <p>It uses all four systems: the topics {@code quake.#} with a stream that keeps them, a graph of
+ * three functions, a durable queue for alerts, and a cache behind one of the functions.
  */
 @ApplicationScoped
 public class Desk {
@@ -46,25 +41,24 @@ public class Desk {
 
     @Inject MpregClient mpreg;
     @Inject QuakeFunctions functions;
+    @Inject Archive archive;
     @Inject Ledger ledger;
 
     /**
-     * Provides the functions, then consumes alerts, then subscribes to earthquakes. It can be
-     * repeated after a failure.
-     *
-     * @return the number of earthquakes that other desks have published before
+     * Provides the functions, then consumes alerts, then earthquakes. It can be repeated after a
+     * failure.
      */
-    int open() {
+    void open() {
         mpreg.queues().create(QueueSpec.named(ALERTS));
         try {
-            return register();
+            register();
         } catch (MpregException e) {
             close();
             throw e;
         }
     }
 
-    private int register() {
+    private void register() {
         open.push(
                 mpreg.rpc()
                         .register(
@@ -100,24 +94,20 @@ public class Desk {
                                 String.class,
                                 reply -> ledger.alertAcknowledged(requireNonNull(reply.body()))));
         open.push(mpreg.queues().consume(ALERTS, Quake.class, this::alert));
-        Subscription quakes =
-                mpreg.topics()
-                        .subscribe(
-                                SubscriptionSpec.of("quake.#")
-                                        .backlog(Duration.ofHours(1))
-                                        .onSlow(SlowConsumerPolicy.BLOCK),
-                                Quake.class,
-                                this::quake);
-        open.push(quakes);
-        return quakes.replayed();
+        open.push(mpreg.queues().consume(archive.fromTheStart(), Quake.class, this::receive));
     }
 
-    private void quake(Message<Quake> message) {
-        Quake quake = requireNonNull(message.body());
-        if (ledger.has(quake.id())) {
-            return;
+    /* Each move of the group begins an epoch, whether the button, the console or a command moved it. */
+    private void receive(Delivery<Quake> delivery) {
+        ledger.turnTo(delivery.epoch());
+        Quake quake = requireNonNull(delivery.body());
+        if (!ledger.has(quake.id())) {
+            enter(quake);
         }
+        delivery.ack();
+    }
 
+    private void enter(Quake quake) {
         RpcResult found = mpreg.rpc().execute(question(quake));
         EnrichedQuake enriched =
                 new EnrichedQuake(
@@ -125,12 +115,12 @@ public class Desk {
                         requireNonNull(found.result("airport").as(NearestAirport.class)),
                         requireNonNull(found.result("energy").as(Double.class)),
                         requireNonNull(found.result("severity").as(Severity.class)));
-        if (quake.magnitude() >= ALERT_MAGNITUDE) {
+        if (quake.magnitude() >= ALERT_MAGNITUDE && !ledger.hasAlerted(quake.id())) {
             mpreg.queues()
                     .send(
                             ALERTS,
                             QueueMessage.of(quake)
-                                    .topic(message.topic())
+                                    .topic(quake.topic())
                                     .header(REPLY_TO, replyTopic()));
             ledger.alertSent(quake.id());
         }

@@ -3,17 +3,20 @@ package io.mpreg.sample.desk;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.time.Duration;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * The earthquakes and alerts processed so far.
+ * The earthquakes and alerts processed so far. A rebuild forgets the earthquakes but not the
+ * alerts, which must not be raised again.
  *
  * <p><b>Threads.</b> Thread-safe.
  */
@@ -23,9 +26,23 @@ public class Ledger {
     private final Map<String, Entry> quakes = new ConcurrentHashMap<>();
     private final Set<String> alertsSent = ConcurrentHashMap.newKeySet();
     private final Set<String> alertsAcknowledged = ConcurrentHashMap.newKeySet();
+    private final Set<Long> epochs = new HashSet<>();
 
     /** An earthquake and the id of its timeline. */
     record Entry(EnrichedQuake enriched, String correlationId) {}
+
+    /** Forgets the earthquakes if an epoch of the desk's group is new. */
+    synchronized void turnTo(long epoch) {
+        if (epochs.add(epoch)) {
+            quakes.clear();
+            notifyAll();
+        }
+    }
+
+    /** Returns the number of times that the ledger has begun again. */
+    synchronized int rebuilds() {
+        return Math.max(0, epochs.size() - 1);
+    }
 
     synchronized void enter(EnrichedQuake enriched, String correlationId) {
         quakes.put(enriched.quake().id(), new Entry(enriched, correlationId));
@@ -33,16 +50,30 @@ public class Ledger {
     }
 
     /** Waits until the ledger has that many earthquakes; returns false if the time runs out. */
-    synchronized boolean awaitSize(int size, Duration patience) throws InterruptedException {
+    boolean awaitSize(int size, Duration patience) throws InterruptedException {
+        return await(() -> quakes.size() >= size, patience);
+    }
+
+    /** Waits until that many rebuilds have begun; returns false if the time runs out. */
+    boolean awaitRebuilds(int count, Duration patience) throws InterruptedException {
+        return await(() -> rebuilds() >= count, patience);
+    }
+
+    private synchronized boolean await(BooleanSupplier reached, Duration patience)
+            throws InterruptedException {
         long end = System.nanoTime() + patience.toNanos();
-        while (quakes.size() < size && end - System.nanoTime() > 0) {
+        while (!reached.getAsBoolean() && end - System.nanoTime() > 0) {
             TimeUnit.NANOSECONDS.timedWait(this, end - System.nanoTime());
         }
-        return quakes.size() >= size;
+        return reached.getAsBoolean();
     }
 
     boolean has(String quakeId) {
         return quakes.containsKey(quakeId);
+    }
+
+    boolean hasAlerted(String quakeId) {
+        return alertsSent.contains(quakeId);
     }
 
     void alertSent(String quakeId) {

@@ -35,6 +35,7 @@ public class Report {
                 mpreg.attachment().name(),
                 broadcast.total(),
                 ledger.size(),
+                ledger.rebuilds(),
                 ledger.byNetwork(),
                 ledger.byClass(),
                 strongest.stream().map(Report::strong).collect(Collectors.toList()),

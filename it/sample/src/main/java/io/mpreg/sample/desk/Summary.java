@@ -13,6 +13,7 @@ import java.util.Map;
  * @param attachment the kind of attachment to the node
  * @param total the number of earthquakes in the feed
  * @param events the number published, received and enriched
+ * @param rebuilds the number of times that the desk has begun to count them again
  * @param byNetwork their number by network
  * @param byClass their number by magnitude class
  * @param strongest the ten strongest
@@ -28,6 +29,7 @@ public record Summary(
         String attachment,
         int total,
         int events,
+        int rebuilds,
         Map<String, Long> byNetwork,
         Map<String, Long> byClass,
         List<Strong> strongest,
