@@ -34,6 +34,9 @@ public final class StreamLogs implements AutoCloseable {
     /** The suffix of a folder that is being copied from another node. */
     private static final String STAGED = ".staged";
 
+    /** The suffix of a folder whose stream the node does not know. */
+    private static final String UNKNOWN = ".unknown";
+
     private final DiskTree root;
     private final Disk.Lock lock;
     private final OpenFiles descriptors;
@@ -199,6 +202,27 @@ public final class StreamLogs implements AutoCloseable {
             root.deleteFolder(key + DELETED);
         } catch (IOException e) {
             throw StreamLogErrors.refused(root.folder(key), "deleted", e);
+        }
+    }
+
+    /**
+     * Gives a log that is not open a name that no start reads or removes.
+     *
+     * @return its new folder
+     */
+    public synchronized String setAside(String key) {
+        check(key);
+        try {
+            String name = key + UNKNOWN;
+            for (int i = 2; root.folders().contains(name); i++) {
+                name = key + UNKNOWN + i;
+            }
+            root.renameFolder(key, name);
+            keys.remove(key);
+            root.forceNames();
+            return root.folder(name).name();
+        } catch (IOException e) {
+            throw StreamLogErrors.refused(root.folder(key), "renamed", e);
         }
     }
 

@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  * The streams of a {@link JournalStore}, with the folder of their logs.
  *
  * <p>The definitions in the journal decide which logs exist: a log is deleted after its definition,
- * a start deletes the logs that have none, and a new stream deletes what it finds under its key.
+ * a start sets aside the logs that have none, and a new stream deletes what it finds under its key.
  *
  * <p><b>Threads.</b> Thread-safe. The monitor guards the opening and deleting of logs; the
  * journal's writing thread does not take it.
@@ -73,7 +73,7 @@ final class JournalStreams {
         this.checkpointBytes = Math.min(MAX_CHECKPOINT_BYTES, segment / 4);
     }
 
-    /** Opens the streams of a start, and deletes the logs of all others. */
+    /** Opens the streams of a start, and sets all other logs aside. */
     synchronized void restore(Collection<StoredQueue> streams, StreamReplay replayed) {
         Set<String> keys = new HashSet<>();
         for (StoredQueue queue : streams) {
@@ -82,11 +82,12 @@ final class JournalStreams {
         }
         for (String key : folder.exists().getAsBoolean() ? logs().list() : List.<String>of()) {
             if (key.startsWith(KEY) && !keys.contains(key)) {
+                // The journal may be the wrong one, or may have lost the definition in a repair.
                 LOG.log(
-                        Logger.Level.INFO,
-                        "removing the files of {0}, which is no stream in the journal",
+                        Logger.Level.WARNING,
+                        "the journal has no stream for the files that are now in {0}. If they are left from a deletion or a move, remove them; otherwise stop the node, restore the folder ''queues'', and rename them to {1}",
+                        logs().setAside(key),
                         key);
-                delete(key);
             }
         }
     }

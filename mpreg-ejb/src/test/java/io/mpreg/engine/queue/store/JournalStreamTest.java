@@ -325,7 +325,9 @@ class JournalStreamTest {
         lab.journal.crashAfter(2);
         lab.store.drop(1, new long[0]);
         restart();
-        assertThat(lab.logs()).isEmpty();
+        assertThat(lab.logs())
+                .as("kept, as the journal may be the wrong one")
+                .containsExactly("queue-1.unknown");
         lab.create(1);
         restart();
         assertThat(lab.stream(1).next()).isZero();

@@ -257,7 +257,7 @@ class StreamCrashTest {
                                     (!one.getValue().saved || one.getValue().dropping)
                                             && !lab.found.queues.contains(one.getKey()));
             assertThat(lab.found.queues).isEqualTo(streams.keySet());
-            assertThat(lab.logs())
+            assertThat(lab.logs().stream().filter(name -> !name.contains(".unknown")).toList())
                     .isEqualTo(streams.keySet().stream().map(queue -> "queue-" + queue).toList());
             Set<Long> present = new HashSet<>();
             streams.forEach(
