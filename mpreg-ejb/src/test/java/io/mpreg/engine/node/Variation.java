@@ -2,6 +2,7 @@ package io.mpreg.engine.node;
 
 import io.mpreg.api.Headers;
 import io.mpreg.api.Ulid;
+import io.mpreg.api.stream.StreamPosition;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
@@ -118,6 +119,8 @@ record Variation<T extends Record>(String path, T options) {
             return headers.with("colour", "red");
         } else if (value instanceof Ulid || type == Ulid.class) {
             return Ulid.parse("01ARZ3NDEKTSV4RRFFQ69G5FAV");
+        } else if (type == StreamPosition.class) {
+            return StreamPosition.offset(7);
         } else if (type == Instant.class) {
             return Instant.parse("2030-02-03T04:05:06Z");
         } else if (type == String.class || type == Object.class) {

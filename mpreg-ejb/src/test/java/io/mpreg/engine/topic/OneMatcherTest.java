@@ -37,6 +37,8 @@ class OneMatcherTest {
                     "EventMatcher.java",
                     "EventPlanner.java",
                     "EntityTag.java",
+                    "Holding.java",
+                    "LinkQueues.java",
                     "ServerTls.java",
                     "PermissionKeys.java");
 
