@@ -30,8 +30,9 @@ const MAX_ID_LENGTH = 256;
 /** Operations that carry a correlation id. */
 const CORRELATED = /^(publish|queue\.send|queue\.sendVia|rpc\.call|rpc\.submit|cache\..+)$/;
 /** Operations that finish work of their own connection. */
-const BOUND = /^(queue\.(ack|nack|extend)|rpc\.(return|progress|cancel))$/;
+const BOUND = /^(queue\.(ack|nack|extend)|subscription\.ack|rpc\.(return|progress|cancel))$/;
 const DRAIN_POLL_MS = 20;
+const ACK_RETRY_MS = 1000;
 
 /** The correlation id of the running code; see {@link correlated}. */
 let correlation;
@@ -340,6 +341,11 @@ export class Mpreg {
   /** Functions by their provider id on the current connection. */
   #providers = new Map();
   #running = new Map();
+  /** The mark of each subscription's next message. */
+  #marks = new Map();
+  /** By durable name: the promise that its callbacks have ended, and the latest acknowledgement that has no reply yet. */
+  #handling = new Map();
+  #acks = new Map();
   #listeners = new Set();
 
   constructor(url, options) {
@@ -385,6 +391,9 @@ export class Mpreg {
     this.#change("closed");
     this.#retry();
     this.#stopHeartbeat();
+    for (const [durable, { mark }] of this.#acks) {
+      this.#socket?.send(JSON.stringify({ op: "subscription.ack", id: (++this.#ids).toString(36), durable, mark }));
+    }
     this.#socket?.close(1000, "");
     this.#socket = null;
     this.#failAll(() => true, "the client is closed");
@@ -446,10 +455,14 @@ export class Mpreg {
    * has taken its durable name (`MPREG-1409`). It is not restored then. `truncated` says that the replay of `backlogSeconds`
    * or `sinceMessageId`, or the one after a reconnection, may lack messages.
    *
+   * A guaranteed message of a persistent name is done when the callback has returned and its promise, if any, has settled.
+   * Otherwise the name's next subscriber gets it again.
+   *
    * @param {string|string[]} patterns
    * @param {(message: Message) => void} callback
    * @param {{subscription?: string, group?: string, backlogSeconds?: number, sinceMessageId?: string,
-   *   filter?: Record<string, string>, credit?: number, onSlow?: string, keyHeader?: string, durable?: string}} [options]
+   *   filter?: Record<string, string>, credit?: number, onSlow?: string, keyHeader?: string, durable?: string,
+   *   persistent?: boolean}} [options]
    * @returns {Promise<Registration & {replayed: number, truncated: boolean, request: (n: number) => Promise<any>,
    *   ended: Promise<MpregError|null>}>}
    */
@@ -464,6 +477,10 @@ export class Mpreg {
       // The tag identifies this subscription: the end of an earlier one with this id may be in flight.
       fields: { ...options, subscription: id, patterns: [].concat(patterns), tag: this.#name("t") },
     };
+    if (options.persistent) {
+      Object.assign(subscription.fields, { acks: true, continues: before !== undefined });
+    }
+    this.#sendAcks(); // the node takes back what is not acknowledged when the request arrives
     const ended = new Promise((resolve) => (subscription.resolve = resolve));
     this.#subscriptions.set(id, subscription);
     let reply;
@@ -1274,6 +1291,9 @@ export class Mpreg {
     this.#stopHeartbeat();
     this.#outgoing = [];
     this.#abortAll();
+    for (const ofSocket of [this.#marks, this.#handling, this.#acks]) {
+      ofSocket.clear();
+    }
     this.#failAll((request) => request.sent, `the connection was lost: ${code} ${reason}`);
     if (this.#state === "closed") {
       return;
@@ -1465,6 +1485,8 @@ export class Mpreg {
     switch (frame.op) {
       case "message":
         return this.#message(frame);
+      case "subscription.mark":
+        return this.#marks.set(frame.subscription, frame.mark);
       case "subscription.ended":
         return this.#endedByNode(frame);
       case "consumer.ended":
@@ -1487,13 +1509,61 @@ export class Mpreg {
   }
 
   #message(message) {
+    const mark = this.#marks.get(message.subscription);
+    this.#marks.delete(message.subscription);
     let subscription = this.#subscriptions.get(message.subscription);
     while (subscription?.former) {
       subscription = subscription.former; // it stays the receiver until the node confirms the new one
     }
     if (subscription) {
       subscription.last = message.messageId;
-      this.#guarded(() => scoped(correlationOf(message), traceOf(message.headers), () => subscription.callback(message)));
+      let result;
+      this.#guarded(() => {
+        result = scoped(correlationOf(message), traceOf(message.headers), () => subscription.callback(message));
+      });
+      if (mark !== undefined && subscription.fields.durable !== undefined) {
+        this.#handled(subscription.fields.durable, mark, result);
+      }
+    }
+  }
+
+  /* An acknowledgement covers all earlier messages of its name, so it also waits for their callbacks. */
+  #handled(durable, mark, result) {
+    const socket = this.#socket;
+    const earlier = this.#handling.get(durable);
+    if (!earlier && typeof result?.then !== "function") {
+      this.#acknowledge(durable, mark);
+      return;
+    }
+    // A failure stays unhandled, as that of any other callback.
+    const own = new Promise((resolve) => Promise.resolve(result).finally(resolve));
+    const done = Promise.all([earlier, own]).then(() => {
+      if (this.#handling.get(durable) === done) {
+        this.#handling.delete(durable);
+      }
+      if (this.#socket === socket) {
+        this.#acknowledge(durable, mark);
+      }
+    });
+    this.#handling.set(durable, done);
+  }
+
+  #acknowledge(durable, mark) {
+    this.#acks.set(durable, { mark, sent: false });
+    queueMicrotask(() => this.#sendAcks());
+  }
+
+  #sendAcks() {
+    for (const [durable, ack] of this.#acks) {
+      if (!ack.sent) {
+        ack.sent = true;
+        const isLatest = () => this.#acks.get(durable) === ack && this.#state !== "closed";
+        this.request("subscription.ack", { durable, mark: ack.mark }).then(
+          () => isLatest() && this.#acks.delete(durable),
+          // A full name gets no further message whose acknowledgement would cover this one.
+          () => isLatest() && after(ACK_RETRY_MS, () => isLatest() && this.#acknowledge(durable, ack.mark)),
+        );
+      }
     }
   }
 

@@ -748,3 +748,60 @@ test("leaves a stopping node without a failed request", async () => {
   it.last().push({ op: "ok", id: it.of("queue.send")[0].id, via: 0 });
   assert.deepEqual([(await first).via, (await second).via], [0, 1]);
 });
+
+const KEPT = { subscription: "s", durable: "d", persistent: true };
+const marked = (mark) => [
+  { op: "subscription.mark", subscription: "s", mark },
+  { op: "message", subscription: "s", topic: "a", messageId: `m${mark}`, payload: mark },
+];
+const acks = (it) => it.of("subscription.ack").map(({ durable, mark }) => `${durable}:${mark}`);
+
+test("the marked messages of a frame get one acknowledgement, and others none", async () => {
+  const it = node();
+  const mpreg = await it.connect();
+  await mpreg.subscribe("a", () => {}, KEPT);
+  assert.equal(it.of("subscribe")[0].acks, true);
+  it.last().push([...marked(1), ...marked(2)]);
+  await tick();
+  it.last().push(marked(3)[1]);
+  await tick();
+  assert.deepEqual(acks(it), ["d:2"]);
+
+  await mpreg.subscribe("a", () => {}, KEPT);
+  assert.deepEqual(it.of("subscribe").map((frame) => frame.continues), [false, true]);
+});
+
+test("an acknowledgement waits for the promises of all earlier callbacks", async () => {
+  const it = node();
+  const mpreg = await it.connect();
+  const ends = [];
+  await mpreg.subscribe("a", () => new Promise((resolve) => ends.push(resolve)), KEPT);
+  it.last().push([...marked(1), ...marked(2), ...marked(3)]);
+  await tick();
+  ends[1]();
+  await tick();
+  assert.deepEqual(acks(it), []);
+  ends[0]();
+  await tick();
+  assert.equal(acks(it).at(-1), "d:2");
+
+  it.last().end(1006);
+  while (mpreg.state !== "connected") {
+    await tick();
+  }
+  ends[2]();
+  await tick();
+  assert.equal(acks(it).at(-1), "d:2", "a mark is valid on its own connection only");
+});
+
+test("a client that closes acknowledges what its callback has got", async () => {
+  const it = node();
+  const mpreg = await it.connect();
+  let arrived;
+  const first = new Promise((resolve) => (arrived = resolve));
+  await mpreg.subscribe("a", () => arrived(), KEPT);
+  it.last().push(marked(1));
+  await first;
+  mpreg.close();
+  assert.deepEqual(acks(it), ["d:1"]);
+});

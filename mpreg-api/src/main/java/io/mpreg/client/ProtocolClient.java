@@ -106,6 +106,7 @@ final class ProtocolClient implements RemoteMpregClient {
         switch (op) {
             case "node.leaving" -> connection.drainLink();
             case "message" -> topics.message(frame);
+            case "subscription.mark" -> topics.mark(frame);
             case "subscription.ended" -> topics.ended(frame);
             case "consumer.ended" -> queues.ended(frame);
             case "delivery" -> queues.delivery(frame);
@@ -216,6 +217,7 @@ final class ProtocolClient implements RemoteMpregClient {
         if (connection.state() == ConnectionState.CLOSED) {
             return;
         }
+        topics.closing();
         queues.closing();
         connection.close();
         topics.closed();

@@ -20,6 +20,7 @@ import io.mpreg.concurrent.SerialExecutor;
 import io.mpreg.wire.Fields;
 import io.mpreg.wire.rpc.CallDenial;
 import io.mpreg.wire.text.LogText;
+import io.mpreg.wire.topic.ListenerStop;
 import io.mpreg.wire.topic.TopicForms;
 import io.mpreg.wire.trace.ThreadScope;
 import java.time.Duration;
@@ -76,6 +77,10 @@ final class RemoteSubscription<T> implements Subscription, Restorable {
     private final AtomicInteger granted;
     private final AtomicLong dropped = new AtomicLong();
     private final CompletableFuture<Void> ended = new CompletableFuture<>();
+
+    /** Whether the listener has declined a message, so that no later one may be acknowledged. */
+    private volatile boolean stopped;
+
     private volatile int replayed;
     private volatile boolean truncated;
     private volatile String tag = "";
@@ -166,11 +171,20 @@ final class RemoteSubscription<T> implements Subscription, Restorable {
         if (seen != null) {
             wanted = wanted.since(seen).backlog(Duration.ZERO);
         }
-        return Request.of(TopicForms.SUBSCRIBE, new TopicForms.Subscribe(wanted, tag, true));
+        RemoteSubscription<?> before = former;
+        boolean continues =
+                spec.persistent() && before != null && before.isOpen() && !before.stopped;
+        return Request.of(
+                TopicForms.SUBSCRIBE,
+                new TopicForms.Subscribe(wanted, tag, true, spec.persistent(), continues));
     }
 
-    /** Buffers messages for the listener. The credit window limits their number. */
-    void messages(List<Message<Payload>> pushed) {
+    /**
+     * Buffers messages for the listener. The credit window limits their number.
+     *
+     * @param mark that of a single message which is to be acknowledged; null for none
+     */
+    void messages(List<Message<Payload>> pushed, MarkAcks.@Nullable Mark mark) {
         int room = Math.max(0, CAPACITY - waiting.get());
         int count = Math.min(room, pushed.size());
         if (count > 0) {
@@ -181,13 +195,16 @@ final class RemoteSubscription<T> implements Subscription, Restorable {
                     new Callback() {
                         @Override
                         public void run() {
-                            deliver(taken);
+                            boolean handled = deliver(taken);
+                            if (mark != null && handled) {
+                                topics.acks().handled(mark);
+                            }
                         }
 
                         @Override
                         public void refused() {
                             waiting.addAndGet(-taken.size());
-                            drop(taken);
+                            drop(taken, mark);
                         }
                     };
             if (!callbacks.offer(callback)) {
@@ -195,11 +212,14 @@ final class RemoteSubscription<T> implements Subscription, Restorable {
             }
         }
         if (count < pushed.size()) {
-            drop(pushed.subList(count, pushed.size()));
+            drop(pushed.subList(count, pushed.size()), mark);
         }
     }
 
-    private void drop(List<Message<Payload>> messages) {
+    private void drop(List<Message<Payload>> messages, MarkAcks.@Nullable Mark mark) {
+        if (mark != null && (open.get() || draining)) {
+            topics.acks().dropped(mark);
+        }
         if (!open.get()) {
             return;
         }
@@ -214,16 +234,18 @@ final class RemoteSubscription<T> implements Subscription, Restorable {
         }
     }
 
-    private void deliver(List<Message<Payload>> pushed) {
+    /* Returns whether the listener has got all messages. */
+    private boolean deliver(List<Message<Payload>> pushed) {
         Object outer = Correlation.enterBatch();
         try {
-            deliverWithCredit(pushed);
+            return deliverWithCredit(pushed) == pushed.size() && !stopped;
         } finally {
             Correlation.leave(outer);
         }
     }
 
-    private void deliverWithCredit(List<Message<Payload>> pushed) {
+    private int deliverWithCredit(List<Message<Payload>> pushed) {
+        int delivered = 0;
         int count = pushed.size();
         // The application's own credit is counted exactly, because the link may break at any
         // message.
@@ -235,12 +257,14 @@ final class RemoteSubscription<T> implements Subscription, Restorable {
             for (int i = from; i < to && (open.get() || draining); i++) {
                 Message<Payload> message = pushed.get(i);
                 deliver(message);
+                delivered++;
                 bytes += message.payload().size();
             }
             if (open.get()) {
                 replenish(to - from, bytes);
             }
         }
+        return delivered;
     }
 
     private void deliver(Message<Payload> message) {
@@ -254,6 +278,8 @@ final class RemoteSubscription<T> implements Subscription, Restorable {
                                 given != null ? given : message.id(), message.headers()));
         try {
             listener.accept(message);
+        } catch (ListenerStop e) {
+            stopped = true;
         } catch (Exception | AssertionError | LinkageError | StackOverflowError e) {
             if (CallDenial.is(e)) {
                 topics.denials().report(id, message, String.valueOf(e.getMessage()));
@@ -337,6 +363,11 @@ final class RemoteSubscription<T> implements Subscription, Restorable {
 
     @Nullable RemoteSubscription<?> former() {
         return former;
+    }
+
+    /** Returns the mark of a message for this subscription; null if it has no durable name. */
+    MarkAcks.@Nullable Mark mark(long link, long number) {
+        return spec.durable().map(name -> new MarkAcks.Mark(name, link, number)).orElse(null);
     }
 
     boolean isOpen() {
@@ -426,6 +457,7 @@ final class RemoteSubscription<T> implements Subscription, Restorable {
             return false;
         }
         ended.complete(null);
+        topics.acks().flush();
         // Without a reply the connection is gone, and the subscription with it.
         return Deregistration.send(connection, Request.of(TopicForms.UNSUBSCRIBE, id))
                 .map(TopicForms.UNSUBSCRIBE.reply()::read)

@@ -36,6 +36,15 @@ public final class RemoteTopics implements TopicClient {
     private final RegistrationIds ids;
     private final int window;
     private final DenialReports denials;
+    private final MarkAcks acks;
+
+    /**
+     * The mark of each subscription's next message. By id, because a replacement may come between.
+     */
+    private final Map<String, Notice> marks = new ConcurrentHashMap<>();
+
+    private record Notice(long link, long mark) {}
+
     private final AtomicLong tags = new AtomicLong();
     private final Map<String, RemoteSubscription<?>> live = new ConcurrentHashMap<>();
 
@@ -45,6 +54,7 @@ public final class RemoteTopics implements TopicClient {
         this.ids = ids;
         this.window = window;
         this.denials = new DenialReports(connection);
+        this.acks = new MarkAcks(connection);
     }
 
     @Override
@@ -100,6 +110,7 @@ public final class RemoteTopics implements TopicClient {
                         connection,
                         window,
                         this);
+        acks.flush();
         RemoteSubscription<?> before = live.put(id, made);
         made.follows(before);
         try {
@@ -134,9 +145,15 @@ public final class RemoteTopics implements TopicClient {
         return denials;
     }
 
+    MarkAcks acks() {
+        return acks;
+    }
+
     void forget(RemoteSubscription<?> subscription) {
         connection.registrations().remove(subscription);
-        live.remove(subscription.id(), subscription);
+        if (live.remove(subscription.id(), subscription)) {
+            marks.remove(subscription.id());
+        }
     }
 
     /** Handles a {@code subscription.ended} push. */
@@ -149,6 +166,19 @@ public final class RemoteTopics implements TopicClient {
         if (of != null) {
             of.endedBy(ErrorForms.ERROR.read(push));
         }
+    }
+
+    /** Handles a {@code subscription.mark} push. */
+    public void mark(Fields push) {
+        String id = push.text("subscription");
+        if (live.containsKey(id)) {
+            marks.put(id, new Notice(connection.epoch(), push.whole("mark")));
+        }
+    }
+
+    /** Sends the waiting acknowledgements, because the client is about to close. */
+    public void closing() {
+        acks.flush();
     }
 
     /** Ends all subscriptions because the client is closed. */
@@ -174,16 +204,21 @@ public final class RemoteTopics implements TopicClient {
 
     private void messages(String id, List<Message<Payload>> come) {
         RemoteSubscription<?> subscription = live.get(id);
-        if (subscription != null) {
-            subscription.receiver().messages(come);
+        if (subscription == null) {
+            return;
+        }
+        RemoteSubscription<?> receiver = subscription.receiver();
+        Notice notice = marks.isEmpty() ? null : marks.remove(id);
+        if (notice == null) {
+            receiver.messages(come, null);
+        } else {
+            receiver.messages(come.subList(0, 1), receiver.mark(notice.link, notice.mark));
+            receiver.messages(come.subList(1, come.size()), null);
         }
     }
 
     public void message(Fields push) {
-        RemoteSubscription<?> subscription = live.get(push.text("subscription"));
-        if (subscription != null) {
-            subscription.receiver().messages(List.of(TopicForms.MESSAGE.read(push)));
-        }
+        messages(push.text("subscription"), List.of(TopicForms.MESSAGE.read(push)));
     }
 
     @Override

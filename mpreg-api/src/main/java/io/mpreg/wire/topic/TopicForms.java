@@ -37,8 +37,15 @@ public final class TopicForms {
      *
      * @param tag distinguishes subscriptions with the same id when the node ends one
      * @param joined whether a binary push may serve several subscriptions
+     * @param acks whether the client acknowledges the guaranteed messages of a persistent name
+     * @param continues whether it goes on to handle those of the subscription that this one
+     *     replaces
      */
-    public record Subscribe(SubscriptionSpec spec, String tag, boolean joined) {}
+    public record Subscribe(
+            SubscriptionSpec spec, String tag, boolean joined, boolean acks, boolean continues) {}
+
+    /** The report that the listener of a durable name has handled all messages up to a mark. */
+    public record Acknowledgement(String durable, long mark) {}
 
     /**
      * The id of a new subscription, the number of earlier messages that it gets, and whether some
@@ -80,11 +87,21 @@ public final class TopicForms {
     public static final Operation<Subscribe, Subscribed> SUBSCRIBE =
             Operation.of(
                     "subscribe",
-                    Form.builder(Subscribe.class).inline("spec", SPEC).preset("tag", "").build(),
+                    Form.builder(Subscribe.class)
+                            .inline("spec", SPEC)
+                            .preset("tag", "")
+                            .omitPreset("acks", "continues")
+                            .build(),
                     Form.builder(Subscribed.class).omitPreset("truncated").build());
 
     public static final Operation<String, Boolean> UNSUBSCRIBE =
             Operation.of("unsubscribe", TEXT.in("subscription"), FLAG.in("removed"));
+
+    public static final Operation<Acknowledgement, Nothing> ACK =
+            Operation.of(
+                    "subscription.ack",
+                    Form.builder(Acknowledgement.class).required("mark").atLeast("mark", 1).build(),
+                    Nothing.FORM);
 
     public static final Operation<Denial, Nothing> DENY =
             Operation.of("subscription.deny", Form.of(Denial.class), Nothing.FORM);

@@ -25,6 +25,12 @@ final class BridgeChannel implements Channel {
         sent.sent();
     }
 
+    /* The application takes each frame within its send. */
+    @Override
+    public void probe(Runnable read) {
+        read.run();
+    }
+
     @Override
     public void close(int code, String reason) {
         try {

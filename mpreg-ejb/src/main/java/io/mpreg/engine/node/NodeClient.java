@@ -124,6 +124,11 @@ final class NodeClient implements SessionClient {
     }
 
     @Override
+    public void acknowledge(String durable, long mark) {
+        systems.exchange().acknowledge(context.caller(), durable, mark);
+    }
+
+    @Override
     public boolean hasProvisionalChanges() {
         return systems.sharedRegistry()
                 .filter(shared -> shared.status().provisional() > 0)

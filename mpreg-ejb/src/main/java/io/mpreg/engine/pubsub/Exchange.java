@@ -352,6 +352,11 @@ public final class Exchange implements AutoCloseable {
         }
     }
 
+    /** Ends the messages that a caller's persistent name has sent, up to the one with a mark. */
+    public void acknowledge(Caller caller, String durable, long mark) {
+        durables.acknowledge(caller.owner() + '\n' + durable, mark);
+    }
+
     /** Returns whether a caller's persistent name is known to this node alone. */
     public boolean isProvisional(Caller caller, String durable) {
         ClusterTopics joined = others;

@@ -5,9 +5,12 @@ import io.mpreg.engine.route.UnifiedMessage;
 import io.mpreg.engine.transport.spi.Channel;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.IntFunction;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The send loop of a connection, with one frame in flight at a time. A lone message leaves
@@ -45,6 +48,7 @@ public final class Outbox {
 
     private boolean sending;
     private boolean pingDue;
+    private @Nullable Probe probeDue;
     private boolean closed;
 
     /**
@@ -167,6 +171,31 @@ public final class Outbox {
         pump();
     }
 
+    /** A request for proof that the peer has read what was sent. */
+    public interface Probe {
+
+        /** Returns the threads for a probe that may block. */
+        Executor workers();
+
+        /** Reports that the probe leaves now, and returns the action for its answer. */
+        Runnable begin();
+    }
+
+    /** Sends a probe as soon as no frame is in flight. The last one must have been answered. */
+    public void probe(Probe probe) {
+        synchronized (lock) {
+            if (closed) {
+                return;
+            }
+            probeDue = probe;
+            if (sending) {
+                return;
+            }
+            sending = true;
+        }
+        pump();
+    }
+
     /** Returns the number of waiting bytes. */
     public long bytes() {
         synchronized (lock) {
@@ -230,19 +259,27 @@ public final class Outbox {
     }
 
     /*
-     * Takes the next frame, or gives up the sender's role and returns false.
+     * Takes the next frame, or gives up or passes on the sender's role and returns false.
      */
     private boolean next(List<Outgoing> batch) {
-        boolean ping;
+        boolean ping = false;
+        Probe probe;
         synchronized (lock) {
-            ping = pingDue && !closed;
-            pingDue = false;
-            inFlightBytes = planner.nextFrame(batch);
-            memory.update(planner.bytes() + inFlightBytes);
-            sending = ping || !batch.isEmpty();
-            if (!sending) {
-                return false;
+            probe = closed ? null : probeDue;
+            probeDue = null;
+            if (probe == null) {
+                ping = pingDue && !closed;
+                pingDue = false;
+                inFlightBytes = planner.nextFrame(batch);
+                memory.update(planner.bytes() + inFlightBytes);
+                sending = ping || !batch.isEmpty();
+                if (!sending) {
+                    return false;
+                }
             }
+        }
+        if (probe != null) {
+            return send(probe);
         }
         if (ping) {
             // Otherwise an idle connection would keep the buffer of its longest frame.
@@ -250,6 +287,29 @@ public final class Outbox {
             channel.ping();
         }
         return true;
+    }
+
+    /* Returns false if a worker has taken over the sender's role. */
+    private boolean send(Probe probe) {
+        if (channel.probeBlocks()) {
+            try {
+                probe.workers().execute(() -> sendAndPump(probe));
+                return false;
+            } catch (RejectedExecutionException noThread) {
+                // A stopping server creates no threads.
+            }
+        }
+        channel.probe(probe.begin());
+        return true;
+    }
+
+    private void sendAndPump(Probe probe) {
+        try {
+            channel.probe(probe.begin());
+            sendAll();
+        } catch (RuntimeException | Error e) {
+            fail(e);
+        }
     }
 
     private byte[] encode(List<Outgoing> batch) {

@@ -19,6 +19,7 @@ import java.util.Objects;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,6 +40,14 @@ final class TcpChannel implements Channel, SelectorLoop.Handler, FrameDecoder.Si
     private final AtomicBoolean closing = new AtomicBoolean();
     private final AtomicBoolean ended = new AtomicBoolean();
     private volatile @Nullable FrameReceiver receiver;
+    private final AtomicReference<@Nullable OpenProbe> probe = new AtomicReference<>();
+
+    /** The number of probes; one is sent at a time. */
+    private long probes;
+
+    /** An unanswered probe, with the payload of its ping. */
+    @SuppressWarnings("ArrayRecordComponent") // never compared
+    private record OpenProbe(byte[] payload, Runnable read) {}
 
     private TcpChannel(LoopSocket socket, TcpContext context, Purpose purpose, int maxFrame) {
         this.socket = socket;
@@ -172,7 +181,7 @@ final class TcpChannel implements Channel, SelectorLoop.Handler, FrameDecoder.Si
     public void control(int opcode, byte[] payload) throws ProtocolViolation {
         switch (opcode) {
             case Opcode.PING -> output.pong(payload);
-            case Opcode.PONG -> receiver().pong();
+            case Opcode.PONG -> pong(payload);
             default -> {
                 int code = CloseFrame.decode(payload).answerCode();
                 receiver().closed("closed by the client with " + code, code);
@@ -188,7 +197,24 @@ final class TcpChannel implements Channel, SelectorLoop.Handler, FrameDecoder.Si
 
     @Override
     public void ping() {
-        output.ping();
+        // A peer may answer only the latest ping, so each one repeats the open probe.
+        OpenProbe open = probe.get();
+        output.ping(open == null ? new byte[0] : open.payload);
+    }
+
+    @Override
+    public void probe(Runnable read) {
+        probe.set(new OpenProbe(ByteBuffer.allocate(Long.BYTES).putLong(++probes).array(), read));
+        ping();
+    }
+
+    private void pong(byte[] payload) {
+        receiver().pong();
+        OpenProbe open = probe.get();
+        if (open != null && Arrays.equals(open.payload, payload)) {
+            probe.set(null);
+            open.read.run();
+        }
     }
 
     @Override

@@ -65,9 +65,9 @@ final class TcpOutput {
         }
     }
 
-    synchronized void ping() {
+    synchronized void ping(byte[] payload) {
         if (!closed) {
-            ping = Frame.of(Opcode.PING, NOTHING, null);
+            ping = Frame.of(Opcode.PING, payload, null);
             drain();
         }
     }

@@ -56,6 +56,7 @@ class EveryFieldIsReadTest {
                     Map.entry("reservation", "'none'"),
                     Map.entry("transaction", "'01ARZ3NDEKTSV4RRFFQ69G5FAV'"),
                     Map.entry("reason", "'none'"),
+                    Map.entry("durable", "'none'"),
                     Map.entry("ms", "1"),
                     Map.entry("n", "1"));
 

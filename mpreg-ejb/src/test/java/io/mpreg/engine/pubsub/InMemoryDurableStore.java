@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
 /** Keeps durable names in lists that outlive an exchange. */
-final class InMemoryDurableStore implements DurableStore {
+public final class InMemoryDurableStore implements DurableStore {
 
     final Map<String, SubscriptionSpec> names = new LinkedHashMap<>();
     final Map<String, List<UnifiedMessage>> messages = new LinkedHashMap<>();
@@ -71,7 +71,7 @@ final class InMemoryDurableStore implements DurableStore {
         closed++;
     }
 
-    int waiting() {
+    public int waiting() {
         return messages.values().stream().mapToInt(List::size).sum();
     }
 }

@@ -91,6 +91,14 @@ public final class SessionNode implements AutoCloseable {
     }
 
     public SessionNode(SessionSettings settings, PubSubSettings pubSub, MemoryBudget memory) {
+        this(settings, pubSub, memory, DurableStore.NONE);
+    }
+
+    SessionNode(
+            SessionSettings settings,
+            PubSubSettings pubSub,
+            MemoryBudget memory,
+            DurableStore names) {
         platform = new Platform(time, time, tasks::add, Thread::new);
         UlidSource ulids = new UlidSource(time, new Random(1));
         policies =
@@ -131,7 +139,7 @@ public final class SessionNode implements AutoCloseable {
                         ulids,
                         router,
                         monitor,
-                        DurableStore.NONE,
+                        names,
                         MemoryBudget.unlimited(),
                         new ExchangeNeighbours(
                                 Optional.of(queues::existing), Optional.empty(), Optional.empty()));
@@ -192,6 +200,16 @@ public final class SessionNode implements AutoCloseable {
             @Override
             public void ping() {
                 channel.ping();
+            }
+
+            @Override
+            public void probe(Runnable read) {
+                channel.probe(read);
+            }
+
+            @Override
+            public boolean probeBlocks() {
+                return channel.probeBlocks();
             }
 
             @Override
@@ -276,6 +294,11 @@ public final class SessionNode implements AutoCloseable {
         @Override
         public TopicClient topics() {
             return topics;
+        }
+
+        @Override
+        public void acknowledge(String durable, long mark) {
+            exchange.acknowledge(context.caller(), durable, mark);
         }
 
         @Override

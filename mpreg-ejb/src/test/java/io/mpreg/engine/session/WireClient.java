@@ -21,6 +21,11 @@ public final class WireClient implements Channel {
     public final Session session;
     public boolean reads;
     public int pings;
+
+    /** The answers to the probes that the client has not given yet. */
+    final ArrayDeque<Runnable> probes = new ArrayDeque<>();
+
+    boolean probeBlocks;
     public int closeCode;
     public String closeReason = "";
     private int ids;
@@ -59,6 +64,19 @@ public final class WireClient implements Channel {
     @Override
     public void ping() {
         pings++;
+    }
+
+    @Override
+    public void probe(Runnable read) {
+        if (!inFlight.isEmpty() || !probes.isEmpty()) {
+            throw new IllegalStateException("a send or a probe is in flight");
+        }
+        probes.add(read);
+    }
+
+    @Override
+    public boolean probeBlocks() {
+        return probeBlocks;
     }
 
     @Override

@@ -3,6 +3,7 @@ package io.mpreg.network.tcp;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.mpreg.engine.transport.spi.Channel;
 import io.mpreg.network.User;
 import io.mpreg.wire.tcp.BufferPool;
 import io.mpreg.wire.tcp.Purpose;
@@ -21,6 +22,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicInteger;
 import javax.net.ssl.SSLSocket;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -83,6 +85,29 @@ class TcpListenerTest {
             echo(node.admitted(), 10);
             expect(slow, frame(Opcode.BINARY, large));
             expect(slow, frame(Opcode.CLOSE, new CloseFrame(1001, "stopping").encode()));
+        }
+    }
+
+    @Test
+    void aProbeIsAnsweredOnceByThePongWithItsPayload() throws Exception {
+        try (EchoNode node = new EchoNode(false)) {
+            Socket socket = node.admitted();
+            Channel channel = node.connections.take().channel();
+            AtomicInteger proofs = new AtomicInteger();
+            channel.probe(proofs::incrementAndGet);
+            byte[] ping = socket.getInputStream().readNBytes(2 + Long.BYTES);
+            channel.ping();
+            expect(socket, ping);
+
+            socket.getOutputStream().write(frame(Opcode.PONG));
+            echo(socket, 1);
+            assertThat(proofs).hasValue(0);
+            byte[] pong = frame(Opcode.PONG, Arrays.copyOfRange(ping, 2, ping.length));
+            socket.getOutputStream().write(pong);
+            socket.getOutputStream().write(pong);
+            echo(socket, 1);
+
+            assertThat(proofs).hasValue(1);
         }
     }
 

@@ -189,10 +189,22 @@ public final class ContainerChannel implements Channel {
     @Override
     public void ping() {
         try {
-            blocking.sendPing(queues ? headroom.mark() : ByteBuffer.allocate(0));
+            blocking.sendPing(
+                    queues || headroom.isProbing() ? headroom.mark() : ByteBuffer.allocate(0));
         } catch (IOException | RuntimeException e) {
             failed(e);
         }
+    }
+
+    @Override
+    public void probe(Runnable read) {
+        headroom.probe(read);
+        ping();
+    }
+
+    @Override
+    public boolean probeBlocks() {
+        return true;
     }
 
     /** Handles a pong. */

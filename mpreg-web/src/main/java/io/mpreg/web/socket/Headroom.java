@@ -38,6 +38,9 @@ final class Headroom {
     private boolean wanted;
     private @Nullable Mark asked;
 
+    /** The action of the unanswered probe. Each later ping carries it. */
+    private @Nullable Runnable probe;
+
     Headroom(RandomGenerator random) {
         this.random = random;
     }
@@ -92,22 +95,43 @@ final class Headroom {
     /** Marks the current position and returns the payload for its ping. */
     synchronized ByteBuffer mark() {
         wanted = false;
-        Mark mark = new Mark(random.nextLong(), written);
+        Mark mark = new Mark(random.nextLong(), written, probe);
         asked = mark;
         return ByteBuffer.allocate(Long.BYTES).putLong(mark.number()).flip();
     }
 
+    /** Sets the action for the pong of any later ping. */
+    synchronized void probe(Runnable action) {
+        probe = action;
+    }
+
+    synchronized boolean isProbing() {
+        return probe != null;
+    }
+
     /** Handles a pong. Ignores it unless it answers the latest ping. */
-    synchronized void answered(ByteBuffer carried) {
-        Mark mark = asked;
-        if (mark != null
-                && carried.remaining() == Long.BYTES
-                && carried.getLong(carried.position()) == mark.number()) {
-            read = mark.written();
-            asked = null;
+    void answered(ByteBuffer carried) {
+        Runnable proven = take(carried);
+        if (proven != null) {
+            proven.run();
         }
     }
 
-    /** A ping's number and its position in the stream. */
-    private record Mark(long number, long written) {}
+    private synchronized @Nullable Runnable take(ByteBuffer carried) {
+        Mark mark = asked;
+        if (mark == null
+                || carried.remaining() != Long.BYTES
+                || carried.getLong(carried.position()) != mark.number()) {
+            return null;
+        }
+        read = mark.written();
+        asked = null;
+        if (mark.probe() != null) {
+            probe = null;
+        }
+        return mark.probe();
+    }
+
+    /** A ping's number, its position in the stream, and the probe that it answers. */
+    private record Mark(long number, long written, @Nullable Runnable probe) {}
 }

@@ -294,6 +294,11 @@ public final class StreamChannel
     }
 
     @Override
+    public void probe(Runnable read) {
+        output().probe(read);
+    }
+
+    @Override
     public void close(int code, String reason) {
         if (!closing.compareAndSet(false, true)) {
             return;

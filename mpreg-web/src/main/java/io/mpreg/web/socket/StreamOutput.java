@@ -155,6 +155,12 @@ final class StreamOutput implements WriteListener {
         write();
     }
 
+    /** Sends a ping, and runs an action at its pong or that of a later one. */
+    void probe(Runnable read) {
+        headroom.probe(read);
+        ping();
+    }
+
     /** Handles a pong. */
     void answered(ByteBuffer carried) {
         headroom.answered(carried);

@@ -91,6 +91,25 @@ class ContainerChannelTest {
         assertThat(sent.get(sent.size() - 1)).isEqualTo("now");
     }
 
+    @Test
+    void aProbeIsAnsweredOnceByThePongOfItsPingOrALaterOne() {
+        prompt = true;
+        ContainerChannel link = link();
+        List<String> proofs = new ArrayList<>();
+        link.ping();
+        link.probe(() -> proofs.add("read"));
+        link.ping();
+
+        link.pong(pings.remove());
+        assertThat(proofs).isEmpty();
+        link.pong(pings.getLast());
+        assertThat(proofs).containsExactly("read");
+        link.ping();
+        link.pong(pings.getLast());
+
+        assertThat(proofs).containsExactly("read");
+    }
+
     private void send(ContainerChannel link, byte[] frame) {
         int before = through;
         link.send(

@@ -102,6 +102,18 @@ class StreamChannelTest {
     }
 
     @Test
+    void aProbeIsAnsweredByThePongWithItsPayload() {
+        open();
+        link.probe(() -> events.add("read"));
+        byte[] ping = out.read(100);
+
+        in.brings(frame(Opcode.PONG, new byte[Long.BYTES]));
+        in.brings(frame(Opcode.PONG, Arrays.copyOfRange(ping, 2, ping.length)));
+
+        assertThat(events).containsExactly("pong", "read", "pong");
+    }
+
+    @Test
     void answersAClosingFrameAndGivesTheConnectionBack() {
         open();
         in.brings(frame(Opcode.CLOSE, new byte[] {3, (byte) 0xE9}));

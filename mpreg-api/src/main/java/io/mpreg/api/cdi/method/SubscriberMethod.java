@@ -12,6 +12,7 @@ import io.mpreg.api.topic.MpregSubscribe;
 import io.mpreg.api.topic.Subscription;
 import io.mpreg.api.topic.SubscriptionOptions;
 import io.mpreg.api.topic.SubscriptionSpec;
+import io.mpreg.wire.topic.ListenerStop;
 import jakarta.enterprise.inject.spi.Bean;
 import org.jspecify.annotations.Nullable;
 
@@ -60,6 +61,9 @@ record SubscriberMethod(
             Callers callers)
             throws Exception {
         if (!running.enter()) {
+            if (isPersistent()) {
+                throw new ListenerStop();
+            }
             return;
         }
         try {

@@ -31,6 +31,7 @@ public final class DeliveryBatch implements MessageBatch {
     private int count;
     private int replayed;
     private @Nullable UnifiedMessage @Nullable [] redacted;
+    private long @Nullable [] marks;
     private boolean timed;
     private boolean stored;
     private int delivered;
@@ -107,6 +108,7 @@ public final class DeliveryBatch implements MessageBatch {
 
     /** Resets the batch to empty. */
     void begin() {
+        marks = null;
         count = 0;
         timed = false;
         stored = false;
@@ -159,6 +161,19 @@ public final class DeliveryBatch implements MessageBatch {
     @Override
     public boolean isReplayed(int index) {
         return index < replayed;
+    }
+
+    @Override
+    public long mark(int index) {
+        return marks == null ? NO_MARK : marks[index];
+    }
+
+    /** Gives a message a mark. No message may leave the batch afterwards. */
+    void mark(int index, long mark) {
+        if (marks == null) {
+            marks = new long[count];
+        }
+        marks[index] = mark;
     }
 
     /** Sets the number of delivered messages. */

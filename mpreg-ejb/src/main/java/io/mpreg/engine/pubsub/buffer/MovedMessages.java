@@ -22,12 +22,6 @@ public final class MovedMessages {
 
     private MovedMessages() {}
 
-    public static List<UnifiedMessage> list(PendingMessages pending) {
-        List<UnifiedMessage> all = new ArrayList<>(pending.replay().messages());
-        all.addAll(pending.buffer().messages());
-        return all;
-    }
-
     /**
      * Merges moved messages with those here. Of a message that both nodes have, the moved one
      * stays. The order is: clearly older ones of this node; the moved ones; the rest. Messages that

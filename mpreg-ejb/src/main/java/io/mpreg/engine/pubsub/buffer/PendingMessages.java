@@ -8,10 +8,12 @@ import io.mpreg.engine.pubsub.backlog.Sequencer;
 import io.mpreg.engine.pubsub.event.PendingDrops;
 import io.mpreg.engine.pubsub.spi.DropReason;
 import io.mpreg.engine.pubsub.spi.DurableStore;
+import io.mpreg.engine.pubsub.spi.MessageBatch;
 import io.mpreg.engine.pubsub.spi.PubSubSettings;
 import io.mpreg.engine.pubsub.spi.SubscriptionTerms;
 import io.mpreg.engine.route.UnifiedMessage;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.Deque;
@@ -20,12 +22,15 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.LongSupplier;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The messages that wait for one subscriber: replayed ones first, then live ones. {@link
- * SlowConsumerRule} decides which are dropped when there is no room.
+ * SlowConsumerRule} decides which are dropped when there is no room. A persistent name also keeps
+ * {@link UnacknowledgedMessages}, which wait for no delivery until they are recalled.
  *
  * <p><b>Threads.</b> Guarded by the subscriber's lock, except for {@link #addToChunk}.
  */
@@ -48,6 +53,9 @@ public final class PendingMessages {
     // Both are created lazily, and discarded by trim() when empty.
     private @Nullable MessageRing replay;
     private @Nullable SubscriberBuffer buffer;
+
+    /** Null until a message gets a mark. */
+    private @Nullable UnacknowledgedMessages unacknowledged;
 
     /**
      * The messages after those of the buffer. They move there before the buffer is changed or
@@ -130,7 +138,7 @@ public final class PendingMessages {
     public boolean hasRoom(UnifiedMessage message, boolean away) {
         closeChunk();
         if (away) {
-            int all = size();
+            int all = size() + unacknowledged();
             return all == 0
                     || (all < settings.durableMessages() && wholeBytes() < settings.durableBytes());
         }
@@ -145,7 +153,9 @@ public final class PendingMessages {
     /** Returns the approximate heap size of the messages. */
     public long bytes() {
         closeChunk();
-        return (replay == null ? 0 : replay.bytes()) + (buffer == null ? 0 : buffer.bytes());
+        return (replay == null ? 0 : replay.bytes())
+                + (buffer == null ? 0 : buffer.bytes())
+                + (unacknowledged == null ? 0 : unacknowledged.bytes());
     }
 
     /** Includes spilled payloads. */
@@ -228,7 +238,10 @@ public final class PendingMessages {
 
     /** Removes and returns the oldest message that passes a test; null if there is none. */
     @Nullable UnifiedMessage removeFirst(Predicate<UnifiedMessage> test) {
-        UnifiedMessage removed = replay().removeFirst(test);
+        UnifiedMessage removed = unacknowledged == null ? null : unacknowledged.removeFirst(test);
+        if (removed == null) {
+            removed = replay().removeFirst(test);
+        }
         if (removed == null) {
             removed = buffer().removeFirst(test);
         }
@@ -313,14 +326,29 @@ public final class PendingMessages {
     /** Moves the pending messages to other storage, or to memory only if that is null. */
     public void persistIn(@Nullable PersistentMessages other) {
         if (persistence != null && persistence.spilledBytes() > 0) {
-            replay().replaceAll(this::withPayload);
-            buffer().replaceAll(this::withPayload);
+            replaceAll(this::withPayload);
         }
         persistence = other;
         if (other != null) {
-            replay().messages().forEach(other::keep);
-            buffer().messages().forEach(other::keep);
+            messages().forEach(other::keep);
         }
+    }
+
+    /** Returns a copy of all messages in order, beginning with the unacknowledged ones. */
+    public List<UnifiedMessage> messages() {
+        List<UnifiedMessage> all =
+                new ArrayList<>(unacknowledged == null ? List.of() : unacknowledged.messages());
+        all.addAll(replay().messages());
+        all.addAll(buffer().messages());
+        return all;
+    }
+
+    void replaceAll(UnaryOperator<UnifiedMessage> by) {
+        if (unacknowledged != null) {
+            unacknowledged.replaceAll(by);
+        }
+        replay().replaceAll(by);
+        buffer().replaceAll(by);
     }
 
     /**
@@ -347,7 +375,7 @@ public final class PendingMessages {
         }
     }
 
-    /** Removes and returns all messages. */
+    /** Removes and returns all messages that wait for a delivery. */
     public List<UnifiedMessage> drain() {
         List<UnifiedMessage> waiting = replay().drain();
         waiting.addAll(buffer().drain());
@@ -399,10 +427,57 @@ public final class PendingMessages {
                 });
     }
 
-    /** Releases the delivered messages of a batch from the store. */
+    /** Releases the delivered messages of a batch from the store, except those with marks. */
     public void delivered(DeliveryBatch batch) {
         for (int i = 0; persistence != null && i < batch.delivered(); i++) {
-            persistence.release(batch.get(i));
+            if (batch.mark(i) == MessageBatch.NO_MARK) {
+                persistence.release(batch.get(i));
+            }
+        }
+    }
+
+    /** Gives each guaranteed message of a batch a mark, and keeps it until that is acknowledged. */
+    public void mark(DeliveryBatch batch, LongSupplier marks) {
+        for (int i = 0; i < batch.count(); i++) {
+            if (isGuaranteed(batch.get(i))) {
+                if (unacknowledged == null) {
+                    unacknowledged = new UnacknowledgedMessages(bufferMemory);
+                }
+                batch.mark(i, marks.getAsLong());
+                unacknowledged.add(batch.mark(i), batch.get(i));
+            }
+        }
+    }
+
+    /** Returns the number of messages with marks. */
+    public int unacknowledged() {
+        return unacknowledged == null ? 0 : unacknowledged.size();
+    }
+
+    /** Releases the message with a mark and those before it, unless they have been recalled. */
+    public void acknowledge(long mark) {
+        if (unacknowledged != null) {
+            unacknowledged.removeThrough(mark).forEach(this::release);
+        }
+    }
+
+    /** Puts the unacknowledged messages back at the front, if the terms still cover them. */
+    public void recall(SubscriptionTerms terms) {
+        List<UnifiedMessage> sent = unacknowledged == null ? List.of() : unacknowledged.drain();
+        unacknowledged = null;
+        for (int i = sent.size() - 1; i >= 0; i--) {
+            if (terms.covers(sent.get(i))) {
+                replay().addFirst(sent.get(i));
+            } else {
+                release(sent.get(i));
+            }
+        }
+    }
+
+    /** Frees the memory of the unacknowledged messages, and leaves them in the store. */
+    public void abandonUnacknowledged() {
+        if (unacknowledged != null) {
+            unacknowledged.drain();
         }
     }
 

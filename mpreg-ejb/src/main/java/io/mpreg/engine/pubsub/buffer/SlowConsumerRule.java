@@ -89,8 +89,7 @@ public final class SlowConsumerRule {
             PendingMessages pending, long maxBytes, SlowConsumerPolicy policy, PendingDrops drops) {
         PersistentMessages persistence = pending.persistence();
         if (persistence != null) {
-            pending.replay().replaceAll(persistence::spill);
-            pending.buffer().replaceAll(persistence::spill);
+            pending.replaceAll(persistence::spill);
             return pending.bytes() > maxBytes && dropUnsaved(pending, persistence, drops);
         }
         boolean newest =

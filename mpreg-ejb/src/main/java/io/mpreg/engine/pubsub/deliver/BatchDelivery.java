@@ -76,15 +76,30 @@ final class BatchDelivery {
                 pending.remove(batch, to::hides);
             }
         }
+        boolean marked = to.acknowledges() && mark(to, batch);
         measure(batch);
         deliveries.begin(batch.count());
         if (restricted) {
             batch.redact(to::view);
         }
-        int done = to.deliver(batch, deliveries, () -> lifecycle.isFor(to));
+        int done = to.deliver(batch, deliveries, () -> marked || lifecycle.isFor(to));
         batch.unredact();
         deliveries.end();
         batch.delivered(done);
+    }
+
+    /*
+     * Marks come before the call, which their acknowledgement may overtake. A marked batch counts as
+     * delivered even if the listener leaves now, or its messages would return twice.
+     */
+    private boolean mark(ListenerAdapter to, DeliveryBatch batch) {
+        synchronized (lock) {
+            boolean current = lifecycle.isFor(to);
+            if (current) {
+                pending.mark(batch, shared.marks::incrementAndGet);
+            }
+            return current;
+        }
     }
 
     private void expire(DeliveryBatch batch) {

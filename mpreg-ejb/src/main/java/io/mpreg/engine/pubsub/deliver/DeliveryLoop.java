@@ -216,8 +216,9 @@ final class DeliveryLoop implements CooperativeTask {
                 pending.putBack(batch, lifecycle.terms());
             }
             if (batch.delivered() < spent) {
-                lifecycle.grant(to, spent - batch.delivered());
+                lifecycle.refund(to, spent - batch.delivered());
             }
+            lifecycle.batchEnded();
             batch.clear();
             lock.endDelivery();
         }

@@ -13,6 +13,7 @@ import io.mpreg.engine.pubsub.spi.PubSubSettings;
 import io.mpreg.engine.route.Router;
 import io.mpreg.engine.time.Platform;
 import io.mpreg.engine.time.UlidSource;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,6 +22,8 @@ import org.jspecify.annotations.Nullable;
  * <p><b>Threads.</b> Safe for use by any number of threads.
  */
 public final class ExchangeContext {
+
+    private static final long MARKS_PER_MILLI = 1000;
 
     public final PubSubSettings settings;
     public final NodeInfo node;
@@ -33,6 +36,10 @@ public final class ExchangeContext {
     public final Sequencer sequencer = new Sequencer();
     public final BlockedOffers blockedOffers = new BlockedOffers(sequencer);
     final SubscriberGroups groups;
+
+    /** The last mark that any name has given to a message. */
+    final AtomicLong marks;
+
     private volatile boolean closed;
     private volatile OtherNodes others = OtherNodes.NONE;
 
@@ -61,6 +68,8 @@ public final class ExchangeContext {
                         monitor,
                         new SubscriptionEvents(node, router, ulids, platform.clock()));
         this.groups = new SubscriberGroups(this);
+        // So that a mark from before a restart acknowledges nothing.
+        this.marks = new AtomicLong(platform.clock().millis() * MARKS_PER_MILLI);
     }
 
     /** Returns the outcomes of the guaranteed publication that this thread dispatches, or null. */

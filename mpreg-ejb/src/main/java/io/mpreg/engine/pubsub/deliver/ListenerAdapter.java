@@ -22,6 +22,7 @@ import io.mpreg.engine.route.ControlView;
 import io.mpreg.engine.route.UnifiedMessage;
 import io.mpreg.wire.rpc.CallDenial;
 import io.mpreg.wire.text.LogText;
+import io.mpreg.wire.topic.ListenerStop;
 import java.lang.System.Logger;
 import java.lang.reflect.Type;
 import java.time.Instant;
@@ -53,6 +54,11 @@ public final class ListenerAdapter {
     // The last timestamp, cached because many messages share it; confined to the delivering thread.
     private Instant instant = Instant.EPOCH;
     private long millis;
+
+    /**
+     * Whether the listener has thrown a {@link ListenerStop}; confined to the delivering thread.
+     */
+    private boolean stopped;
 
     // Guarded by this.
     private boolean ended;
@@ -220,6 +226,9 @@ public final class ListenerAdapter {
                     Correlation.enter(ExchangeEvents.correlation(message));
                     deliver(message, batch.isReplayed(done), deliveries);
                 }
+                if (stopped) {
+                    break;
+                }
                 done++;
             }
         } finally {
@@ -308,6 +317,23 @@ public final class ListenerAdapter {
         return batched != null;
     }
 
+    /**
+     * Returns whether guaranteed messages stay until the listener's client has acknowledged them.
+     */
+    boolean acknowledges() {
+        return batched != null && batched.acknowledges();
+    }
+
+    /** Returns whether the listener's client handles what was sent to the one that it replaces. */
+    boolean continues() {
+        return batched != null && batched.continues();
+    }
+
+    /** Returns whether the listener takes no more messages, because its application stops. */
+    boolean hasStopped() {
+        return stopped;
+    }
+
     /** Returns whether the listener takes messages on the calling thread. */
     boolean isPrompt() {
         return batched != null && batched.isPrompt();
@@ -358,6 +384,10 @@ public final class ListenerAdapter {
     }
 
     private void failed(UnifiedMessage message, Throwable e) {
+        if (e instanceof ListenerStop) {
+            stopped = true;
+            return;
+        }
         if (CallDenial.is(e) && !message.topic().isControl()) {
             context.permissions()
                     .recordWithheld(

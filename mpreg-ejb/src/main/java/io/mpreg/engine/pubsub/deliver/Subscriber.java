@@ -139,6 +139,12 @@ public final class Subscriber implements RouteReceiver, PendingDrops.Source {
         }
     }
 
+    private int kept() {
+        synchronized (lock) {
+            return load() + pending.unacknowledged();
+        }
+    }
+
     /** Returns the storage of a persistent name, or else null. */
     public @Nullable PersistentMessages persistence() {
         synchronized (lock) {
@@ -272,16 +278,17 @@ public final class Subscriber implements RouteReceiver, PendingDrops.Source {
         }
     }
 
-    /** Returns a copy of the pending messages. */
+    /** Returns a copy of the unacknowledged and the pending messages. */
     public List<UnifiedMessage> pending() {
         synchronized (lock) {
-            return MovedMessages.list(pending);
+            return pending.messages();
         }
     }
 
     /** Adds the stored messages of another node; returns the number of replayed messages. */
     public int merge(List<UnifiedMessage> moved) {
         synchronized (lock) {
+            lifecycle.recallIfAway();
             MovedMessages.merge(pending, moved, terms());
             return pending.replayed();
         }
@@ -347,6 +354,13 @@ public final class Subscriber implements RouteReceiver, PendingDrops.Source {
         return replay.isDeferred() ? 0 : open(replay.messages());
     }
 
+    /** Ends the message with a mark and those before it; an unknown mark has no effect. */
+    public void acknowledge(long mark) {
+        synchronized (lock) {
+            pending.acknowledge(mark);
+        }
+    }
+
     /** Attaches a new listener; returns the number of pending messages, which count as replayed. */
     public int attach(SubscriptionTerms other, ListenerAdapter to) {
         int replayed = lifecycle.attach(other, to);
@@ -373,7 +387,7 @@ public final class Subscriber implements RouteReceiver, PendingDrops.Source {
                 owner.client(),
                 owner.address(),
                 owner.user(),
-                load(),
+                kept(),
                 bytes());
     }
 }

@@ -61,6 +61,12 @@ public final class SubscriberLifecycle {
     private boolean opening = true;
     private boolean paused;
 
+    /** The listener that is about to attach and inherits the unacknowledged messages. */
+    private @Nullable ListenerAdapter heir;
+
+    /** Whether the unacknowledged messages return when the batch in flight has ended. */
+    private boolean recallDue;
+
     SubscriberLifecycle(
             ExchangeContext shared,
             SubscriberLock lock,
@@ -83,11 +89,45 @@ public final class SubscriberLifecycle {
         enter(Phase.ATTACHED);
     }
 
-    /** Attaches a new listener; returns the number of pending messages, which count as replayed. */
+    /**
+     * Leaves the unacknowledged messages of the current listener to its replacement, if that
+     * attaches next and its client goes on to handle them.
+     */
+    public void bequeath(ListenerAdapter from, ListenerAdapter to) {
+        synchronized (lock) {
+            heir = isFor(from) && to.continues() ? to : null;
+        }
+    }
+
+    /**
+     * Attaches a new listener, which begins with the unacknowledged messages unless it inherits
+     * them.
+     *
+     * @return the number of pending messages, which count as replayed
+     */
     int attach(SubscriptionTerms other, ListenerAdapter to) {
         synchronized (lock) {
             switchTo(other, to, true);
-            return pending.replayed();
+            if (heir != to) {
+                recall();
+            }
+            heir = null;
+            return pending.replayed() + (recallDue ? pending.unacknowledged() : 0);
+        }
+    }
+
+    /** Takes back the unacknowledged messages of a name without a listener. Needs the lock. */
+    void recallIfAway() {
+        if (isAway()) {
+            recall();
+        }
+    }
+
+    /* The rest of a batch in flight is younger, so it must be put back first. */
+    private void recall() {
+        recallDue = lock.isDelivering();
+        if (!recallDue) {
+            pending.recall(terms);
         }
     }
 
@@ -190,6 +230,7 @@ public final class SubscriberLifecycle {
             awaitQuiet();
             phase = Phase.DRAINED;
             left = pending.drain();
+            pending.abandonUnacknowledged();
         }
         handOver(left);
     }
@@ -292,6 +333,23 @@ public final class SubscriberLifecycle {
     void grant(ListenerAdapter to, int messages) {
         if (credit != SubscriptionTerms.UNLIMITED && listener == to) {
             credit += messages;
+        }
+    }
+
+    /** Returns the credit of undelivered messages. A listener that has stopped loses all of it. */
+    void refund(ListenerAdapter to, int messages) {
+        if (to.hasStopped() && listener == to) {
+            credit = 0;
+        } else {
+            grant(to, messages);
+        }
+    }
+
+    /** Completes a recall that has waited for the batch in flight. */
+    void batchEnded() {
+        if (recallDue) {
+            recallDue = false;
+            pending.recall(terms);
         }
     }
 

@@ -20,6 +20,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -36,7 +37,10 @@ public final class DurableNames implements AutoCloseable {
     private final ExchangeContext shared;
     private final Subscriptions subscriptions;
     private final DurableStore store;
-    private final Map<String, Subscriber> names = new HashMap<>();
+
+    /** Changed under its own lock; acknowledgements read it without. */
+    private final Map<String, Subscriber> names = new ConcurrentHashMap<>();
+
     private final Map<String, Timers.Timer> expiries = new HashMap<>();
 
     private volatile NameWatcher watcher = NameWatcher.NONE;
@@ -104,6 +108,9 @@ public final class DurableNames implements AutoCloseable {
             @Nullable SubscriptionHandle before,
             boolean paused) {
         Subscriber expected = admit(name, spec, before);
+        if (before != null && expected != null) {
+            expected.lifecycle().bequeath(before.listener(), listener);
+        }
         // Outside the lock, because this may wait for a running listener.
         Subscriber leaving = before == null ? null : detachReplaced(before);
         synchronized (names) {
@@ -115,7 +122,8 @@ public final class DurableNames implements AutoCloseable {
                 if (paused) {
                     known.pause(true);
                 }
-                return resume(name, known, spec, terms, listener, leaving);
+                resume(name, known, spec, terms, leaving);
+                return attached(name, known, listener, known.attach(terms, listener));
             }
             Subscriber fresh =
                     new Subscriber(
@@ -194,12 +202,12 @@ public final class DurableNames implements AutoCloseable {
         }
     }
 
-    private SubscriptionHandle resume(
+    /* Prepares an existing name for its next listener. */
+    private void resume(
             String name,
             Subscriber known,
             SubscriptionSpec spec,
             SubscriptionTerms terms,
-            ListenerAdapter listener,
             @Nullable Subscriber leaving) {
         ListenerAdapter before = known.listener();
         if (before != null) {
@@ -215,8 +223,6 @@ public final class DurableNames implements AutoCloseable {
         }
         subscriptions.reregister(known, known.terms(), terms);
         subscriptions.closeInto(leaving, known, terms);
-        int replayed = known.attach(terms, listener);
-        return attached(name, known, listener, replayed);
     }
 
     private @Nullable PersistentMessages persistence(String name, boolean persistent) {
@@ -270,6 +276,14 @@ public final class DurableNames implements AutoCloseable {
             } else if (names.get(name) == subscriber) {
                 watcher.changed(name, NameWatcher.Change.DETACHED);
             }
+        }
+    }
+
+    /** Ends the messages of a name up to a mark, without blocking. Unknown ones have no effect. */
+    public void acknowledge(String name, long mark) {
+        Subscriber known = active(name);
+        if (known != null) {
+            known.acknowledge(mark);
         }
     }
 

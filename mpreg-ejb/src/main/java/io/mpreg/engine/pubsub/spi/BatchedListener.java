@@ -24,6 +24,22 @@ public interface BatchedListener extends MessageListener<Payload> {
         return false;
     }
 
+    /**
+     * Returns whether the guaranteed messages of a persistent name are done only when their
+     * {@linkplain MessageBatch#mark marks} are acknowledged.
+     */
+    default boolean acknowledges() {
+        return false;
+    }
+
+    /**
+     * Returns whether the client handles all that was sent to the listener which this one replaces,
+     * so that none of it needs to come again.
+     */
+    default boolean continues() {
+        return false;
+    }
+
     /** Returns the name of the listening client; empty if it has none. */
     default String client() {
         return "";

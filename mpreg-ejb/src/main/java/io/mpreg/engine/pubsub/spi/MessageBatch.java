@@ -9,6 +9,9 @@ import io.mpreg.engine.route.UnifiedMessage;
  */
 public interface MessageBatch {
 
+    /** The mark of a message that needs no acknowledgement. */
+    long NO_MARK = 0;
+
     /** Returns the number of messages. */
     int count();
 
@@ -17,4 +20,9 @@ public interface MessageBatch {
 
     /** Returns whether a message was published before its subscription began. */
     boolean isReplayed(int index);
+
+    /**
+     * Returns the number under which a persistent name keeps a message until it is acknowledged.
+     */
+    long mark(int index);
 }

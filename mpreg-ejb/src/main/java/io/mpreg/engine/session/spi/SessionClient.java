@@ -45,6 +45,9 @@ public interface SessionClient extends MpregClient {
         return false;
     }
 
+    /** Ends the messages that one of the caller's persistent names has sent, up to a mark. */
+    void acknowledge(String durable, long mark);
+
     /** Returns whether one of the caller's persistent names is known to this node alone. */
     default boolean isProvisionalName(String durable) {
         return false;

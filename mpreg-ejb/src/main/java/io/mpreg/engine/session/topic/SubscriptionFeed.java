@@ -11,9 +11,9 @@ import io.mpreg.engine.session.core.SessionCore;
 import io.mpreg.engine.transport.Recipient;
 import io.mpreg.engine.transport.TimestampFormat;
 import io.mpreg.wire.text.LogText;
+import io.mpreg.wire.topic.TopicForms;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
-import java.util.OptionalInt;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,6 +36,13 @@ final class SubscriptionFeed extends Recipient implements BatchedListener {
     private final IdIndex<SubscriptionFeed> feeds;
     private final String tag;
     private final SubscriptionCredit credit;
+    private final String durable;
+    private final boolean persistent;
+    private final boolean continues;
+
+    /** Null if the client acknowledges by itself, or there is nothing to acknowledge. */
+    private final @Nullable ReadProofs proofs;
+
     private volatile boolean live = true;
 
     private volatile @Nullable Successor successor;
@@ -52,22 +59,24 @@ final class SubscriptionFeed extends Recipient implements BatchedListener {
      * Creates a feed.
      *
      * @param feeds the session's feeds by id
-     * @param tag the client's label that distinguishes subscriptions with the same id; may be empty
-     * @param credit initial credit in messages; empty for unlimited
-     * @param joined whether the client accepts one push for several subscriptions
+     * @param proofs acknowledges in place of the client; null if that is not needed
      */
     SubscriptionFeed(
             SessionCore session,
             IdIndex<SubscriptionFeed> feeds,
             String id,
-            String tag,
-            OptionalInt credit,
-            boolean joined) {
-        super(id, session.isBinary(), joined);
+            TopicForms.Subscribe request,
+            @Nullable ReadProofs proofs) {
+        // A joined push could pass the notice of its mark.
+        super(id, session.isBinary(), request.joined() && !request.spec().persistent());
         this.session = session;
         this.feeds = feeds;
-        this.tag = tag;
-        this.credit = new SubscriptionCredit(credit);
+        this.tag = request.tag();
+        this.credit = new SubscriptionCredit(request.spec().credit());
+        this.durable = request.spec().durable().orElse("");
+        this.persistent = request.spec().persistent();
+        this.continues = request.continues() || !request.acks();
+        this.proofs = proofs;
         this.averageBytes = session.host().settings().windowBytes() / INITIAL_WINDOW;
     }
 
@@ -98,6 +107,11 @@ final class SubscriptionFeed extends Recipient implements BatchedListener {
     @Override
     protected TimestampFormat timestamps() {
         return session.host().timestamps();
+    }
+
+    /** Returns the durable name; empty if there is none. */
+    String durable() {
+        return durable;
     }
 
     String tag() {
@@ -148,7 +162,69 @@ final class SubscriptionFeed extends Recipient implements BatchedListener {
         }
         int mean = (int) (bytes / batch.count());
         averageBytes = Math.max(1, (averageBytes * 7 + mean) >>> 3);
+        if (persistent) {
+            pushMarked(batch, replayed);
+        } else {
+            session.push(this, batch::get, batch.count(), replayed);
+        }
+    }
+
+    /* Corked, so that messages share their frames with what comes before or behind them. */
+    private void pushMarked(MessageBatch batch, int replayed) {
+        ReadProofs by = proofs;
+        session.host()
+                .cork()
+                .during(
+                        by == null
+                                ? () -> pushWithNotices(batch)
+                                : () -> pushForProof(batch, replayed, by));
+    }
+
+    private void pushWithNotices(MessageBatch batch) {
+        for (int i = 0; i < batch.count(); i++) {
+            UnifiedMessage message = batch.get(i);
+            if (batch.mark(i) != MessageBatch.NO_MARK) {
+                session.send(new MarkNotice(this, message, batch.mark(i)), false);
+            }
+            session.push(this, only -> message, 1, batch.isReplayed(i) ? 1 : 0);
+        }
+    }
+
+    private void pushForProof(MessageBatch batch, int replayed, ReadProofs by) {
         session.push(this, batch::get, batch.count(), replayed);
+        for (int i = batch.count() - 1; i >= 0; i--) {
+            if (batch.mark(i) != MessageBatch.NO_MARK) {
+                by.expect(this, batch.mark(i));
+                return;
+            }
+        }
+    }
+
+    @Override
+    public boolean acknowledges() {
+        return persistent;
+    }
+
+    @Override
+    public boolean continues() {
+        return continues;
+    }
+
+    /** Acknowledges the messages up to a mark, which the client is known to have read. */
+    void read(long mark) {
+        if (isHeard()) {
+            session.client().acknowledge(durable, mark);
+        }
+    }
+
+    /**
+     * Returns whether the client still listens under the durable name. Otherwise the outbox or the
+     * client may have discarded the messages.
+     */
+    private boolean isHeard() {
+        Successor by = successor;
+        return !session.isClosed()
+                && (live || (by != null && by.feed.durable.equals(durable) && by.feed.isHeard()));
     }
 
     /*

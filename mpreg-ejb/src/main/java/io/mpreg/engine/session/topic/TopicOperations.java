@@ -24,6 +24,9 @@ import io.mpreg.engine.session.core.PendingReply;
 import io.mpreg.engine.session.core.SessionCore;
 import io.mpreg.wire.Fields;
 import io.mpreg.wire.topic.TopicForms;
+import java.util.HashSet;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** The pub/sub operations of one session, with its subscriptions. */
 public final class TopicOperations {
@@ -31,6 +34,18 @@ public final class TopicOperations {
     private final SessionCore session;
     private final TopicClient topics;
     private final IdIndex<SubscriptionFeed> feeds = new IdIndex<>(SubscriptionFeed::id);
+
+    // Requests start one at a time.
+    private @Nullable ReadProofs proofs;
+
+    /** Whether the client has had a subscription whose messages it acknowledges. */
+    private boolean acknowledges;
+
+    /**
+     * The names whose subscriptions were replaced by others without that name. The outbox has then
+     * discarded single messages, which an acknowledgement of later ones must not end.
+     */
+    private final Set<String> abandoned = new HashSet<>(0);
 
     public TopicOperations(SessionCore session) {
         this.session = session;
@@ -42,6 +57,8 @@ public final class TopicOperations {
         rows.addByHand(TopicForms.SUBSCRIBE, SUBSCRIBE, READER, TopicOperations::subscribe);
         rows.breaker(UNLESS_FORCED)
                 .add(TopicForms.UNSUBSCRIBE, SUBSCRIBE, READER, TopicOperations::unsubscribe);
+        rows.breaker(UNLESS_FORCED)
+                .addVoid(TopicForms.ACK, SUBSCRIBE, READER, TopicOperations::acknowledge);
         rows.addVoid(TopicForms.DENY, SUBSCRIBE, READER, TopicOperations::deny);
         rows.add(
                 TopicForms.LATEST,
@@ -127,18 +144,22 @@ public final class TopicOperations {
                         session,
                         feeds,
                         id,
-                        request.tag(),
-                        request.spec().credit(),
-                        request.joined());
+                        request,
+                        request.spec().persistent() && !request.acks() ? proofs() : null);
         SubscriptionSpec spec = request.spec().id(id).credit(0);
         spec.group().ifPresent(session.permissions()::authorizeChosenGroup);
         session.admission()
                 .checkRegistrationLimit("subscriptions", feeds.size(), feeds.get(id) != null);
         Subscription subscription = topics.subscribe(spec, Payload.class, feed);
+        acknowledges |= request.acks() && spec.persistent();
         SubscriptionFeed before = feeds.put(feed);
         if (before != null) {
+            if (before.acknowledges()) {
+                abandoned.add(before.durable());
+            }
             before.replaced(feed, subscription);
         }
+        abandoned.remove(feed.durable());
         feed.subscribed(subscription);
         Runnable confirm =
                 () -> {
@@ -170,6 +191,25 @@ public final class TopicOperations {
         }
         if (session.isClosed()) {
             close();
+        }
+    }
+
+    private ReadProofs proofs() {
+        if (proofs == null) {
+            proofs = new ReadProofs(session);
+        }
+        return proofs;
+    }
+
+    /* It goes by the name, because a listener may return after its subscription has ended. */
+    private void acknowledge(TopicForms.Acknowledgement ack) {
+        if (!acknowledges) {
+            throw MpregRequestException.field(
+                    "mark",
+                    "this connection has got none; subscribe under a persistent name with acks first");
+        }
+        if (!abandoned.contains(ack.durable())) {
+            session.client().acknowledge(ack.durable(), ack.mark());
         }
     }
 

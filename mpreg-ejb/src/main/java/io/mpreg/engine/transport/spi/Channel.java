@@ -18,6 +18,19 @@ public interface Channel {
     /** Sends a ping if the connection supports it. Never called while a frame is in flight. */
     default void ping() {}
 
+    /**
+     * Asks for proof that the peer has read all frames sent so far, such as the pong of a ping
+     * behind them. Never called while a frame is in flight or another probe is unanswered.
+     *
+     * @param read runs once at the proof, on any thread; never if the connection cannot give one
+     */
+    default void probe(Runnable read) {}
+
+    /** Returns whether {@link #probe} may wait for the socket, and so needs a worker. */
+    default boolean probeBlocks() {
+        return false;
+    }
+
     /** Returns whether a stopping server waits for this connection before it cuts the others. */
     default boolean delaysShutdown() {
         return false;

@@ -7,10 +7,12 @@ import io.mpreg.api.Guarantee;
 import io.mpreg.api.Payload;
 import io.mpreg.api.codec.Codecs;
 import io.mpreg.api.topic.Publication;
+import io.mpreg.api.topic.Subscription;
 import io.mpreg.api.topic.SubscriptionSpec;
 import io.mpreg.api.topic.TopicClient;
 import io.mpreg.engine.node.SimulatedNodes;
 import io.mpreg.engine.pubsub.spi.BatchedListener;
+import io.mpreg.engine.pubsub.spi.MessageBatch;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -74,6 +76,37 @@ class MovingNamesTest extends ThreeNodes {
                 .hasMessageContaining("taken over");
         assertThat(second.subscription.replayed()).isEqualTo(3);
         assertThat(second.numbers()).isEqualTo(numbers(2, 5));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void unacknowledgedMessagesMoveWithTheirName(boolean nodeStops) {
+        SubscriptionSpec spec = NAME.persistent(true);
+        BatchedListener silent =
+                new BatchedListener() {
+                    @Override
+                    public void onMessages(MessageBatch batch) {}
+
+                    @Override
+                    public boolean acknowledges() {
+                        return true;
+                    }
+                };
+        Subscription first =
+                nodes.remoteClient("a").topics().subscribe(spec, Payload.class, silent);
+        settle();
+        publishMeanwhile("c", 30);
+        settle();
+        if (nodeStops) {
+            first.close();
+            nodes.stop("a");
+        }
+
+        Heard next = new Heard(nodes.remoteClient("b").topics(), spec);
+        settle();
+
+        assertThat(next.numbers())
+                .isEqualTo(numbers(0, 30).stream().filter(n -> n % 3 == 0).toList());
     }
 
     @Test

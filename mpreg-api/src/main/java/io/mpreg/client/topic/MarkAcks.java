@@ -1,0 +1,145 @@
+package io.mpreg.client.topic;
+
+import io.mpreg.client.ConnectionState;
+import io.mpreg.client.connection.Connection;
+import io.mpreg.client.request.Request;
+import io.mpreg.wire.topic.TopicForms;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Acknowledges the guaranteed messages of persistent names. An acknowledgement covers all earlier
+ * messages of its name, so each name has one in flight and only its latest mark waits.
+ *
+ * <p><b>Threads.</b> Safe for use by any number of threads.
+ */
+final class MarkAcks {
+
+    private static final Duration RETRY = Duration.ofSeconds(1);
+
+    /**
+     * The number under which the node keeps a message.
+     *
+     * @param link the epoch of the link on which it is valid
+     */
+    record Mark(String durable, long link, long number) {
+
+        boolean isAfter(Mark other) {
+            return link == other.link ? number > other.number : link > other.link;
+        }
+    }
+
+    private final Connection connection;
+
+    // Guarded by this; all by durable name.
+    private final Map<String, Mark> inFlight = new HashMap<>();
+    private final Map<String, Mark> waiting = new HashMap<>();
+
+    /** The first message of the link that no listener has got. No later one may be acknowledged. */
+    private final Map<String, Mark> gaps = new HashMap<>();
+
+    MarkAcks(Connection connection) {
+        this.connection = connection;
+    }
+
+    /** Acknowledges a message whose listener has returned. */
+    void handled(Mark mark) {
+        synchronized (this) {
+            Mark gap = gaps.get(mark.durable);
+            if (gap != null && gap.link == mark.link && mark.isAfter(gap)) {
+                return;
+            }
+            if (inFlight.putIfAbsent(mark.durable, mark) != null) {
+                // A subscription that has ended may still report older marks.
+                waiting.merge(mark.durable, mark, (one, other) -> one.isAfter(other) ? one : other);
+                return;
+            }
+        }
+        send(mark);
+    }
+
+    /* Returns whether it is the first gap of its link. */
+    private synchronized boolean noteGap(Mark mark) {
+        Mark gap = gaps.get(mark.durable);
+        boolean first = gap == null || gap.link < mark.link;
+        if (first) {
+            gaps.put(mark.durable, mark);
+        } else {
+            gaps.computeIfPresent(
+                    mark.durable,
+                    (name, known) -> known.link == mark.link && known.isAfter(mark) ? mark : known);
+        }
+        return first;
+    }
+
+    /** Has the node send a dropped message and the later ones again, over a new link. */
+    void dropped(Mark mark) {
+        if (noteGap(mark)) {
+            later(mark, connection::drainLink);
+        }
+    }
+
+    /**
+     * Sends the waiting marks now, ahead of a request that makes the node take its messages back.
+     */
+    void flush() {
+        List<Mark> due;
+        synchronized (this) {
+            due = List.copyOf(waiting.values());
+        }
+        due.forEach(mark -> connection.request(request(mark)));
+    }
+
+    private void send(Mark mark) {
+        connection.request(request(mark)).whenComplete((reply, failure) -> answered(mark, failure));
+    }
+
+    private static Request request(Mark mark) {
+        return Request.of(TopicForms.ACK, new TopicForms.Acknowledgement(mark.durable, mark.number))
+                .onLink(mark.link);
+    }
+
+    private void answered(Mark mark, @Nullable Throwable failure) {
+        Mark next;
+        synchronized (this) {
+            next = waiting.remove(mark.durable);
+            inFlight.compute(mark.durable, (name, before) -> next);
+        }
+        if (next != null) {
+            send(next);
+        } else if (failure != null) {
+            // A full name gets no further message whose acknowledgement would cover this one.
+            later(mark, () -> retry(mark));
+        }
+    }
+
+    private void retry(Mark mark) {
+        synchronized (this) {
+            if (inFlight.putIfAbsent(mark.durable, mark) != null) {
+                return;
+            }
+        }
+        send(mark);
+    }
+
+    private void later(Mark mark, Runnable action) {
+        if (isCurrent(mark)) {
+            connection
+                    .threads()
+                    .after(
+                            RETRY,
+                            () -> {
+                                if (isCurrent(mark)) {
+                                    action.run();
+                                }
+                            });
+        }
+    }
+
+    private boolean isCurrent(Mark mark) {
+        return connection.epoch() == mark.link && connection.state() != ConnectionState.CLOSED;
+    }
+}
