@@ -6,6 +6,7 @@ import io.mpreg.engine.consensus.spi.ReplicaDisk;
 import io.mpreg.engine.consensus.spi.ReplicaIdentity;
 import io.mpreg.engine.journal.stream.StreamLog;
 import java.util.Collection;
+import java.lang.System.Logger;
 import java.util.List;
 
 /**
@@ -15,6 +16,8 @@ import java.util.List;
  * <p><b>Threads.</b> Thread-safe. The methods wait for the disk.
  */
 final class ReplicaStreamLogs {
+    private static final Logger LOG = System.getLogger(ReplicaStreamLogs.class.getName());
+
     private final ReplicaDisk disk;
     private final String group;
     private final String prefix;
@@ -30,12 +33,19 @@ final class ReplicaStreamLogs {
         return Long.toString(identity.self().token(), Character.MAX_RADIX) + "-";
     }
 
-    /** Deletes the logs that a crash has left of removed replicas. */
-    static void deleteAllBut(ReplicaDisk disk, Collection<ReplicaIdentity> replicas) {
+    /**
+     * Sets aside the logs of all other replicas. A journal that was restored or repaired looks the
+     * same as a removal that a crash has interrupted.
+     */
+    static void setAsideAllBut(ReplicaDisk disk, Collection<ReplicaIdentity> replicas) {
         List<String> prefixes = replicas.stream().map(ReplicaStreamLogs::prefix).toList();
         for (String key : keys(disk)) {
             if (prefixes.stream().noneMatch(key::startsWith)) {
-                disk.streams().delete(key);
+                LOG.log(
+                        Logger.Level.WARNING,
+                        "the journal has no replica for the stream files that are now in {0}. If they are left from the removal of a replica, remove them; otherwise stop the node, restore the journal in the folder ''replicas'', and rename them to {1}",
+                        disk.streams().setAside(key),
+                        key);
             }
         }
     }

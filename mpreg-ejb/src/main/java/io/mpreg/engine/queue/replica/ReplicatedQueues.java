@@ -94,7 +94,7 @@ public final class ReplicatedQueues implements QueueReplication {
     /** Restores this node's replicas. Call it before the cluster starts. */
     public void start() {
         groups.start();
-        ReplicaStreamLogs.deleteAllBut(disk, groups.hosted());
+        ReplicaStreamLogs.setAsideAllBut(disk, groups.hosted());
     }
 
     private void report(String name) {

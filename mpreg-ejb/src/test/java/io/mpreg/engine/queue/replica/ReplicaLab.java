@@ -24,6 +24,8 @@ import java.util.logging.Handler;
 import java.util.logging.Level;
 import java.util.logging.LogRecord;
 import java.util.logging.Logger;
+import io.mpreg.engine.journal.SimDisk;
+import java.nio.charset.StandardCharsets;
 import java.util.logging.SimpleFormatter;
 
 /** Simulated nodes whose replicas survive a restart, and the errors in their log. */
@@ -102,6 +104,20 @@ public final class ReplicaLab implements AutoCloseable {
     public void stop(String id) {
         running.remove(id);
         nodes.stop(id);
+    }
+
+    /** Changes one bit in the first place of a node's stream files that has a text. */
+    public void damage(String id, String text) {
+        SimDisk disk = disks.get(id).streamDisk();
+        for (String name : disk.files()) {
+            byte[] file = disk.bytes(name);
+            int at = new String(file, StandardCharsets.ISO_8859_1).indexOf(text);
+            if (name.endsWith(".stream") && at >= 0) {
+                file[at] ^= 1;
+                return;
+            }
+        }
+        throw new AssertionError("no stream file of " + id + " has " + text);
     }
 
     public QueueClient queues(String id) {

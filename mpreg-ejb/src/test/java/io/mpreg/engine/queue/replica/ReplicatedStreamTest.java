@@ -199,30 +199,26 @@ class ReplicatedStreamTest {
         create(stream());
         send(names("m", 0, 20));
         awaitSnapshots();
-        byte[] file =
-                disk("a").files().stream()
-                        .map(disk("a")::bytes)
-                        .max(Comparator.comparingInt(bytes -> bytes.length))
-                        .orElseThrow();
-        file[file.length / 2 + 1_000] ^= 1;
-        assertThat(read()).hasSize(19);
+        lab.damage("a", "m10");
+        read();
         assertThat(info().damagedFiles()).hasSize(1);
 
         lab.start("d");
         lab.replicas().place(QUEUE, List.of("a", "b", "d"), Optional.of("d"));
         lab.until("d as leader", 30, () -> lab.group().leader().equals(Optional.of("d")));
         assertThat(read()).isEqualTo(names("m", 0, 20));
+        assertThat(info().damagedFiles()).isEmpty();
     }
 
     @Test
-    void aStartDeletesTheStreamLogsOfReplicasThatAreGone() {
+    void aStartSetsAsideTheStreamLogsOfReplicasThatItDoesNotKnow() {
         create(stream());
         lab.stop("c");
         lab.disks.get("c").streams().open("removed-1").force();
         lab.disks.get("c").close();
         assertThat(disk("c").folders()).hasSize(2);
         lab.start("c");
-        assertThat(disk("c").folders()).hasSize(1).doesNotContain("removed-1");
+        assertThat(disk("c").folders()).hasSize(2).contains("removed-1.unknown");
     }
 
     @Test
