@@ -34,14 +34,18 @@ public final class StreamWatch {
      */
     public void measure(
             StreamInfo stream, Map<String, Long> missedHere, long nanos, Alerts.Readings readings) {
-        List<String> files = stream.damagedFiles();
-        readings.add(AlertType.DAMAGED_FILES, queue, files.size(), named(files));
+        damaged(queue, stream.damagedFiles(), readings);
         Map<String, Long> growth = missed.update(missedHere, nanos);
         readings.add(
                 AlertType.MISSED_MESSAGES,
                 queue,
                 (double) growth.values().stream().mapToLong(Long::longValue).sum(),
                 named(growth.keySet()));
+    }
+
+    /** Reports the damaged files of a stream. */
+    public static void damaged(String queue, List<String> files, Alerts.Readings readings) {
+        readings.add(AlertType.DAMAGED_FILES, queue, files.size(), named(files));
     }
 
     /** Returns the longest time for which a group with a lag has made no progress, in seconds. */

@@ -12,6 +12,7 @@ import io.mpreg.engine.cluster.spi.MemberQuestion;
 import io.mpreg.engine.consensus.raft.ConsensusProtocol;
 import io.mpreg.engine.consensus.raft.ReplicaHost;
 import io.mpreg.engine.consensus.spi.AttachmentSource;
+import io.mpreg.engine.consensus.spi.MachineFiles;
 import io.mpreg.engine.consensus.spi.Placement;
 import io.mpreg.engine.consensus.spi.ReplicaDisk;
 import io.mpreg.engine.consensus.spi.ReplicaId;
@@ -129,6 +130,22 @@ public final class ConsensusGroups implements AutoCloseable {
     /** Joins a future that depends on other members, and throws its own failure. */
     public <T> T await(CompletableFuture<T> future) {
         return questions.await(future);
+    }
+
+    /** Waits for a block of a file from another node's replica of a group. */
+    public MachineFiles.Block fetch(String node, String group, int file, long from) {
+        Member member =
+                cluster.member(node)
+                        .orElseThrow(
+                                () ->
+                                        MpregException.of(
+                                                ErrorCode.UNAVAILABLE,
+                                                "node '" + node + "' is not in the cluster"));
+        return await(
+                questions.ask(
+                        member,
+                        ConsensusProtocol.FILES,
+                        new ConsensusProtocol.WantedBlock(group, file, from)));
     }
 
     /**

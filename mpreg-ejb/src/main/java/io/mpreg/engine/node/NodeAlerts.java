@@ -116,6 +116,10 @@ final class NodeAlerts implements AutoCloseable {
                     totals.put(name, queue.counts().dead());
                     present.put(name, (long) queue.dead());
                 });
+        // A follower has files of streams that it does not serve.
+        systems.replicas()
+                .damagedFiles()
+                .forEach((name, files) -> StreamWatch.damaged(name, files, readings));
         // A redrive or a purge ends the alert.
         deadLetters
                 .update(totals, systems.platform().clock().nanos())

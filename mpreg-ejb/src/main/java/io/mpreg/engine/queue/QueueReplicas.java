@@ -8,10 +8,13 @@ import io.mpreg.engine.consensus.GroupDirectory;
 import io.mpreg.engine.consensus.spi.GroupStatus;
 import io.mpreg.engine.consensus.spi.LostGroup;
 import io.mpreg.engine.gate.Permissions;
+import io.mpreg.engine.journal.spi.JournalState;
+import io.mpreg.engine.journal.spi.JournalStatus;
 import io.mpreg.engine.queue.replica.LocalReplicas;
 import io.mpreg.engine.queue.replica.LostGroups;
 import io.mpreg.engine.queue.replica.ReplicatedQueues;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 
@@ -45,6 +48,19 @@ public final class QueueReplicas implements AutoCloseable {
                                         .filter(node -> !group.behind().contains(node))
                                         .count()
                                 < group.size());
+    }
+
+    /** Returns the status of the replicas' journal, as full if their streams have no space. */
+    public JournalStatus withStreams(JournalStatus journal) {
+        return queues.flatMap(ReplicatedQueues::lackOfSpace)
+                .filter(any -> journal.state() == JournalState.OK)
+                .map(why -> journal.with(JournalState.FULL, why))
+                .orElse(journal);
+    }
+
+    /** Returns the files that this node's replicas have found damaged, by stream. */
+    public Map<String, List<String>> damagedFiles() {
+        return queues.map(ReplicatedQueues::damagedFiles).orElse(Map.of());
     }
 
     private List<String> groups(Predicate<ReplicaGroup> test) {

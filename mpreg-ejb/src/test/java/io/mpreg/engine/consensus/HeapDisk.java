@@ -7,12 +7,17 @@ import io.mpreg.api.MpregException;
 import io.mpreg.engine.consensus.spi.ReplicaDisk;
 import io.mpreg.engine.journal.SimDisk;
 import io.mpreg.engine.journal.spi.JournalRecord;
+import io.mpreg.engine.journal.spi.JournalState;
+import io.mpreg.engine.journal.spi.JournalStatus;
+import io.mpreg.engine.journal.spi.RecoveryReport;
 import io.mpreg.engine.journal.spi.ReplayListener;
 import io.mpreg.engine.journal.stream.StreamLogs;
+import io.mpreg.engine.time.DurationHistogram;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HexFormat;
@@ -43,6 +48,7 @@ public final class HeapDisk implements ReplicaDisk {
     private SimDisk streamDisk = new SimDisk();
     private SimDisk streamsAtPowerLoss;
     private StreamLogs streams;
+    private JournalStatus status;
 
     /** Creates a disk whose record limit is also the interval of snapshots. */
     public HeapDisk(int recordBytes) {
@@ -226,6 +232,36 @@ public final class HeapDisk implements ReplicaDisk {
     public synchronized boolean isFull() {
         count(0);
         return capacity != Long.MAX_VALUE && liveBytes() > capacity;
+    }
+
+    /** Makes the disk report the status of a sound journal. */
+    public synchronized void reportStatus() {
+        RecoveryReport nothing = new RecoveryReport(0, 0, 0, 0, 0, "", Duration.ZERO);
+        status =
+                new JournalStatus(
+                        JournalState.OK,
+                        "",
+                        0,
+                        0,
+                        0,
+                        0,
+                        0,
+                        0,
+                        0,
+                        0,
+                        0,
+                        0,
+                        new DurationHistogram(),
+                        0,
+                        0,
+                        0,
+                        0,
+                        nothing);
+    }
+
+    @Override
+    public synchronized Optional<JournalStatus> status() {
+        return Optional.ofNullable(status);
     }
 
     @Override

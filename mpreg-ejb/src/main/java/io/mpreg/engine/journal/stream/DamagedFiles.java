@@ -33,7 +33,7 @@ final class DamagedFiles {
                     name
                             + " "
                             + what
-                            + ". Readers skip the messages that it has lost, and all other files"
+                            + ". Readers skip the messages that it has lost, unless another replica has them, and all other files"
                             + " serve. If you have a backup, stop the node and put the file back.");
         }
     }

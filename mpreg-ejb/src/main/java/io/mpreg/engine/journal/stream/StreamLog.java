@@ -208,6 +208,15 @@ public final class StreamLog {
     }
 
     /**
+     * Returns the records of an exported block, and appends none.
+     *
+     * @throws io.mpreg.api.MpregStorageException {@code MPREG-3002} if the block is damaged
+     */
+    public ExportedRecords decode(byte[] block) {
+        return new ExportedRecords(StreamBlockCodec.decode(folder.disk(), block));
+    }
+
+    /**
      * Appends the records of an exported block from {@link #next} on, so a repeated block does no
      * harm. Offsets that the sender has lost stay without records. If the sender has trimmed the
      * next offset away, this log is trimmed alike.

@@ -138,6 +138,7 @@ final class QueueMachine implements ReplicatedMachine {
     @Override
     public void close(boolean removed) {
         book(0);
+        host.closed(files);
         files.logs.closeAll(removed);
     }
 }

@@ -5,8 +5,8 @@ import io.mpreg.api.MpregException;
 import io.mpreg.engine.consensus.spi.ReplicaDisk;
 import io.mpreg.engine.consensus.spi.ReplicaIdentity;
 import io.mpreg.engine.journal.stream.StreamLog;
-import java.util.Collection;
 import java.lang.System.Logger;
+import java.util.Collection;
 import java.util.List;
 
 /**

@@ -27,6 +27,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -59,6 +60,7 @@ public final class ReplicatedQueues implements QueueReplication {
     /** The machines whose queues are to be imported, by group. */
     private final Map<String, QueueMachine> restoring = new ConcurrentHashMap<>();
 
+    private final Set<StreamFiles> streamFiles = ConcurrentHashMap.newKeySet();
     private volatile boolean previews;
 
     private final SerialLoop attaching;
@@ -108,6 +110,7 @@ public final class ReplicatedQueues implements QueueReplication {
                         new ReplicaStreamLogs(disk, identity),
                         attachments,
                         cluster.workers().loop(1));
+        streamFiles.add(files);
         QueueMachine machine = new QueueMachine(this, identity, previews, memory, files);
         if (previews) {
             restoring.put(identity.group(), machine);
@@ -133,6 +136,25 @@ public final class ReplicatedQueues implements QueueReplication {
 
     void detach(String group) {
         Optional.ofNullable(led.remove(group)).ifPresent(LedQueues::detach);
+    }
+
+    /** Forgets the files of a replica that has stopped. */
+    void closed(StreamFiles files) {
+        streamFiles.remove(files);
+    }
+
+    /** Returns the problem and its remedy, if a stream of a replica here has no space. */
+    public Optional<String> lackOfSpace() {
+        return streamFiles.stream()
+                .flatMap(one -> one.condition().lackOfSpace().stream())
+                .findAny();
+    }
+
+    /** Returns the files that the replicas here have found damaged, by stream. */
+    public Map<String, List<String>> damagedFiles() {
+        Map<String, List<String>> all = new TreeMap<>();
+        streamFiles.forEach(one -> all.putAll(one.condition().damaged()));
+        return all;
     }
 
     public ConsensusGroups groups() {

@@ -6,6 +6,7 @@ import io.mpreg.api.queue.Durability;
 import io.mpreg.engine.consensus.ConsensusGroups;
 import io.mpreg.engine.consensus.spi.Attachment;
 import io.mpreg.engine.consensus.spi.Leadership;
+import io.mpreg.engine.consensus.spi.MachineFiles;
 import io.mpreg.engine.consensus.spi.ReplicaIdentity;
 import io.mpreg.engine.queue.live.QueueContext;
 import io.mpreg.engine.queue.live.WriteResult;
@@ -122,7 +123,22 @@ final class ReplicatedStore implements QueueStore {
     @Override
     public StreamStore stream(StoredQueue queue) {
         return streams.computeIfAbsent(
-                queue.number(), number -> new ReplicatedStream(logs.open(number), number, entries));
+                queue.number(),
+                number -> new ReplicatedStream(logs.open(number), number, entries, others(number)));
+    }
+
+    private DamageBypass.Replicas others(int queue) {
+        return new DamageBypass.Replicas() {
+            @Override
+            public List<String> nodes() {
+                return leadership.nodes().stream().skip(1).toList();
+            }
+
+            @Override
+            public MachineFiles.Block fetch(String node, long from) {
+                return groups.fetch(node, identity.group(), queue, from);
+            }
+        };
     }
 
     @Override

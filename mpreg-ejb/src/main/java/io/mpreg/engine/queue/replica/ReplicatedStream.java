@@ -20,12 +20,15 @@ import org.jspecify.annotations.Nullable;
 final class ReplicatedStream extends RetainedMessages {
     private final int queue;
     private final PendingEntries entries;
+    private final DamageBypass reader;
     private volatile boolean dropped;
 
-    ReplicatedStream(StreamLog log, int queue, PendingEntries entries) {
+    ReplicatedStream(
+            StreamLog log, int queue, PendingEntries entries, DamageBypass.Replicas others) {
         super(log, queue, entries.clockOffset);
         this.queue = queue;
         this.entries = entries;
+        this.reader = new DamageBypass(log, others);
     }
 
     /** Returns the failure of an operation on a stream that is gone. */
@@ -50,9 +53,9 @@ final class ReplicatedStream extends RetainedMessages {
     }
 
     @Override
-    public long read(long from, int maxRecords, int maxBytes, Sink sink) {
+    protected long records(long from, int maxRecords, int maxBytes, StreamLog.Sink sink) {
         checkPresent();
-        return super.read(from, maxRecords, maxBytes, sink);
+        return reader.read(from, maxRecords, maxBytes, sink);
     }
 
     private void checkPresent() {

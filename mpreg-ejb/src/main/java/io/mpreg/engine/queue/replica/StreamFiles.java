@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -45,7 +46,18 @@ final class StreamFiles implements MachineFiles, StreamStates.Changes {
     private boolean leads;
     private boolean complete = true;
     private volatile boolean full;
+    private volatile Condition condition = Condition.SOUND;
     private int ticks;
+
+    /**
+     * The troubles of a replica's logs at its last tick.
+     *
+     * @param lackOfSpace the problem and its remedy, while records wait for space
+     * @param damaged the names of the damaged files, by stream
+     */
+    record Condition(Optional<String> lackOfSpace, Map<String, List<String>> damaged) {
+        static final Condition SOUND = new Condition(Optional.empty(), Map.of());
+    }
 
     StreamFiles(
             String group,
@@ -167,6 +179,32 @@ final class StreamFiles implements MachineFiles, StreamStates.Changes {
             }
         }
         review();
+        condition = examine();
+    }
+
+    /** Returns the troubles of the logs, on any thread. */
+    Condition condition() {
+        return condition;
+    }
+
+    private Condition examine() {
+        Optional<String> lackOfSpace = Optional.empty();
+        Map<String, List<String>> damaged = new TreeMap<>();
+        for (Map.Entry<Integer, StreamCopier> stream : copiers.entrySet()) {
+            StreamLog log = stream.getValue().log;
+            if (lackOfSpace.isEmpty()) {
+                lackOfSpace =
+                        log.problem()
+                                .filter(StreamCopier::isLackOfSpace)
+                                .map(Throwable::getMessage);
+            }
+            List<String> files = log.damaged();
+            // A snapshot that is being fetched may have streams that the state lacks.
+            if (!files.isEmpty() && restored().streams().has(stream.getKey())) {
+                damaged.put(restored().nameOf(stream.getKey()), files);
+            }
+        }
+        return new Condition(lackOfSpace, damaged);
     }
 
     private void review() {

@@ -63,12 +63,17 @@ public abstract class RetainedMessages implements StreamStore {
 
     @Override
     public long read(long from, int maxRecords, int maxBytes, Sink sink) {
-        return log.read(
+        return records(
                 from,
                 maxRecords,
                 maxBytes,
                 (offset, time, header, body) ->
                         sink.message(offset, head(header), MessageRecord.content(header, body)));
+    }
+
+    /** Reads the records of messages, as {@link StreamLog#read} does. */
+    protected long records(long from, int maxRecords, int maxBytes, StreamLog.Sink sink) {
+        return log.read(from, maxRecords, maxBytes, sink);
     }
 
     private StoredHead head(ByteBuffer header) {

@@ -8,7 +8,9 @@ import io.mpreg.api.replica.ReplicaClient;
 import io.mpreg.api.replica.ReplicaGroup;
 import io.mpreg.config.NodeConfiguration;
 import io.mpreg.engine.consensus.HeapDisk;
+import io.mpreg.engine.journal.SimDisk;
 import io.mpreg.engine.node.SimulatedNodes;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
@@ -24,8 +26,6 @@ import java.util.logging.Handler;
 import java.util.logging.Level;
 import java.util.logging.LogRecord;
 import java.util.logging.Logger;
-import io.mpreg.engine.journal.SimDisk;
-import java.nio.charset.StandardCharsets;
 import java.util.logging.SimpleFormatter;
 
 /** Simulated nodes whose replicas survive a restart, and the errors in their log. */

@@ -17,7 +17,6 @@ import io.mpreg.api.stream.StreamPosition;
 import io.mpreg.engine.journal.SimDisk;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
