@@ -41,6 +41,12 @@ public record Headers(Map<String, String> values) {
      */
     public static final String CHAIN = "mpreg.chain";
 
+    /**
+     * The header of a stream's dead letter with the epoch of its group in which the message died.
+     * The node sets it, and a redrive keeps it.
+     */
+    public static final String EPOCH = "mpreg.epoch";
+
     /** No headers. */
     public static final Headers NONE = new Headers(Map.of());
 

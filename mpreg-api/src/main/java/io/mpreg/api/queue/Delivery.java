@@ -63,7 +63,8 @@ public interface Delivery<T> {
      * Returns the epoch of the consumer's group in a stream; 0 for a delivery without an {@link
      * #offset}. A group gets a new epoch when it is created and each time that it is {@linkplain
      * QueueClient#seek moved}. So a message that comes again in the same epoch is a redelivery, and
-     * one that comes in another was asked for again.
+     * one that comes in another was asked for again. A redriven dead letter has the epoch in which
+     * it died in the header {@link Headers#EPOCH}.
      *
      * @since 0.1
      */

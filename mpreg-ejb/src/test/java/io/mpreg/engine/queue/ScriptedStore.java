@@ -44,6 +44,10 @@ final class ScriptedStore implements QueueStore, StreamStore {
 
     boolean full;
     boolean unreadable;
+
+    /** The largest content that {@link #put} takes. */
+    int maxBytes = Integer.MAX_VALUE;
+
     boolean leased = true;
     int reads;
     int cursorWrites;
@@ -168,6 +172,9 @@ final class ScriptedStore implements QueueStore, StreamStore {
 
     @Override
     public void put(StoredMessage message, Durability level, Progress progress) {
+        if (message.content().size() > maxBytes) {
+            throw MpregException.of(ErrorCode.PAYLOAD_TOO_LARGE, "the message is too large");
+        }
         admit();
         write(
                 progress,

@@ -8,12 +8,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.mpreg.api.queue.ConsumerSpec;
 import io.mpreg.api.queue.DeadLetter;
 import io.mpreg.api.queue.Delivery;
+import io.mpreg.api.queue.QueueMessage;
 import io.mpreg.api.queue.RedriveSpec;
 import io.mpreg.api.queue.Refusal;
 import io.mpreg.api.stream.StreamInfo;
+import io.mpreg.api.stream.StreamPage;
 import io.mpreg.api.stream.StreamPosition;
 import io.mpreg.engine.queue.QueueFixture.Inbox;
 import io.mpreg.engine.queue.spi.QueueStore;
+import io.mpreg.engine.queue.spi.QueueStore.Progress;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -120,6 +123,21 @@ class StreamRetentionTest {
         assertThat(node.info().groups()).containsExactly(new StreamInfo.Group("a", 5, 1, 0));
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"#", "none"})
+    void aPageThatTheRetentionOvertakesHasNoSilentGap(String pattern) {
+        node.create();
+        node.send(300, i -> QueueMessage.of("m").topic("t"));
+        node.store.duringRead =
+                () -> {
+                    node.store.trim(280, Progress.IGNORED);
+                    node.store.drive();
+                };
+        StreamPage page = node.client().read("s", StreamPosition.offset(0), 500, pattern);
+        assertThat(page.next()).isEqualTo(page.messages().isEmpty() ? 300 : 256);
+        assertThat(page.adjusted()).isEqualTo(page.messages().isEmpty());
+    }
+
     @Test
     void aDeadLetterOutlivesTheRetentionAndReturnsToItsGroupAlone() {
         node.create(spec -> spec.retainTime(Duration.ofSeconds(5)));
@@ -141,6 +159,36 @@ class StreamRetentionTest {
         assertThat(other.all).isEmpty();
         assertThat(node.info().nextOffset()).isEqualTo(1);
         assertThat(node.store.ordinaryMessages()).isZero();
+    }
+
+    @Test
+    void aRedrivenMessageNamesTheEpochInWhichItDied() {
+        node.create();
+        Inbox inbox = node.holding(group("a"));
+        node.send(1);
+        for (int round = 0; round < 2; round++) {
+            String epoch = Long.toString(inbox.last().epoch());
+            inbox.last().nack(Refusal.deadLetter("bad"));
+            node.settle();
+            node.client().seek("s", "a", StreamPosition.NEXT);
+            node.client().redrive("s", RedriveSpec.all());
+            node.settle();
+            assertThat(inbox.last().headers().get("mpreg.epoch")).contains(epoch);
+            inbox.last().ack();
+            node.client().seek("s", "a", StreamPosition.FIRST);
+            node.settle();
+        }
+    }
+
+    @Test
+    void aMessageWithoutRoomForItsEpochBecomesADeadLetterWithoutIt() {
+        node.create();
+        Inbox inbox = node.holding(group("a"));
+        node.send(1);
+        node.store.maxBytes = node.stream().content(0).size();
+        inbox.last().nack(Refusal.deadLetter("bad"));
+        node.settle();
+        assertThat(letters()).hasSize(1);
     }
 
     @ParameterizedTest

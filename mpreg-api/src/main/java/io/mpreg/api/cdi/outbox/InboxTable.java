@@ -2,7 +2,9 @@ package io.mpreg.api.cdi.outbox;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.mpreg.api.Headers;
 import io.mpreg.api.Ulid;
+import io.mpreg.api.queue.Delivery;
 import io.mpreg.wire.Millis;
 import io.mpreg.wire.Sha256;
 import java.sql.Connection;
@@ -22,7 +24,8 @@ import java.util.Optional;
  * <p>{@code RECEIVER} holds the names of queue and group. It holds their digest instead if they do
  * not fit, or if the column's collation takes them for another group's that has the same message.
  * For a stream, the queue's name is followed by {@code #} and the group's epoch, so that a group
- * which was moved back processes its messages again.
+ * which was moved back processes its messages again. A redriven dead letter counts for the epoch in
+ * which it died.
  *
  * @param clock the wall clock
  * @param retention the time for which a row is kept
@@ -71,10 +74,18 @@ record InboxTable(InstantSource clock, Duration retention) {
         return storedReceiver(connection, key).filter(stored -> isSame(stored, key)).isPresent();
     }
 
-    /** Returns the name that stands for a queue in one epoch of a group; 0 is no epoch. */
-    static String source(String queue, long epoch) {
+    /** Returns the name that stands for a delivery's queue in the epoch of its group, if any. */
+    static String source(Delivery<?> delivery) {
+        long epoch = delivery.epoch() == 0 ? epochOfDeath(delivery.headers()) : delivery.epoch();
         // No queue's name has this sign.
-        return epoch == 0 ? queue : queue + "#" + epoch;
+        return epoch == 0 ? delivery.queue() : delivery.queue() + "#" + epoch;
+    }
+
+    private static long epochOfDeath(Headers headers) {
+        return headers.get(Headers.EPOCH)
+                .filter(text -> text.matches("\\d{1,18}"))
+                .map(Long::valueOf)
+                .orElse(0L);
     }
 
     private static String receiver(String queue, String group) {

@@ -135,7 +135,7 @@ public final class JdbcOutbox {
      * @return false if it has done so before; the transaction must then be rolled back
      */
     public boolean claim(Delivery<?> delivery, String group) {
-        String source = InboxTable.source(delivery.queue(), delivery.epoch());
+        String source = InboxTable.source(delivery);
         return database.joined(
                 connection ->
                         inbox.insert(
@@ -151,7 +151,7 @@ public final class JdbcOutbox {
      * rolled back at a deadlock goes on in a new transaction, without it.
      */
     public boolean hasClaim(Delivery<?> delivery, String group) {
-        String source = InboxTable.source(delivery.queue(), delivery.epoch());
+        String source = InboxTable.source(delivery);
         return database.joined(
                 connection ->
                         inbox.contains(

@@ -45,6 +45,9 @@ public final class MemoryQueues {
     /** The epoch of the next deliveries; 0 as for a queue that is no stream. */
     public volatile long epoch;
 
+    /** The headers of the next deliveries. */
+    public volatile Headers headers = Headers.NONE;
+
     MemoryQueues(MemoryNode node) {
         this.node = node;
     }
@@ -106,6 +109,7 @@ public final class MemoryQueues {
         private final AtomicBoolean open = new AtomicBoolean(true);
         private Object body = "";
         private final long groupEpoch = epoch;
+        private final Headers sentHeaders = headers;
 
         Attempt(String queue, Payload payload) {
             this.queue = queue;
@@ -144,7 +148,7 @@ public final class MemoryQueues {
 
         @Override
         public Headers headers() {
-            return Headers.NONE;
+            return sentHeaders;
         }
 
         @Override

@@ -2,6 +2,7 @@ package io.mpreg.api.cdi.joining;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.mpreg.api.Headers;
 import io.mpreg.api.Payload;
 import io.mpreg.api.jta.MpregTransactions;
 import io.mpreg.api.jta.TransactionMode;
@@ -129,6 +130,21 @@ class TransactedConsumerTest extends TransactionFixture {
         assertThat(processed).containsExactly(1L, 2L, 0L);
         assertThat(server.sql("SELECT RECEIVER FROM MPREG_INBOX"))
                 .containsExactlyInAnyOrder("orders#1", "orders#2", "orders");
+    }
+
+    @Test
+    void aRedrivenMessageCountsForTheEpochInWhichItDied() throws Exception {
+        startBilling();
+        List<String> processed = new CopyOnWriteArrayList<>();
+        node.queues.epoch = 3;
+        deliver(order -> processed.add("first delivery"));
+        node.queues.epoch = 0;
+        for (String died : List.of("1", "2", "2", "3", "no number")) {
+            node.queues.headers = Headers.of("mpreg.epoch", died);
+            assertThat(deliver(order -> processed.add(died))).isEqualTo("ack 1");
+        }
+
+        assertThat(processed).containsExactly("first delivery", "1", "2", "no number");
     }
 
     @Test

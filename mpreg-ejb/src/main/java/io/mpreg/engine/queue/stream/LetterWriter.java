@@ -1,6 +1,9 @@
 package io.mpreg.engine.queue.stream;
 
+import io.mpreg.api.ErrorCode;
+import io.mpreg.api.Headers;
 import io.mpreg.api.MpregException;
+import io.mpreg.engine.queue.spi.MessageContent;
 import io.mpreg.engine.queue.spi.QueueStore.Progress;
 import io.mpreg.engine.queue.spi.StoredHead;
 import io.mpreg.engine.queue.spi.StoredMessage;
@@ -121,11 +124,28 @@ final class LetterWriter {
             end(letter, false);
             return;
         }
-        StoredHead head = found.get().head();
+        MessageContent content = found.get().content();
+        String epoch = Long.toString(letter.dying.copy().epoch());
+        Headers headers = content.headers().with(Headers.EPOCH, epoch);
+        try {
+            put(
+                    letter,
+                    found.get().head(),
+                    new MessageContent(content.topic(), headers, content.payload()));
+        } catch (MpregException e) {
+            if (e.code() != ErrorCode.PAYLOAD_TOO_LARGE) {
+                throw e;
+            }
+            // A letter that never fits would hold up all later ones.
+            put(letter, found.get().head(), content);
+        }
+    }
+
+    private void put(Letter letter, StoredHead head, MessageContent content) {
         StoredMessage message =
                 new StoredMessage(
                         new StoredHead(head.queue(), head.id(), head.sentAt(), head.terms(), 0),
-                        found.get().content());
+                        content);
         context.queues()
                 .put(
                         message,

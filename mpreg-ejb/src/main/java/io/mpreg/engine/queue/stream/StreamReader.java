@@ -85,16 +85,25 @@ final class StreamReader {
         long end = log.next();
         List<Retained> messages = new ArrayList<>();
         boolean open = true;
+        boolean adjusted = start.adjusted();
         while (open && page.next < end) {
             messages.clear();
             int wanted = pattern.isPresent() ? READ_MESSAGES : limit - page.messages.size();
             long next = read(page.next, Math.min(READ_MESSAGES, wanted), messages);
+            if (log.first() > page.next
+                    && (messages.isEmpty() || messages.get(0).offset() > page.next)) {
+                // The retention has overtaken the page. Only at its start can it say so.
+                if (!page.messages.isEmpty()) {
+                    break;
+                }
+                adjusted = true;
+            }
             open = messages.stream().allMatch(page::offer);
             if (open) {
                 page.next = next;
             }
         }
-        return new StreamPage(page.messages, page.next, start.adjusted());
+        return new StreamPage(page.messages, page.next, adjusted);
     }
 
     /** A page that is being filled. */
