@@ -31,9 +31,9 @@ public class Ledger {
     /** An earthquake and the id of its timeline. */
     record Entry(EnrichedQuake enriched, String correlationId) {}
 
-    /** Forgets the earthquakes if an epoch of the desk's group is new. */
+    /** Forgets the earthquakes if an epoch of the desk's group is new. A redriven one has none. */
     synchronized void turnTo(long epoch) {
-        if (epochs.add(epoch)) {
+        if (epoch != 0 && epochs.add(epoch)) {
             quakes.clear();
             notifyAll();
         }

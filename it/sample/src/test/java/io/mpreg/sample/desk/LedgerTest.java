@@ -24,6 +24,14 @@ class LedgerTest {
         assertThat(ledger.hasAlerted("b")).isTrue();
     }
 
+    @Test
+    void aRedrivenEarthquakeJoinsTheOthers() {
+        receive(3, "a");
+        receive(0, "b");
+        assertThat(ledger.size()).isEqualTo(2);
+        assertThat(ledger.rebuilds()).isZero();
+    }
+
     private void receive(long epoch, String id) {
         ledger.turnTo(epoch);
         Quake quake = new Quake(id, "ci", 1, "here", 0, 0, 0, 0);
