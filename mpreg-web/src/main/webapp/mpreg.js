@@ -225,6 +225,14 @@ export class MpregError extends Error {
   }
 }
 
+/* An unset variable must not move or delete the default group. */
+function named(group) {
+  if (typeof group !== "string") {
+    throw new MpregError("MPREG-1400", 'group must be a string; "" is the default group', { field: "group" });
+  }
+  return group;
+}
+
 /**
  * Connects to a node; resolves once the first connection is open.
  *
@@ -703,7 +711,7 @@ export class Mpreg {
    * @returns {Promise<{offset: number, adjusted: boolean}>} where the group goes on
    */
   async seek(queue, group, from) {
-    const { offset, adjusted } = await this.request("queue.seek", { queue, group, from });
+    const { offset, adjusted } = await this.request("queue.seek", { queue, group: named(group), from });
     return { offset, adjusted };
   }
 
@@ -715,7 +723,7 @@ export class Mpreg {
    * @returns {Promise<boolean>} whether the group existed
    */
   async deleteGroup(queue, group) {
-    return (await this.request("queue.deleteGroup", { queue, group })).deleted;
+    return (await this.request("queue.deleteGroup", { queue, group: named(group) })).deleted;
   }
 
   // ---- cache

@@ -366,6 +366,16 @@ test("reads a stream, and moves and deletes its groups", async () => {
   ]);
 });
 
+test("a group that is left out is not the default group", async () => {
+  const it = node({ "queue.seek": () => ({}), "queue.deleteGroup": () => ({}) });
+  const mpreg = await it.connect();
+  const refusal = { code: "MPREG-1400", details: { field: "group" } };
+  await assert.rejects(mpreg.seek("s", undefined, "FIRST"), refusal);
+  await assert.rejects(mpreg.deleteGroup("s"), refusal);
+  await mpreg.deleteGroup("s", "");
+  assert.deepEqual(it.ops().filter((op) => op.startsWith("queue.")), ["queue.deleteGroup"]);
+});
+
 test("answers invocations, reports failures, and aborts cancelled ones", async () => {
   const it = node({ "rpc.register": (frame) => ({ provider: frame.function }) });
   const mpreg = await it.connect();

@@ -3,6 +3,7 @@ import { path, request } from "../api.js";
 import { count, duration, list, number, time } from "../format.js";
 import { html } from "../preact.js";
 import { go } from "../route.js";
+import { changedSettings } from "../settings.js";
 import { action, choice, confirmed, field } from "../ui/dialog.js";
 import { Card } from "../ui/figures.js";
 import { facts, idLink, Resource } from "../ui/parts.js";
@@ -22,16 +23,11 @@ function configure(data, address) {
     typeof value === "boolean"
       ? choice(name, name, [`${value}`, `${!value}`])
       : field(name, name, { defaultValue: value, required: value !== undefined, type: typeof value === "string" ? "text" : "number" });
-  const typed = ([name, value]) => [name, { boolean: value === "true", string: value }[typeof settings[name]] ?? Number(value)];
   return action("Configure", {
     question: `Changes the settings of ${queue}.`,
     fields: Object.entries(settings).map(input),
     run: async (values) => {
-      const changed = Object.entries(values)
-        .filter(([, value]) => value !== "")
-        .map(typed)
-        .filter(([name, value]) => value !== settings[name]);
-      await request("PATCH", address, Object.fromEntries(changed), { "If-Match": etag });
+      await request("PATCH", address, changedSettings(settings, values), { "If-Match": etag });
     },
   });
 }

@@ -17,7 +17,7 @@ export function StreamCards(stream) {
   const { firstOffset, nextOffset, retainedBytes, lag, unacknowledged, dead, damagedFiles, settings } = stream;
   const limits = [duration(settings.retainMs), bytes(settings.retainBytes)].filter(Boolean);
   return html`<div>
-      ${damagedFiles.length > 0 && html`<${Notice}>Readers skip the messages of ${count(damagedFiles.length, "damaged file")} on ${stream.node}: ${list(damagedFiles)}<//>`}
+      ${damagedFiles.length > 0 && html`<${Notice}>${stream.node} has ${count(damagedFiles.length, "damaged file")}: ${list(damagedFiles)}. Readers skip the lost messages that no other replica has.<//>`}
     </div>
     <div class="cards">
       <${Card} value=${number(retained(stream))} unit="retained">
@@ -45,7 +45,7 @@ function groupActions(queue, address, { group, offset, lag }) {
     }),
     confirmed(
       "Delete",
-      `Deletes ${subject}, which has ${count(lag, "message")} to go. The messages stay in the stream.`,
+      `Deletes ${subject} with its dead letters. It has ${count(lag, "message")} to go. The messages stay in the stream.`,
       () => request("POST", `${address}/groups/delete`, { group: group || undefined }),
       group || queue,
     ),

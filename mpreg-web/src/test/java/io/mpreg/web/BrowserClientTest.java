@@ -15,8 +15,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Runs the JavaScript tests of the browser client. Without Node.js it is skipped, or fails if the
- * variable CI is set.
+ * Runs the JavaScript tests of the browser client and the console. Without Node.js it is skipped,
+ * or fails if the variable CI is set.
  */
 class BrowserClientTest {
 
@@ -29,6 +29,9 @@ class BrowserClientTest {
         assertThat(hasNode).as("CI needs Node.js 20 or newer on the PATH").isTrue();
         copy(Path.of("src/main/webapp/mpreg.js"), folder.resolve("mpreg.mjs"));
         copy(Path.of("src/test/js/mpreg.test.mjs"), folder.resolve("mpreg.test.mjs"));
+        copy(Path.of("src/main/webapp/console/position.js"), folder.resolve("position.mjs"));
+        copy(Path.of("src/main/webapp/console/settings.js"), folder.resolve("settings.mjs"));
+        copy(Path.of("src/test/js/console.test.mjs"), folder.resolve("console.test.mjs"));
         File output = folder.resolve("output.txt").toFile();
         Process process =
                 new ProcessBuilder("node", "--test", folder.toString())

@@ -31,6 +31,7 @@ class StreamCommandsTest extends ScriptedNode {
         "2026-01-30, time 2026-01-29T22:00:00Z",
         "00:45, time 2026-01-31T22:45:00Z",
         "2026-01-31 14:00:01.5, time 2026-01-31T12:00:01.500Z",
+        "23:00Z, time 2026-01-31T23:00:00Z",
         "2026-01-31t14:00z, time 2026-01-31T14:00:00Z",
         "2026-01-31T14:00-05:00, time 2026-01-31T19:00:00Z"
     })
@@ -53,6 +54,7 @@ class StreamCommandsTest extends ScriptedNode {
                 "seek s -y",
                 "seek s --to first --group= -y",
                 "rm-group s --group= -y",
+                "consume s --group=",
                 "create s retainBytes=lots",
                 "create s retainBytes=0",
                 "create s retainBytes=999999999999TB",
@@ -97,6 +99,19 @@ class StreamCommandsTest extends ScriptedNode {
         assertThat(requests.get(1)).contains("cursor=20", "pattern=a.%23");
         assertThat(result.out()).contains("25", "\\u001b[2J").doesNotContain("\033");
         assertThat(result.err()).contains("outside the retained", "--from 26");
+    }
+
+    @Test
+    void aReadFromTheEndOfAnOrdinaryQueueSaysThatItIsNoStream() {
+        replies.addAll(List.of("{'queue':'q'}", "{'items':[]}"));
+        assertThat(run("queue", "read", "q", "--from", "next").err())
+                .contains("MPREG-1400", "is no stream");
+    }
+
+    @Test
+    void theQuestionBeforeAGroupIsDeletedNamesItsDeadLetters() {
+        replies.add(STREAM);
+        assertThat(run("queue", "rm-group", "s").err()).contains("with its dead letters");
     }
 
     @Test

@@ -135,6 +135,7 @@ public final class QueueMessageCommands extends BaseCommand {
         @Override
         public Integer call() throws InterruptedException {
             stream.check(terminal);
+            group.ifPresent(StreamCommands::checkGroup);
             ConsumerSpec spec = ConsumerSpec.of(queue).prefetch(1).autoAck(false);
             spec = group.map(spec::group).orElse(spec);
             spec = from.map(spec::from).orElse(spec);

@@ -42,12 +42,8 @@ public final class StreamCommands extends BaseCommand {
         @Option(names = "--group", description = "The consumer group. Default: the default group.")
         @Nullable String name;
 
-        /* An unset variable of a script must not choose the default group. */
         Row body() {
-            if (name != null && name.isBlank()) {
-                throw CommandFailure.wrongUse(
-                        "--group is empty; leave it out to take the default group");
-            }
+            checkGroup(name);
             return Row.of("group", name);
         }
 
@@ -68,6 +64,14 @@ public final class StreamCommands extends BaseCommand {
     /** Returns whether a queue of the REST interface is a stream. */
     static boolean isStream(Row queue) {
         return !queue.text("nextOffset").isEmpty();
+    }
+
+    /** Refuses an empty name: an unset variable of a script must not choose the default group. */
+    static void checkGroup(@Nullable String name) {
+        if (name != null && name.isBlank()) {
+            throw CommandFailure.wrongUse(
+                    "--group is empty; leave it out to take the default group");
+        }
     }
 
     /** Returns the note for a position that the node has replaced with the nearest one. */
@@ -115,7 +119,7 @@ public final class StreamCommands extends BaseCommand {
         private Row start() {
             return switch (from.kind()) {
                 case FIRST -> Row.of();
-                case NEXT -> Row.of("offset", rest().get(path("queues", queue)).text("nextOffset"));
+                case NEXT -> Row.of("offset", stream(queue).text("nextOffset"));
                 case OFFSET -> Row.of("offset", from.value());
                 case TIME -> Row.of("time", Instant.ofEpochMilli(from.value()));
             };
@@ -196,7 +200,7 @@ public final class StreamCommands extends BaseCommand {
                     terminal,
                     "This deletes "
                             + group.title()
-                            + ", which has "
+                            + " with its dead letters. It has "
                             + Formats.count((long) known.number("lag"), "message")
                             + " to go.",
                     group.name == null ? group.queue : group.name);
@@ -212,14 +216,18 @@ public final class StreamCommands extends BaseCommand {
         }
     }
 
-    private Optional<Row> find(Group wanted) {
-        Row queue = rest().get(path("queues", wanted.queue));
+    private Row stream(String name) {
+        Row queue = rest().get(path("queues", name));
         if (!isStream(queue)) {
             throw CommandFailure.of(
                     ErrorCode.BAD_REQUEST.id(),
-                    "queue '" + wanted.queue + "' is no stream; it needs retainMs or retainBytes");
+                    "queue '" + name + "' is no stream; it needs retainMs or retainBytes");
         }
-        return queue.rows("groups").stream()
+        return queue;
+    }
+
+    private Optional<Row> find(Group wanted) {
+        return stream(wanted.queue).rows("groups").stream()
                 .filter(row -> row.text("group").equals(wanted.body().text("group")))
                 .findFirst();
     }

@@ -9,7 +9,8 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.LocalTime;
-import java.time.OffsetDateTime;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -51,18 +52,16 @@ public final class PositionText {
             return Optional.empty();
         }
         try {
+            ZoneId zone = parts.group(3) == null ? clock.getZone() : ZoneOffset.of(parts.group(3));
             LocalDateTime local =
                     LocalDateTime.of(
                             parts.group(1) == null
-                                    ? LocalDate.now(clock)
+                                    ? LocalDate.now(clock.withZone(zone))
                                     : LocalDate.parse(parts.group(1)),
                             parts.group(2) == null
                                     ? LocalTime.MIDNIGHT
                                     : LocalTime.parse(parts.group(2)));
-            return Optional.of(
-                    parts.group(3) == null
-                            ? local.atZone(clock.getZone()).toInstant()
-                            : OffsetDateTime.parse(local + parts.group(3)).toInstant());
+            return Optional.of(local.atZone(zone).toInstant());
         } catch (DateTimeException e) {
             return Optional.empty();
         }
