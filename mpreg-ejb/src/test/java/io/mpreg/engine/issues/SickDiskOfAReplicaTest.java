@@ -31,6 +31,7 @@ class SickDiskOfAReplicaTest {
         lab.lead("a");
         for (int i = 0; i < 6; i++) {
             send("order " + i);
+            lab.advance(10);
         }
         lab.advance(3_000);
     }
@@ -75,6 +76,18 @@ class SickDiskOfAReplicaTest {
                         "order 2, missed 0",
                         "order 4, missed 1",
                         "order 5, missed 0");
+    }
+
+    @Test
+    void aSeekByTimeFindsAMessageThatTheLeaderHasLost() {
+        List<StreamMessage> all = lab.queues("a").read(QUEUE, StreamPosition.FIRST, 10).messages();
+        List.of(1, 2, 3).forEach(lost -> lab.damage("a", "order " + lost));
+
+        assertThat(all).hasSize(6);
+        for (StreamMessage one : all) {
+            StreamPosition time = StreamPosition.time(one.timestamp());
+            assertThat(lab.queues("a").seek(QUEUE, "g", time).offset()).isEqualTo(one.offset());
+        }
     }
 
     @Test

@@ -6,6 +6,7 @@ import io.mpreg.engine.consensus.spi.MachineFiles.Block;
 import io.mpreg.engine.journal.stream.ExportedRecords;
 import io.mpreg.engine.journal.stream.StreamLog;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -64,6 +65,26 @@ final class DamageBypass {
         }
         long end = own.lostFrom + Math.min(maxRecords, own.lostTo - own.lostFrom);
         return found.read(own.lostFrom, end, maxBytes, sink);
+    }
+
+    /** Searches like {@link StreamLog#offsetAt}, which steps over damage and may end too late. */
+    long offsetAt(long time) {
+        long high = log.offsetAt(time);
+        long low = log.damaged().isEmpty() ? high : log.first();
+        while (low < high) {
+            long middle = (low + high) >>> 1;
+            List<Long> times = new ArrayList<>(1);
+            long next = middle;
+            while (times.isEmpty() && next < high) {
+                next = read(next, 1, 1, (offset, sent, header, body) -> times.add(sent));
+            }
+            if (!times.isEmpty() && times.get(0) < time) {
+                low = next;
+            } else {
+                high = middle;
+            }
+        }
+        return low;
     }
 
     /** Passes on the records before the first damage, and notes its offsets. */

@@ -58,6 +58,11 @@ final class ReplicatedStream extends RetainedMessages {
         return reader.read(from, maxRecords, maxBytes, sink);
     }
 
+    @Override
+    protected long recordAt(long time) {
+        return reader.offsetAt(time);
+    }
+
     private void checkPresent() {
         if (dropped) {
             throw deleted();

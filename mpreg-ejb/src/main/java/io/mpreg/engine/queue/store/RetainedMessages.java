@@ -90,7 +90,12 @@ public abstract class RetainedMessages implements StreamStore {
     public long offsetAt(long time) {
         long shifted = time + clockOffset;
         boolean overflows = (clockOffset > 0) != (shifted > time);
-        return log.offsetAt(overflows ? time : shifted);
+        return recordAt(overflows ? time : shifted);
+    }
+
+    /** Finds a record by the time in the log, as {@link StreamLog#offsetAt} does. */
+    protected long recordAt(long time) {
+        return log.offsetAt(time);
     }
 
     @Override
