@@ -7,7 +7,7 @@ import io.mpreg.engine.federation.core.DropCause;
 import io.mpreg.engine.federation.core.FederationHost;
 import io.mpreg.engine.federation.durable.FederationQueues;
 import io.mpreg.engine.federation.durable.HeldArrivals;
-import io.mpreg.engine.federation.durable.StreamReceiver;
+import io.mpreg.engine.federation.durable.ReliableReceiver;
 import io.mpreg.engine.federation.protocol.Envelope;
 import io.mpreg.engine.federation.relay.Relay;
 import io.mpreg.engine.memory.RecentMap;
@@ -58,7 +58,7 @@ public final class ArrivalHandler {
         relay.on(Envelope.Type.CALL, handler::handleOnce);
         relay.on(
                 Envelope.Type.STORED,
-                new StreamReceiver(host, relay, queues, held, handler::handle)::receive);
+                new ReliableReceiver(host, relay, queues, held, handler::handle)::receive);
     }
 
     private void handleOnce(Envelope envelope) {

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The arrivals of one cluster at one queue, in order. They go to the queue until it refuses one or
  * keeps it waiting, and then to a holding queue until that is empty. Those that neither takes wait
- * here unacknowledged, so the windows of their streams bound them.
+ * here unacknowledged, so the windows of their senders bound them.
  *
  * <p><b>Threads.</b> Confined to the store loop, except {@link #held}.
  */
@@ -208,7 +208,7 @@ final class ArrivalLine {
         }
         if (refusal == null && !host.elapsed(progressAt, PATIENCE)) {
             pause(Scheduler.POLL);
-        } else if (refusal != null && StreamSender.isPermanent(refusal)) {
+        } else if (refusal != null && ReliableSender.isPermanent(refusal)) {
             waiting.remove().stored.completeExceptionally(refusal);
         } else if (refusal != null && !queues.exists(waiting.element().send.queue())) {
             // Nothing is held for a queue that cannot be created, or any name would make a queue.
@@ -313,7 +313,7 @@ final class ArrivalLine {
 
     private void counted(long depth) {
         boolean draining =
-                depth > 0 && depth <= StreamSender.WINDOW && (depth < held() || drainPolls > 0);
+                depth > 0 && depth <= ReliableSender.WINDOW && (depth < held() || drainPolls > 0);
         if (depth >= 0) {
             held.set(depth);
         }

@@ -35,7 +35,7 @@ final class ArrivedIds {
     /** The limit of sending nodes; the one that has been silent longest is forgotten. */
     static final int MAX_SENDERS = 1_000;
 
-    private static final int KEYS_PER_SENDER = 2 * StreamSender.WINDOW;
+    private static final int KEYS_PER_SENDER = 2 * ReliableSender.WINDOW;
     private static final int KEY_BYTES = 80;
 
     /** The bytes that wait for a gateway, beyond which it later gets all keys instead. */

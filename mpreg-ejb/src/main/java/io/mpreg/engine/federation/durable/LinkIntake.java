@@ -20,7 +20,7 @@ import java.util.function.BooleanSupplier;
 /**
  * The choice between this node's own link queue for a target and the replicated one. Messages take
  * the replicated queue if there is or should be one, but only once the own queue is empty, because
- * two streams have no common order.
+ * two queues have no common order.
  *
  * <p><b>Threads.</b> Safe for use by any number of threads. Its lock keeps delayed messages in
  * order.
@@ -179,7 +179,7 @@ final class LinkIntake {
                 release(State.OWN);
             }
         } else if (host.elapsed(changedAt, BETWEEN_DRAINS)) {
-            if (exists && backlog <= StreamSender.WINDOW && reachable.getAsBoolean()) {
+            if (exists && backlog <= ReliableSender.WINDOW && reachable.getAsBoolean()) {
                 state = State.DRAINING;
                 changedAt = host.clock.nanos();
             } else {

@@ -54,7 +54,7 @@ public final class LinkQueues {
     static final String QUORUM = "quorum";
 
     /** This node's own queue for a target. */
-    private record Link(StreamSender sender, LinkIntake intake) {}
+    private record Link(ReliableSender sender, LinkIntake intake) {}
 
     private final FederationHost host;
     private final ClusterDirectory directory;
@@ -110,7 +110,7 @@ public final class LinkQueues {
         return linkQueue.substring(PREFIX.length(), end < 0 ? linkQueue.length() : end);
     }
 
-    private void tell(Envelope answer, Consumer<StreamSender> action) {
+    private void tell(Envelope answer, Consumer<ReliableSender> action) {
         if (answer.reference().node().equals(Relay.REPLICAS)) {
             replicated.tell(action);
         } else {
@@ -175,8 +175,8 @@ public final class LinkQueues {
         } else {
             queues.client.create(spec);
         }
-        StreamSender.Source source =
-                new StreamSender.Source(
+        ReliableSender.Source source =
+                new ReliableSender.Source(
                         spec.name(),
                         host.node.info().node(),
                         host.storeLoop,
@@ -184,7 +184,7 @@ public final class LinkQueues {
                         () -> deleted(cluster));
         Link link =
                 new Link(
-                        new StreamSender(host, cluster, directory, relay, source),
+                        new ReliableSender(host, cluster, directory, relay, source),
                         new LinkIntake(
                                 host,
                                 queues,

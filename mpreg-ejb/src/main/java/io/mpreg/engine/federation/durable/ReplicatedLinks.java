@@ -30,7 +30,7 @@ final class ReplicatedLinks {
     /** The end of the name of a replicated link queue. No id of a cluster has a dot. */
     static final String SUFFIX = ".replicated";
 
-    private record Led(Object term, StreamSender sender) {}
+    private record Led(Object term, ReliableSender sender) {}
 
     private final FederationHost host;
     private final ClusterDirectory directory;
@@ -69,7 +69,7 @@ final class ReplicatedLinks {
                 });
         queues.leaders.watch(this::found);
         queues.client.list().forEach(this::found);
-        directory.onChange(loop.coalescing(() -> senders().forEach(StreamSender::send)));
+        directory.onChange(loop.coalescing(() -> senders().forEach(ReliableSender::send)));
         loop.every(host.settings.heartbeat(), this::heartbeat);
     }
 
@@ -93,13 +93,13 @@ final class ReplicatedLinks {
                 before.sender.close();
             }
             if (term != null && !led.containsKey(target)) {
-                StreamSender sender =
-                        new StreamSender(
+                ReliableSender sender =
+                        new ReliableSender(
                                 host,
                                 target,
                                 directory,
                                 relay,
-                                new StreamSender.Source(
+                                new ReliableSender.Source(
                                         name(target),
                                         Relay.REPLICAS,
                                         loop,
@@ -113,7 +113,7 @@ final class ReplicatedLinks {
 
     private void heartbeat() {
         follow();
-        senders().forEach(StreamSender::heartbeat);
+        senders().forEach(ReliableSender::heartbeat);
         for (String target : targets) {
             if (counting.add(target)) {
                 queues.ordered
@@ -144,12 +144,12 @@ final class ReplicatedLinks {
     }
 
     /** Returns the senders of the queues that this node leads. */
-    Stream<StreamSender> senders() {
+    Stream<ReliableSender> senders() {
         return led.values().stream().map(Led::sender);
     }
 
     /** Passes an answer to each sender, on its loop. */
-    void tell(Consumer<StreamSender> answer) {
+    void tell(Consumer<ReliableSender> answer) {
         if (!led.isEmpty()) {
             loop.execute(() -> senders().forEach(answer));
         }

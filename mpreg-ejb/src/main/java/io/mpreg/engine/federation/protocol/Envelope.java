@@ -55,10 +55,10 @@ public record Envelope(
         ADOPTED,
         SUMMARY,
         /**
-         * The confirmation of a stream up to a sequence number, with a count if messages are held.
+         * The confirmation of an epoch up to a sequence number, with a count if messages are held.
          */
         ACK,
-        /** The error that ends a stream. */
+        /** The error that ends an epoch. */
         NACK,
         RESULT,
         PROGRESS,
@@ -88,8 +88,8 @@ public record Envelope(
      * A place in an exchange.
      *
      * @param node the node that began the exchange
-     * @param number the number of its stream or call
-     * @param sequence the position in the stream
+     * @param number the number of its epoch or call
+     * @param sequence the position in the epoch
      */
     public record Reference(String node, long number, long sequence) {
         public static final Reference NONE = new Reference("", 0, 0);

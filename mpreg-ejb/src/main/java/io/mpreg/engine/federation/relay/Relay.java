@@ -42,8 +42,8 @@ public final class Relay {
     public static final String GATEWAYS = "federation-gateway";
 
     /**
-     * The node in the references of the streams from replicated link queues. A target remembers ids
-     * by node, so the name must outlast every leader.
+     * The node in the references of the messages from replicated link queues. A target remembers
+     * ids by node, so the name must outlast every leader.
      */
     public static final String REPLICAS = "_replicas_";
 
@@ -209,7 +209,7 @@ public final class Relay {
         if (!envelope.type().isAnswer() || node.equals(host.node.info().node())) {
             handle(envelope);
         } else if (node.equals(REPLICAS)) {
-            // Only the sender knows the number of its stream; the others ignore the answer.
+            // Only the sender knows the number of its epoch; the others ignore the answer.
             audience(envelope).forEach(member -> answer(member, envelope));
             handle(envelope);
         } else {
@@ -228,7 +228,7 @@ public final class Relay {
                 : cluster.members().stream().filter(one -> !one.equals(cluster.self())).toList();
     }
 
-    /* A stream repeats what is not acknowledged, and a caller probes for its result. */
+    /* A link queue repeats what is not acknowledged, and a caller probes for its result. */
     private void answer(Member to, Envelope envelope) {
         var unused = pass(to, FrameType.FEDERATION_ANSWER, envelope, HopStrategy.SHORTEST_PATH);
     }

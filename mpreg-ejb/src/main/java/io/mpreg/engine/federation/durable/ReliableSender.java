@@ -28,13 +28,13 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The consumer of one link queue. It sends the messages as a numbered stream. After a refusal, a
- * timeout or a change of the path, it begins a new stream with the oldest unacknowledged message
- * (go-back-N).
+ * The consumer of one link queue. It sends the messages with sequence numbers, which count from 0
+ * in each <i>epoch</i>. After a refusal, a timeout or a change of the path, it begins a new epoch
+ * with the oldest unacknowledged message (go-back-N).
  *
  * <p><b>Threads.</b> Confined to the loop of its source, except {@link #activities}.
  */
-final class StreamSender {
+final class ReliableSender {
 
     /** The limit of messages that were sent and could be sent again. */
     static final int WINDOW = 1024;
@@ -82,9 +82,9 @@ final class StreamSender {
     private long heldBytes;
     private List<String> path = List.of();
     private HopStrategy strategy = HopStrategy.SHORTEST_PATH;
-    private long stream;
+    private long epoch;
 
-    /** The acknowledged messages of this stream. The window grows with them (slow start). */
+    /** The acknowledged messages of this epoch. The window grows with them (slow start). */
     private long acknowledged;
 
     /** The acknowledgements that are not on disk yet. */
@@ -95,7 +95,7 @@ final class StreamSender {
     private boolean paused;
     private boolean closed;
 
-    StreamSender(
+    ReliableSender(
             FederationHost host,
             String target,
             ClusterDirectory directory,
@@ -107,7 +107,7 @@ final class StreamSender {
         this.relay = relay;
         this.source = source;
         queues = host.ownQueues(source.loop);
-        stream = host.newSeries();
+        epoch = host.newSeries();
     }
 
     /** Returns whether a refusal makes a message a dead letter. */
@@ -226,7 +226,7 @@ final class StreamSender {
                     new Envelope(
                             Envelope.Type.STORED,
                             List.of(host.self, target),
-                            new Envelope.Reference(source.node, stream, acknowledged + sent.size()),
+                            new Envelope.Reference(source.node, epoch, acknowledged + sent.size()),
                             Math.max(0, host.clock.millis() - next.timestamp().toEpochMilli()),
                             next.headers().get(LinkQueues.SHARED).isPresent(),
                             body,
@@ -237,7 +237,7 @@ final class StreamSender {
     }
 
     void acknowledged(String by, Envelope.Reference upTo) {
-        if (upTo.number() != stream || !by.equals(target)) {
+        if (upTo.number() != epoch || !by.equals(target)) {
             return;
         }
         progressAt = host.clock.nanos();
@@ -252,7 +252,7 @@ final class StreamSender {
     }
 
     void refused(Envelope.Reference at, MpregException error) {
-        if (at.number() != stream || at.sequence() < acknowledged) {
+        if (at.number() != epoch || at.sequence() < acknowledged) {
             return;
         }
         Optional<Delivery<Payload>> refused =
@@ -311,7 +311,7 @@ final class StreamSender {
         while (!sent.isEmpty()) {
             unsent.addFirst(sent.removeLast());
         }
-        stream++;
+        epoch++;
         acknowledged = 0;
     }
 }

@@ -20,14 +20,14 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The target's end of the streams from link queues. It delivers each message once and in order, and
- * acknowledges it when its receivers and its key are stored. A gap or a refusal ends the stream.
+ * The target's end of the link queues. It delivers each message once and in order, and acknowledges
+ * it when its receivers and its key are stored. A gap or a refusal ends the epoch.
  *
  * <p><b>Threads.</b> Confined to the store loop, after the check for room.
  */
-public final class StreamReceiver {
+public final class ReliableReceiver {
 
-    /** The distance within which a lower number is an earlier stream of the same run of a node. */
+    /** The distance within which a lower number is an earlier epoch of the same run of a node. */
     private static final long SAME_RUN = 1 << 20;
 
     private record Open(Envelope envelope, CompletableFuture<?> outcome) {}
@@ -44,7 +44,7 @@ public final class StreamReceiver {
      * Creates a receiver that passes each message to a handler, whose stage completes when the
      * message is stored.
      */
-    public StreamReceiver(
+    public ReliableReceiver(
             FederationHost host,
             Relay relay,
             FederationQueues queues,
@@ -79,25 +79,25 @@ public final class StreamReceiver {
                 });
     }
 
-    /** The streams of one node. */
+    /** The epochs of one node. */
     private final class Sender {
         private final String name;
         private final Deque<Open> open = new ArrayDeque<>();
         private final Map<Ulid, CompletableFuture<?>> delivering = new HashMap<>();
         private final Runnable settleLater = host.storeLoop.coalescing(this::settle);
-        private long stream = -1;
+        private long epoch = -1;
         private long next;
         private boolean ended;
         private boolean storing;
 
-        /** Whether the sender has begun again while a delivery of an earlier stream is open. */
+        /** Whether the sender has begun again while a delivery of an earlier epoch is open. */
         private boolean overdue;
 
-        /** The last stream in which a delivery has failed; any thread sets it. */
-        private volatile long failedStream = -1;
+        /** The last epoch in which a delivery has failed; any thread sets it. */
+        private volatile long failedEpoch = -1;
 
-        /** The last stream with a refused message. No later message of it may be acknowledged. */
-        private long refusedStream = -1;
+        /** The last epoch with a refused message. No later message of it may be acknowledged. */
+        private long refusedEpoch = -1;
 
         Sender(String name) {
             this.name = name;
@@ -105,11 +105,11 @@ public final class StreamReceiver {
 
         boolean take(Envelope envelope) {
             Envelope.Reference at = envelope.reference();
-            if (at.number() < stream && stream - at.number() < SAME_RUN) {
+            if (at.number() < epoch && epoch - at.number() < SAME_RUN) {
                 return false;
             }
-            if (at.number() != stream) {
-                stream = at.number();
+            if (at.number() != epoch) {
+                epoch = at.number();
                 next = 0;
                 ended = false;
                 if (!open.isEmpty()) {
@@ -117,7 +117,7 @@ public final class StreamReceiver {
                     settleLater.run();
                 }
             }
-            if (ended || failedStream == stream) {
+            if (ended || failedEpoch == epoch) {
                 return false;
             }
             if (at.sequence() < next) {
@@ -136,7 +136,7 @@ public final class StreamReceiver {
             outcome.whenComplete(
                     (done, failure) -> {
                         if (failure != null) {
-                            failedStream = at.number();
+                            failedEpoch = at.number();
                         }
                         settleLater.run();
                     });
@@ -180,10 +180,10 @@ public final class StreamReceiver {
                 Throwable failure = first.outcome.handle((done, thrown) -> thrown).join();
                 if (failure == null) {
                     keys.add(key);
-                    last = number == refusedStream ? last : first.envelope;
-                } else if (number != refusedStream) {
-                    refusedStream = number;
-                    ended |= number == stream;
+                    last = number == refusedEpoch ? last : first.envelope;
+                } else if (number != refusedEpoch) {
+                    refusedEpoch = number;
+                    ended |= number == epoch;
                     relay.refuse(first.envelope, FederationHost.typed(failure));
                 }
             }

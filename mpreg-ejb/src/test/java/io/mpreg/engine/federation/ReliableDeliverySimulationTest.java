@@ -14,14 +14,14 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 /** A ring of four clusters whose links fail at random, and whose target loses its gateway. */
-class StreamSimulationTest {
+class ReliableDeliverySimulationTest {
 
     private static final List<String> RING = List.of("a", "b", "c", "d");
 
     @Test
     void guaranteedMessagesArriveOnceAndInOrderOnChangingRoutes() {
         SeedRun.all(
-                "federation streams",
+                "federation deliveries",
                 4,
                 (seed, report) -> {
                     try (SimulatedFederation world = new SimulatedFederation(seed)) {
