@@ -248,7 +248,7 @@ final class Systems implements AutoCloseable {
         return Stream.of(
                         queues.storage(),
                         topics.storage(),
-                        queues.replicaDisk().status().map(replicas()::withStreams),
+                        queues.replicaStorage(),
                         sharedRegistry().flatMap(ClusterRegistry::storage))
                 .flatMap(Optional::stream);
     }

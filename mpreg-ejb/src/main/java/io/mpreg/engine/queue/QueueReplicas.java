@@ -8,8 +8,6 @@ import io.mpreg.engine.consensus.GroupDirectory;
 import io.mpreg.engine.consensus.spi.GroupStatus;
 import io.mpreg.engine.consensus.spi.LostGroup;
 import io.mpreg.engine.gate.Permissions;
-import io.mpreg.engine.journal.spi.JournalState;
-import io.mpreg.engine.journal.spi.JournalStatus;
 import io.mpreg.engine.queue.replica.LocalReplicas;
 import io.mpreg.engine.queue.replica.LostGroups;
 import io.mpreg.engine.queue.replica.ReplicatedQueues;
@@ -50,12 +48,9 @@ public final class QueueReplicas implements AutoCloseable {
                                 < group.size());
     }
 
-    /** Returns the status of the replicas' journal, as full if their streams have no space. */
-    public JournalStatus withStreams(JournalStatus journal) {
-        return queues.flatMap(ReplicatedQueues::lackOfSpace)
-                .filter(any -> journal.state() == JournalState.OK)
-                .map(why -> journal.with(JournalState.FULL, why))
-                .orElse(journal);
+    /** Returns the problem and its remedy, if a stream of a replica here has no space. */
+    public Optional<String> lackOfSpace() {
+        return queues.flatMap(ReplicatedQueues::lackOfSpace);
     }
 
     /** Returns the files that this node's replicas have found damaged, by stream. */

@@ -4,6 +4,7 @@ import io.mpreg.api.MpregSystem;
 import io.mpreg.engine.cluster.Cluster;
 import io.mpreg.engine.consensus.JournalDisk;
 import io.mpreg.engine.consensus.spi.ReplicaDisk;
+import io.mpreg.engine.journal.spi.JournalState;
 import io.mpreg.engine.journal.spi.JournalStatus;
 import io.mpreg.engine.monitor.NodeMonitor;
 import io.mpreg.engine.queue.QueueEngine;
@@ -101,6 +102,19 @@ public record QueueSystem(QueueEngine engine, QueueStore store, ReplicaDisk repl
     /** Returns the status of the queues' journal; empty if they have none. */
     public Optional<JournalStatus> storage() {
         return store instanceof JournalStore journal ? journal.status() : Optional.empty();
+    }
+
+    /** Returns the status of the replicas' journal, as full while their streams have no space. */
+    public Optional<JournalStatus> replicaStorage() {
+        return replicaDisk.status().map(this::withStreams);
+    }
+
+    private JournalStatus withStreams(JournalStatus journal) {
+        return engine.replicas()
+                .lackOfSpace()
+                .filter(any -> journal.state() == JournalState.OK)
+                .map(why -> journal.with(JournalState.FULL, why))
+                .orElse(journal);
     }
 
     @Override
