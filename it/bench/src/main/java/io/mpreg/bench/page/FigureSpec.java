@@ -48,7 +48,8 @@ record FigureSpec(
                     "port",
                     "classes",
                     "ways",
-                    "part");
+                    "part",
+                    "parts");
 
     static List<FigureSpec> read(Path file) throws IOException {
         return RunFile.text(file)

@@ -11,6 +11,7 @@ import io.mpreg.bench.UsageException;
 import io.mpreg.bench.queue.Window;
 import io.mpreg.bench.report.Lines;
 import io.mpreg.bench.report.Series;
+import io.mpreg.bench.server.Application;
 import io.mpreg.bench.server.Diagnostics;
 import io.mpreg.bench.server.NodeSpec;
 import io.mpreg.bench.server.RunningNode;
@@ -55,6 +56,7 @@ final class RetainedPart {
 
     private final Series ready = new Series();
     private final Series readyAfterBare = new Series();
+    private final Series readyAfterEmpty = new Series();
     private final Series seeks = new Series();
     private final Series slowestSeek = new Series();
     private final Series heap = new Series();
@@ -72,26 +74,19 @@ final class RetainedPart {
     }
 
     void measure() throws Exception {
-        Path bareFolder = servers.folder(spec.node() + "-bare");
-        NodeSpec bare =
-                new NodeSpec(
-                        spec.product(),
-                        spec.node() + "-bare",
-                        spec.cluster(),
-                        spec.port(),
-                        bareFolder,
-                        bareFolder.resolve("data"),
-                        Map.of(),
-                        Set.of());
+        NodeSpec bare = variant("bare", Set.of());
+        NodeSpec empty = variant("empty", Set.of(Application.MPREG));
         servers.install(bare, SETUP);
+        servers.install(empty, SETUP);
         servers.install(spec, SETUP);
         try {
             // The first start of a server also fills its caches.
             startSeconds(bare);
+            startSeconds(empty);
             fillAndKill();
             for (int round = 1; round <= rounds; round++) {
                 lines.progress("restart " + round + " of " + rounds);
-                round(startSeconds(bare));
+                round(startSeconds(bare), startSeconds(empty));
             }
         } finally {
             servers.wipe(spec);
@@ -104,9 +99,24 @@ final class RetainedPart {
                         "heapMiB", HEAP_MIB);
         lines.result("ready_s", ready, settings);
         lines.result("ready_after_bare_s", readyAfterBare, settings);
+        lines.result("ready_after_empty_s", readyAfterEmpty, settings);
         lines.result("seek_by_time_ms", seeks, settings);
         lines.result("slowest_seek_by_time_ms", slowestSeek, settings);
         lines.result("live_heap_mib", heap, settings);
+    }
+
+    private NodeSpec variant(String suffix, Set<Application> applications) {
+        String name = spec.node() + "-" + suffix;
+        Path folder = servers.folder(name);
+        return new NodeSpec(
+                spec.product(),
+                name,
+                spec.cluster(),
+                spec.port(),
+                folder,
+                folder.resolve("data"),
+                Map.of(),
+                applications);
     }
 
     private double startSeconds(NodeSpec server) throws Exception {
@@ -137,7 +147,7 @@ final class RetainedPart {
     }
 
     /* A node is ready when it has served the newest message. */
-    private void round(double bareSeconds) throws Exception {
+    private void round(double bareSeconds, double emptySeconds) throws Exception {
         long begun = System.nanoTime();
         RunningNode node = servers.run(spec, JVM);
         try (RemoteMpregClient client = MpregClients.connect(RemoteOptions.to(spec.webSocket()))) {
@@ -145,6 +155,7 @@ final class RetainedPart {
             Instant newest = timestamp(queues, messages - 1L);
             ready.add(secondsSince(begun));
             readyAfterBare.add(ready.last() - bareSeconds);
+            readyAfterEmpty.add(ready.last() - emptySeconds);
             StreamInfo info = queues.info(NodeStream.NAME).orElseThrow().stream().orElseThrow();
             if (info.firstOffset() != 0 || info.nextOffset() != messages) {
                 throw new IllegalStateException(messages + " were confirmed, but there is " + info);

@@ -5,6 +5,7 @@ import io.mpreg.bench.WarmUp;
 import io.mpreg.bench.queue.SendLoop;
 import io.mpreg.bench.report.Lines;
 import io.mpreg.bench.report.Series;
+import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -47,6 +48,7 @@ final class StreamRounds {
 
         void round(List<StreamSubject> some, Turn turn) throws Exception {
             for (StreamSubject subject : some) {
+                awaitDisk();
                 of(subject).add(turn.take(subject));
             }
             progress();
@@ -100,6 +102,11 @@ final class StreamRounds {
         seconds = options.seconds("seconds", options.quick() ? 0.5 : 5);
     }
 
+    /* A subject that does not force leaves a gigabyte to write, which would slow the next turn. */
+    private static void awaitDisk() throws IOException, InterruptedException {
+        new ProcessBuilder("/bin/sync").inheritIO().start().waitFor();
+    }
+
     void warmUp() throws Exception {
         lines.progress("warming up");
         for (StreamSubject subject : subjects) {
@@ -113,6 +120,7 @@ final class StreamRounds {
         Metric appended = new Metric(APPENDED);
         Series queued = new Series();
         for (int round = 0; round < rounds; round++) {
+            awaitDisk();
             queued.add(queue.run(seconds));
             appended.round(subjects, subject -> subject.traffic().run(seconds));
         }
@@ -160,6 +168,7 @@ final class StreamRounds {
                     readers,
                     subject -> {
                         alone.of(subject).add(subject.traffic().run(seconds));
+                        awaitDisk();
                         var together = subject.replayBesideTraffic(messages, seconds);
                         live.of(subject).add(together.live());
                         replay.of(subject).add(together.replay());
