@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.mpreg.api.Attachment;
 import io.mpreg.api.ErrorCode;
+import io.mpreg.api.Headers;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.Payload;
 import io.mpreg.api.codec.ApplicationCodec;
@@ -49,6 +50,7 @@ import java.util.concurrent.TimeUnit;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -203,15 +205,30 @@ class StreamClientTest {
 
     @ParameterizedTest
     @EnumSource(names = {"JSON", "BINARY"})
-    void aPageEndsWhereItsReplyIsFull(Way way) {
-        QueueClient queues = stream(way, 0);
+    void aPageHasAllFieldsOfItsMessages(Way way) {
+        QueueClient queues = stream(way, 1);
+        queues.send("s", new Payload("x/y", new byte[0]));
+        queues.send(
+                "s",
+                QueueMessage.of(new Payload("x/z", new byte[] {0, -1}))
+                        .topic("größe.a")
+                        .priority(7)
+                        .headers(new Headers(Map.of("k", "ü", "empty", ""))));
+        StreamPage page = queues.read("s", offset(-1), 10);
+        assertThat(page.messages()).hasSize(3);
+        assertThat(page).isEqualTo(queues(Way.DIRECT).read("s", offset(-1), 10));
+    }
+
+    @Test
+    void aPageEndsWhereItsReplyIsFull() {
+        QueueClient queues = stream(Way.JSON, 0);
         for (int i = 0; i < 48; i++) {
             queues.send("s", new Payload("x/y", new byte[20_000]));
         }
-        assertThat(queues(Way.DIRECT).read("s", FIRST, 48).messages()).hasSize(48);
-        // In base64 they exceed the longest reply.
+        // Only in base64 do they exceed the longest reply.
         StreamPage page = queues.read("s", FIRST, 48);
         assertThat(page.messages()).hasSizeBetween(1, 47).hasSize((int) page.next());
+        assertThat(queues(Way.BINARY).read("s", FIRST, 48).messages()).hasSize(48);
     }
 
     @ParameterizedTest

@@ -159,7 +159,8 @@ final class FrameDispatcher {
                     MessageType.ACKED,
                     MessageType.ALL_ACKED,
                     MessageType.RESULT ->
-                    replied(in, type);
+                    replied(in.number(), in, type);
+            case MessageType.PAGE -> replied(number(in.text()), in, type);
             case MessageType.PUBLISHED_RANGE -> published(in);
             case MessageType.DELIVERY -> {
                 flushMessages(messages);
@@ -212,8 +213,8 @@ final class FrameDispatcher {
         }
     }
 
-    private void replied(BinaryReader in, int type) {
-        PendingRequests.Entry entry = take(in.number());
+    private void replied(long id, BinaryReader in, int type) {
+        PendingRequests.Entry entry = take(id);
         Object reply;
         try {
             reply = BinaryReplies.read(type, in);

@@ -376,14 +376,19 @@ public final class RemoteQueues implements QueueClient {
 
     @Override
     public StreamPage read(String queue, StreamPosition from, int limit) {
-        return connection.call(
-                StreamForms.READ, new StreamForms.Read(queue, from, limit, Optional.empty()));
+        return read(new StreamForms.Read(queue, from, limit, Optional.empty()));
     }
 
     @Override
     public StreamPage read(String queue, StreamPosition from, int limit, String pattern) {
-        return connection.call(
-                StreamForms.READ, new StreamForms.Read(queue, from, limit, Optional.of(pattern)));
+        return read(new StreamForms.Read(queue, from, limit, Optional.of(pattern)));
+    }
+
+    private StreamPage read(StreamForms.Read read) {
+        Request request = Request.of(StreamForms.READ, read);
+        Fields reply = ClientFailures.awaitNewOperation(request.op(), connection.request(request));
+        StreamPage binary = BinaryReplies.value(reply, StreamPage.class);
+        return binary != null ? binary : StreamForms.READ.reply().read(reply);
     }
 
     @Override

@@ -4,6 +4,7 @@ import io.mpreg.wire.Fields;
 import io.mpreg.wire.bin.BinaryReader;
 import io.mpreg.wire.bin.CallCodec;
 import io.mpreg.wire.bin.MessageType;
+import io.mpreg.wire.bin.PageCodec;
 import io.mpreg.wire.bin.PublishCodec;
 import io.mpreg.wire.bin.QueueCodec;
 import java.util.Map;
@@ -26,6 +27,7 @@ public final class BinaryReplies {
             case MessageType.SENT -> QueueCodec.receipt(in);
             case MessageType.ALL_ACKED -> QueueCodec.notAcked(in);
             case MessageType.RESULT -> CallCodec.result(in);
+            case MessageType.PAGE -> PageCodec.page(in);
             default -> in.number();
         };
     }

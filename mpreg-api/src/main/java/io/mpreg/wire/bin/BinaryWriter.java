@@ -306,7 +306,8 @@ public final class BinaryWriter {
         return this;
     }
 
-    private void ensure(int more) {
+    /** Makes room for more bytes. */
+    void ensure(int more) {
         if (out.length - at < more) {
             out = Arrays.copyOf(out, Math.max(Math.addExact(at, more), out.length << 1));
         }

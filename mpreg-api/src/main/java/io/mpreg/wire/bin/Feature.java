@@ -35,7 +35,7 @@ public final class Feature {
     /** The push {@code node.leaving}, on which the client moves to another node. */
     public static final String LEAVING = "leaving";
 
-    /** Streams: their operations and options, and offsets in receipts and deliveries. */
+    /** Streams: their operations and options, offsets in receipts and deliveries, and pages. */
     public static final String STREAMS = "streams";
 
     /** All features of this version. */

@@ -63,6 +63,9 @@ public final class MessageType {
     /** A compressed message. */
     public static final int PACKED = 18;
 
+    /** A page of a stream, the reply to the object {@code queue.read}. */
+    public static final int PAGE = 19;
+
     /** Padding, used where a longer frame is sent sooner. Readers skip it as an unknown type. */
     public static final int PADDING = 127;
 

@@ -4,10 +4,12 @@ import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.rpc.CommandOutcome;
 import io.mpreg.api.rpc.RpcResult;
+import io.mpreg.api.stream.StreamPage;
 import io.mpreg.engine.transport.Outgoing;
 import io.mpreg.engine.transport.SizeEstimate;
 import io.mpreg.wire.bin.BinaryWriter;
 import io.mpreg.wire.bin.CallCodec;
+import io.mpreg.wire.bin.PageCodec;
 import io.mpreg.wire.form.Operation;
 import io.mpreg.wire.json.JsonWriter;
 import java.util.Arrays;
@@ -119,6 +121,14 @@ public final class PendingReply implements Outgoing {
         }
     }
 
+    /** Replies with a page in its binary form, which the session's client must be able to read. */
+    public void page(StreamPage page) {
+        if (REPLY.compareAndSet(this, null, page)) {
+            size = SizeEstimate.bounded(PageCodec.size(id, page));
+            session.answered(this, null, affectsBreaker);
+        }
+    }
+
     /** Replies with an error. */
     public void fail(Throwable failure) {
         MpregException known = session.host().clientError(failure, op);
@@ -208,6 +218,8 @@ public final class PendingReply implements Outgoing {
     public void write(BinaryWriter out) {
         if (reply instanceof CallResult called) {
             CallCodec.result(out, called.number(), called.result(), called.outcome());
+        } else if (reply instanceof StreamPage page) {
+            PageCodec.page(out, id, page);
         } else {
             out.json(this::write);
         }

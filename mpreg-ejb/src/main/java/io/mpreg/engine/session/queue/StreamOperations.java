@@ -9,6 +9,10 @@ import io.mpreg.api.stream.StreamMessage;
 import io.mpreg.api.stream.StreamPage;
 import io.mpreg.engine.session.core.OperationContext;
 import io.mpreg.engine.session.core.OperationRows;
+import io.mpreg.engine.session.core.PendingReply;
+import io.mpreg.wire.Fields;
+import io.mpreg.wire.bin.Feature;
+import io.mpreg.wire.bin.PageCodec;
 import io.mpreg.wire.queue.StreamForms;
 
 /** The operations that read a stream, and move and remove its groups. */
@@ -17,7 +21,7 @@ public final class StreamOperations {
     private StreamOperations() {}
 
     public static void operations(OperationRows<OperationContext> rows) {
-        rows.add(StreamForms.READ, BROWSE, WORKER, StreamOperations::read);
+        rows.addByHand(StreamForms.READ, BROWSE, WORKER, StreamOperations::read);
 
         // Like a purge, these take messages from every consumer of the group, whoever runs it.
         OperationRows<QueueClient> queues = rows.on(context -> context.client().queues());
@@ -33,13 +37,25 @@ public final class StreamOperations {
                 (on, q) -> on.deleteGroup(q.queue(), q.group()));
     }
 
-    private static StreamPage read(OperationContext context, StreamForms.Read read) {
+    private static void read(OperationContext context, Fields fields, PendingReply answer) {
+        StreamForms.Read read = StreamForms.READ.request().read(fields);
         QueueClient queues = context.client().queues();
         StreamPage page =
                 read.pattern().isPresent()
                         ? queues.read(read.queue(), read.from(), read.limit(), read.pattern().get())
                         : queues.read(read.queue(), read.from(), read.limit());
-        PageBuffer<StreamMessage> reply = PageBuffer.forReply(StreamForms.MESSAGE, context);
+        if (context.session()
+                .filter(to -> to.isBinary() && to.supports(Feature.STREAMS))
+                .isPresent()) {
+            answer.page(fitted(page, PageBuffer.forReply(PageCodec::size, context)));
+        } else {
+            answer.okWith(
+                    StreamForms.READ,
+                    fitted(page, PageBuffer.forReply(StreamForms.MESSAGE, context)));
+        }
+    }
+
+    private static StreamPage fitted(StreamPage page, PageBuffer<StreamMessage> reply) {
         for (StreamMessage message : page.messages()) {
             if (!reply.add(message)) {
                 return new StreamPage(reply.items(), message.offset(), page.adjusted());
