@@ -1,7 +1,6 @@
 package io.mpreg.history;
 
 import java.util.ArrayList;
-import java.util.BitSet;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -9,27 +8,32 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.Set;
 
 /**
  * The record of the offsets of one stream, and its check that receipts, groups and pages all tell
- * of one sequence without a gap. The stream must retain everything, and its groups must begin at
- * offset 0. {@link DeliveryAudit} judges acknowledgements and the order of sends.
+ * of one sequence without a silent gap. A gap is <i>announced</i> by {@code missed} in a delivery,
+ * or by {@code adjusted} in a page. The groups must begin at offset 0. {@link DeliveryAudit} judges
+ * acknowledgements and the order of sends.
  *
  * <p><b>Threads.</b> Thread-safe.
  */
 public final class StreamAudit {
     private final String stream;
-    private final Map<String, BitSet> groups = new LinkedHashMap<>();
+    private final long keeps;
+    private final Map<String, GroupPass> groups = new LinkedHashMap<>();
     private final Map<Long, Sighting> byOffset = new HashMap<>();
     private final Map<String, Sighting> byMessage = new HashMap<>();
     private final Set<Entry> contradictions = new HashSet<>();
     private final List<Violation> observed = new ArrayList<>();
     private long end;
 
-    /** The end of the offsets that all groups had when the stream last rested. */
-    private long endAtRest;
+    /** The highest first offset that a node has named. */
+    private int first;
 
+    private long seeks;
+    private long announcedBeforeSeeks;
     private boolean diskLost;
 
     /** A broken promise. */
@@ -39,7 +43,9 @@ public final class StreamAudit {
         /** One message has had two offsets. */
         RENUMBERED,
         /** A group, a page or a whole reading lacks an offset. */
-        SKIPPED;
+        SKIPPED,
+        /** The stream has dropped messages that its retention covers. */
+        OVERTRIMMED;
 
         public String label() {
             return name().toLowerCase(Locale.ROOT);
@@ -63,9 +69,16 @@ public final class StreamAudit {
         }
     }
 
+    /** Creates the audit of a stream that must retain everything. */
     public StreamAudit(String stream, Collection<String> groups) {
+        this(stream, groups, Long.MAX_VALUE);
+    }
+
+    /** Creates the audit of a stream that must retain a number of its newest messages. */
+    public StreamAudit(String stream, Collection<String> groups, long keeps) {
         this.stream = stream;
-        groups.forEach(group -> this.groups.put(group, new BitSet()));
+        this.keeps = keeps;
+        groups.forEach(group -> this.groups.put(group, new GroupPass()));
     }
 
     /** Records the receipt of a send. */
@@ -75,15 +88,65 @@ public final class StreamAudit {
         }
     }
 
-    /** Records a delivery, which may be repeated and come in any order. */
-    public synchronized void delivered(String group, Entry entry) {
-        BitSet offsets = groups.get(group);
-        if (offsets == null) {
+    /**
+     * Records a delivery, which may be repeated and come in any order.
+     *
+     * @param missed the number of messages whose loss it announces
+     */
+    public synchronized void delivered(String group, Entry entry, long epoch, long missed) {
+        GroupPass pass = pass(group);
+        if (!diskLost) {
+            pass.delivered(entry.offset, epoch, missed);
+            see(new Sighting(entry, group));
+        }
+    }
+
+    private GroupPass pass(String group) {
+        GroupPass pass = groups.get(group);
+        if (pass == null) {
             throw new IllegalArgumentException(stream + " has no group " + group);
         }
-        if (!diskLost) {
-            offsets.set(Math.toIntExact(entry.offset));
-            see(new Sighting(entry, group));
+        return pass;
+    }
+
+    /** Records a node's word that the stream has the offsets from one up to another. */
+    public synchronized void retained(String witness, long from, long next) {
+        if (diskLost || from <= first) {
+            return;
+        }
+        first = Math.toIntExact(from);
+        if (next - from < keeps) {
+            observed.add(
+                    violation(
+                            Kind.OVERTRIMMED,
+                            witness + " found only offsets " + from + " to " + (next - 1)));
+        }
+    }
+
+    /**
+     * Records that a group is about to be sought backwards, unless the seek would hide a gap.
+     *
+     * @return the offset that the group has reached; empty if it must not be sought now
+     */
+    public synchronized OptionalLong beginSeek(String group) {
+        GroupPass pass = pass(group);
+        if (diskLost || pass.reached() == 0 || pass.unexplained(first, pass.reached()) > 0) {
+            return OptionalLong.empty();
+        }
+        seeks++;
+        announcedBeforeSeeks += pass.announced();
+        groups.put(group, pass.next());
+        return OptionalLong.of(pass.reached());
+    }
+
+    /**
+     * Records the reply to a seek, after the range that the stream has {@link #retained} since. The
+     * group has to get every offset from there on again.
+     */
+    public synchronized void sought(String group, long wanted, long offset) {
+        pass(group).startAt(offset);
+        if (offset < wanted || offset > first) {
+            expect("the seek of " + group, wanted, offset);
         }
     }
 
@@ -92,12 +155,18 @@ public final class StreamAudit {
      *
      * @param from the offset that was asked for: 0, or the {@code next} of an earlier page
      * @param next the offset at which the page says to go on
+     * @param adjusted whether the page says that it begins elsewhere
      */
-    public synchronized void paged(String reader, long from, List<Entry> entries, long next) {
+    public synchronized void paged(
+            String reader, long from, List<Entry> entries, long next, boolean adjusted) {
         if (diskLost) {
             return;
         }
         long expected = from;
+        if (adjusted && !entries.isEmpty() && entries.get(0).offset > from) {
+            expected = entries.get(0).offset;
+            retained(reader, expected, next);
+        }
         for (Entry entry : entries) {
             expect(reader, expected, entry.offset);
             see(new Sighting(entry, reader));
@@ -146,17 +215,24 @@ public final class StreamAudit {
         }
     }
 
-    /** Returns how many offsets the groups still lack, all together. */
+    public synchronized long seeks() {
+        return seeks;
+    }
+
+    /** Returns how many missed messages were announced to the groups. */
+    public synchronized long announced() {
+        return announcedBeforeSeeks
+                + groups.values().stream().mapToLong(GroupPass::announced).sum();
+    }
+
+    /** Returns how many offsets the groups still lack without an announcement, all together. */
     public synchronized long missing() {
-        int due = due();
-        return groups.values().stream()
-                .mapToLong(offsets -> due - offsets.get(0, due).cardinality())
-                .sum();
+        return groups.values().stream().mapToLong(pass -> pass.unexplained(first, due(pass))).sum();
     }
 
     /** Records that the groups have had the time to get all offsets so far. */
     public synchronized void rested() {
-        endAtRest = due();
+        groups.values().forEach(pass -> pass.endAtRest = due(pass));
     }
 
     /**
@@ -167,27 +243,21 @@ public final class StreamAudit {
         diskLost = true;
     }
 
-    private int due() {
-        return Math.toIntExact(diskLost ? endAtRest : end);
+    private int due(GroupPass pass) {
+        return diskLost ? pass.endAtRest : Math.toIntExact(end);
     }
 
     /** Checks the record. An offset that is still on its way to a group counts as skipped. */
     public synchronized List<Violation> check() {
         List<Violation> violations = new ArrayList<>(observed);
-        int due = due();
         groups.forEach(
-                (group, offsets) -> {
-                    int from = offsets.nextClearBit(0);
-                    while (from < due) {
-                        int resumed = offsets.nextSetBit(from);
-                        int to = resumed < 0 ? due : Math.min(resumed, due);
-                        violations.add(
-                                violation(
-                                        Kind.SKIPPED,
-                                        group + " never got offsets " + from + " to " + (to - 1)));
-                        from = offsets.nextClearBit(to);
-                    }
-                });
+                (group, pass) ->
+                        pass.gaps(first, due(pass))
+                                .forEach(
+                                        gap ->
+                                                violations.add(
+                                                        violation(
+                                                                Kind.SKIPPED, group + " " + gap))));
         return violations;
     }
 

@@ -16,7 +16,7 @@ import java.util.concurrent.TimeUnit;
 
 /** Faults of a rig under all flows of a recorded load, one fault at a time. */
 final class FaultRun implements AutoCloseable {
-    /** The rounds after which the durable name is read, long before it is full. */
+    /** The rounds after which the durable names are read, long before they are full. */
     private static final int ROUNDS_BETWEEN_RESTS = 10;
 
     private final Rig rig;
@@ -94,6 +94,14 @@ final class FaultRun implements AutoCloseable {
 
     DeliveryAudit.Findings findings() {
         return audit.check();
+    }
+
+    boolean hasReplicatedNames() {
+        return load.hasReplicatedNames();
+    }
+
+    long unhandled() {
+        return load.unhandled();
     }
 
     List<StreamAudit> streams() {

@@ -3,7 +3,9 @@ package io.mpreg.bench.faults;
 import io.mpreg.bench.Options;
 import io.mpreg.bench.Workload;
 import io.mpreg.bench.load.AuditReport;
+import io.mpreg.bench.load.NameFlow;
 import io.mpreg.bench.report.Lines;
+import io.mpreg.bench.report.Series;
 import io.mpreg.bench.rig.Fault;
 import io.mpreg.bench.rig.Rig;
 import io.mpreg.bench.rig.RigNode;
@@ -23,7 +25,7 @@ import java.util.stream.Stream;
 /**
  * A check: a cluster goes through rolling restarts and seeded random faults under a recorded load.
  * No message may be lost, doubled, reordered or falsely confirmed, and all readers of a stream must
- * see the same offsets without a gap.
+ * see the same offsets without a silent gap.
  */
 public final class FaultsWorkload implements Workload {
     /** The number of rounds from which an archive of classes pays. */
@@ -48,7 +50,7 @@ public final class FaultsWorkload implements Workload {
     @Override
     public void measure(Options options, Lines lines) throws Exception {
         RigPlan plan =
-                RigPlan.of("faults", options)
+                NameFlow.replicating(RigPlan.of("faults", options))
                         .withFederation(options.choice("link", "true", "false").equals("true"));
         List<Fault> possible = Stream.of(Fault.values()).filter(one -> one.fits(plan)).toList();
         String chosen = options.settings().get("faults");
@@ -80,6 +82,13 @@ public final class FaultsWorkload implements Workload {
             }
             lines.progress("starting " + plan.nodes() + " nodes on " + plan.on());
             try (FaultRun run = new FaultRun(rig, options.number("rate", 15), seed)) {
+                if (!run.hasReplicatedNames()) {
+                    lines.skipped(
+                            "replicated names",
+                            plan.replicas() > 1
+                                    ? "in this build durable names are no queues"
+                                    : "they need three nodes");
+                }
                 run.start();
                 play(rounds, rig.nodes(), run, lines);
                 judge(run, lines, settings);
@@ -90,6 +99,7 @@ public final class FaultsWorkload implements Workload {
     private static void judge(FaultRun run, Lines lines, Map<String, ?> settings)
             throws InterruptedException {
         Map<String, String> backlog = run.drain();
+        lines.result("unhandled", Series.of(run.unhandled()), settings);
         List<StreamAudit.Violation> ofStreams = AuditReport.print(run.streams(), lines, settings);
         AuditReport.print(run.findings(), lines, settings);
         if (!ofStreams.isEmpty()) {

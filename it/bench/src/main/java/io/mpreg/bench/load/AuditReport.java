@@ -25,6 +25,12 @@ public final class AuditReport {
                 streams.stream().flatMap(stream -> stream.check().stream()).toList();
         lines.result(
                 "offsets", Series.of(streams.stream().mapToLong(StreamAudit::end).sum()), settings);
+        lines.result(
+                "seeks", Series.of(streams.stream().mapToLong(StreamAudit::seeks).sum()), settings);
+        lines.result(
+                "announced",
+                Series.of(streams.stream().mapToLong(StreamAudit::announced).sum()),
+                settings);
         for (StreamAudit.Kind kind : StreamAudit.Kind.values()) {
             List<StreamAudit.Violation> own =
                     all.stream().filter(one -> one.kind() == kind).toList();

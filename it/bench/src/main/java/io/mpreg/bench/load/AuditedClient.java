@@ -109,6 +109,12 @@ public final class AuditedClient implements AutoCloseable {
         return send(number, groups.get(0), Map.of("orderingKey", key), confirmed);
     }
 
+    /** Sends a message to a stream that may drop it, so that it is due to no group. */
+    CompletableFuture<Boolean> appendDroppable(
+            Receiver group, Map<String, ?> more, ObjIntConsumer<Fields> confirmed) {
+        return send(audit.sending(List.of()), group, more, confirmed);
+    }
+
     /** Asks for a page of a stream. */
     CompletableFuture<Fields> read(Map<String, ?> request) {
         return receiving
@@ -158,16 +164,37 @@ public final class AuditedClient implements AutoCloseable {
 
     /** Publishes a message AT_LEAST_ONCE. Its receipt has to name the receivers. */
     public CompletableFuture<Boolean> publish(String topic, List<Receiver> receivers) {
-        int number = audit.sending(Receiver.labels(receivers));
+        return publish(audit.sending(Receiver.labels(receivers)), topic, receivers, true);
+    }
+
+    /** Publishes a message AT_LEAST_ONCE for a queue of another cluster, which no receipt names. */
+    public CompletableFuture<Boolean> publishAcross(String topic, Receiver queue) {
+        return publish(audit.sending(List.of(queue.label())), topic, List.of(), true);
+    }
+
+    /**
+     * Publishes a message that must keep its place among those of this node.
+     *
+     * @param guaranteed false for FIRE_AND_FORGET, which is due all the same
+     */
+    public CompletableFuture<Boolean> publishInOrder(
+            String topic, List<Receiver> receivers, boolean guaranteed) {
+        int number = audit.sending(Receiver.labels(receivers), name, node.id());
+        return publish(number, topic, receivers, guaranteed);
+    }
+
+    private CompletableFuture<Boolean> publish(
+            int number, String topic, List<Receiver> receivers, boolean guaranteed) {
+        String guarantee = guaranteed ? "AT_LEAST_ONCE" : "FIRE_AND_FORGET";
         return record(
                 number,
                 topic,
                 sending.request(
                         "publish",
-                        Map.of("topic", topic, "payload", number, "guarantee", "AT_LEAST_ONCE")),
+                        Map.of("topic", topic, "payload", number, "guarantee", guarantee)),
                 receipt ->
                         receivers.stream()
-                                .filter(receiver -> !names(receipt, receiver))
+                                .filter(receiver -> guaranteed && !names(receipt, receiver))
                                 .map(receiver -> "without " + receiver.label())
                                 .findFirst());
     }
@@ -263,19 +290,13 @@ public final class AuditedClient implements AutoCloseable {
         attached.put(id, receiver);
         if (receiver.kind() == Receiver.Kind.DURABLE) {
             readBefore.put(receiver, audit.newestReceived(receiver.label()));
-            return Map.of(
-                    "subscription",
-                    id,
-                    "patterns",
-                    List.of(receiver.part()),
-                    "durable",
-                    receiver.name(),
-                    "persistent",
-                    true);
+            Map<String, Object> fields = new HashMap<>(receiver.subscription());
+            fields.put("subscription", id);
+            return fields;
         }
         Map<String, Object> fields =
                 new HashMap<>(Map.of("consumer", id, "queue", receiver.name()));
-        if (receiver.kind() == Receiver.Kind.GROUP && !receiver.part().isEmpty()) {
+        if (receiver.kind() != Receiver.Kind.ADDRESSEE && !receiver.part().isEmpty()) {
             fields.put("group", receiver.part());
         }
         if (streamGroups.containsKey(receiver)) {
@@ -305,18 +326,19 @@ public final class AuditedClient implements AutoCloseable {
     private int delivered(Receiver receiver, Fields push) {
         int number = push.integer("payload");
         streamGroups.getOrDefault(receiver, unobserved -> {}).accept(push);
-        audit.delivered(receiver.label(), number, push.text("messageId"));
+        audit.delivered(receiver.label(push), number, push.text("messageId"));
         return number;
     }
 
     private void acknowledge(Receiver receiver, int number, Fields delivery) {
+        String label = receiver.label(delivery);
         var unused =
                 receiving
                         .request("queue.ack", Map.of("delivery", delivery.text("delivery")))
                         .thenAccept(
                                 reply -> {
                                     if (reply.integer("acknowledged") > 0) {
-                                        audit.acknowledged(receiver.label(), number);
+                                        audit.acknowledged(label, number);
                                     }
                                 });
     }

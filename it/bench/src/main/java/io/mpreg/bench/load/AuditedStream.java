@@ -1,28 +1,43 @@
 package io.mpreg.bench.load;
 
 import io.mpreg.bench.rig.RigNode;
-import io.mpreg.history.DeliveryAudit;
 import io.mpreg.history.StreamAudit;
 import io.mpreg.history.StreamAudit.Entry;
 import io.mpreg.wire.Fields;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
+import java.util.Random;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.stream.Stream;
+import java.util.function.ObjIntConsumer;
 
-/** A stream of a rig, whose receipts, deliveries and pages are recorded. Thread-safe. */
+/**
+ * A stream of a rig, whose receipts, deliveries and pages are recorded. A <i>trimmed</i> one
+ * retains only some seconds of the load; its first group is sought backwards, and its second is
+ * overtaken. Thread-safe.
+ */
 final class AuditedStream {
     /** Longer than any run, because the audit expects every offset. */
     private static final Duration RETENTION = Duration.ofDays(7);
 
     private static final int PAGE = 500;
 
+    /** The size of a trimmed stream: four files of about 30 padded messages. */
+    private static final int TRIMMED_BYTES = 256 << 10;
+
+    private static final Map<String, ?> PADDING =
+            Map.of("headers", Map.of("padding", "x".repeat(2 << 10)));
+
+    /** Fewer messages than three files have, which a trimmed stream always keeps. */
+    private static final int KEEPS = 75;
+
     private final String name;
-    private final DeliveryAudit audit;
+    private final boolean trimmed;
     private final List<Receiver> groups;
     private final StreamAudit offsets;
+    private final Map<Receiver, Integer> newestNumbers = new ConcurrentHashMap<>();
     private final Map<RigNode, Follower> followers = new ConcurrentHashMap<>();
 
     /** The reader that follows the end of the stream through one node, a page at a time. */
@@ -32,29 +47,27 @@ final class AuditedStream {
         volatile int newestNumber = -1;
     }
 
-    private AuditedStream(String name, int replicas, DeliveryAudit audit) {
+    /** Creates a stream at a node. */
+    AuditedStream(RigNode node, String name, int replicas, boolean trimmed) {
         this.name = name;
-        this.audit = audit;
+        this.trimmed = trimmed;
+        Receiver.Kind kind = trimmed ? Receiver.Kind.SOUGHT_GROUP : Receiver.Kind.GROUP;
         groups =
-                Stream.of("billing", "archive")
-                        .map(group -> Receiver.group(name, group, replicas))
-                        .toList();
-        offsets = new StreamAudit(name, Receiver.labels(groups));
-    }
-
-    static AuditedStream create(RigNode node, String name, int replicas, DeliveryAudit audit) {
+                List.of(
+                        new Receiver(kind, name, "billing", replicas > 1),
+                        Receiver.group(name, "archive", replicas));
+        offsets = new StreamAudit(name, Receiver.labels(groups), trimmed ? KEEPS : Long.MAX_VALUE);
         node.ask(
                 "queue.create",
                 Map.of(
                         "queue",
                         name,
-                        "retainMs",
-                        RETENTION.toMillis(),
+                        trimmed ? "retainBytes" : "retainMs",
+                        trimmed ? TRIMMED_BYTES : RETENTION.toMillis(),
                         "replicas",
                         replicas,
                         "maxRetries",
                         1_000));
-        return new AuditedStream(name, replicas, audit);
     }
 
     List<Receiver> groups() {
@@ -65,23 +78,42 @@ final class AuditedStream {
         return offsets;
     }
 
-    /** Attaches a consumer to each group, without waiting. */
+    /** Attaches a consumer to each group but the overtaken one, without waiting. */
     void consume(AuditedClient client) {
-        for (Receiver group : groups) {
-            client.attachFromFirst(
-                    group, delivery -> offsets.delivered(group.label(), entry(delivery)));
+        attach(client, groups.get(0));
+        if (!trimmed) {
+            consumeSecond(client);
         }
+    }
+
+    /** Attaches a consumer to the second group, without waiting. */
+    void consumeSecond(AuditedClient client) {
+        attach(client, groups.get(1));
+    }
+
+    private void attach(AuditedClient client, Receiver group) {
+        client.attachFromFirst(
+                group,
+                delivery -> {
+                    offsets.delivered(
+                            group.label(),
+                            entry(delivery),
+                            delivery.whole("epoch"),
+                            delivery.whole("missed"));
+                    newestNumbers.merge(group, delivery.integer("payload"), Math::max);
+                });
     }
 
     /** Sends a message if the client has room, without waiting. */
     void send(AuditedClient client, String key) {
         if (client.hasRoom(name)) {
+            ObjIntConsumer<Fields> confirmed =
+                    (receipt, number) ->
+                            offsets.confirmed(client.node().id(), entry(receipt, number));
             var unused =
-                    client.append(
-                            groups,
-                            key,
-                            (receipt, number) ->
-                                    offsets.confirmed(client.node().id(), entry(receipt, number)));
+                    trimmed
+                            ? client.appendDroppable(groups.get(0), PADDING, confirmed)
+                            : client.append(groups, key, confirmed);
         }
     }
 
@@ -105,7 +137,7 @@ final class AuditedStream {
 
     /** Returns whether all groups, and the pages of all nodes, have come to a message's number. */
     boolean flowsSince(int number, List<RigNode> nodes) {
-        return groups.stream().allMatch(group -> audit.newestReceived(group.label()) >= number)
+        return groups.stream().allMatch(group -> newestNumbers.getOrDefault(group, -1) >= number)
                 && nodes.stream()
                         .map(followers::get)
                         .allMatch(follower -> follower != null && follower.newestNumber >= number);
@@ -122,8 +154,35 @@ final class AuditedStream {
             next = record(reader, from, node.ask("queue.read", request(from)));
         } while (next > from);
         offsets.readToEnd(reader, known, next);
-        FlowArrivals.await(FlowArrivals.AFTER_FAULTS, offsets::missing);
+        FlowArrivals.await(
+                FlowArrivals.AFTER_FAULTS,
+                () -> {
+                    recordRange(node);
+                    return offsets.missing();
+                });
         offsets.rested();
+    }
+
+    private void recordRange(RigNode node) {
+        Fields info = node.ask("queue.info", Map.of("queue", name));
+        offsets.retained(
+                "the info at " + node, info.whole("firstOffset"), info.whole("nextOffset"));
+    }
+
+    /** Moves the first group back, about every other time to an offset that is gone. */
+    void seekBack(RigNode node, Random random) {
+        Receiver group = groups.get(0);
+        int distance = 1 + random.nextInt(3 * KEEPS);
+        recordRange(node);
+        OptionalLong reached = offsets.beginSeek(group.label());
+        if (reached.isPresent()) {
+            long wanted = Math.max(0, reached.getAsLong() - distance);
+            Map<String, ?> request =
+                    Map.of("queue", name, "group", group.part(), "from", Map.of("offset", wanted));
+            long offset = node.ask("queue.seek", request).whole("offset");
+            recordRange(node);
+            offsets.sought(group.label(), wanted, offset);
+        }
     }
 
     private Map<String, ?> request(long from) {
@@ -137,7 +196,8 @@ final class AuditedStream {
                 reader,
                 from,
                 page.objects("messages").stream().map(AuditedStream::entry).toList(),
-                next);
+                next,
+                page.flag("adjusted"));
         return next;
     }
 

@@ -1,6 +1,5 @@
 package io.mpreg.bench.load;
 
-import io.mpreg.bench.Await;
 import io.mpreg.bench.rig.Rig;
 import io.mpreg.bench.rig.RigNode;
 import io.mpreg.history.DeliveryAudit;
@@ -25,17 +24,11 @@ final class FederatedFlow implements RecordedFlow {
 
     @Override
     public void create(AuditedClient client) throws InterruptedException {
-        Await.until(
-                () -> "the link to the federated cluster",
-                () -> rig.nodes().stream().allMatch(FederatedFlow::isLinked));
+        rig.awaitLink();
         RigNode far = rig.far().orElseThrow();
         far.ask("queue.create", Map.of("queue", QUEUE.name()));
         consumer = new AuditedClient(far, audit);
         consumer.attach(QUEUE);
-    }
-
-    private static boolean isLinked(RigNode node) {
-        return node.ask("federation.status", Map.of()).texts("reachable").contains(Rig.FAR_CLUSTER);
     }
 
     @Override

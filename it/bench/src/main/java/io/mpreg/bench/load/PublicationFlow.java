@@ -13,8 +13,8 @@ final class PublicationFlow implements RecordedFlow {
     private static final String QUEUE = "orders";
     private static final List<Receiver> GROUPS =
             List.of(Receiver.group(QUEUE, "billing", 1), Receiver.group(QUEUE, "audit", 1));
-    private static final List<Receiver> ALL =
-            List.of(GROUPS.get(0), GROUPS.get(1), Receiver.durable("archive", TOPIC));
+    private static final Receiver NAME = Receiver.durable("archive", TOPIC, 1);
+    private static final List<Receiver> ALL = List.of(GROUPS.get(0), GROUPS.get(1), NAME);
 
     private final DeliveryAudit audit;
 
@@ -32,6 +32,11 @@ final class PublicationFlow implements RecordedFlow {
     @Override
     public List<Receiver> receivers() {
         return ALL;
+    }
+
+    @Override
+    public List<Receiver> absentNames() {
+        return List.of(NAME);
     }
 
     @Override

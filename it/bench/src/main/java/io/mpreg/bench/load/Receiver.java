@@ -1,7 +1,9 @@
 package io.mpreg.bench.load;
 
+import io.mpreg.wire.Fields;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 
 /**
  * Something that gets its own copy of a message.
@@ -16,6 +18,8 @@ public record Receiver(Kind kind, String name, String part, boolean replicated) 
     /** The way in which a receiver gets messages. */
     public enum Kind {
         GROUP,
+        /** A group of a stream that gets its messages again after each seek. */
+        SOUGHT_GROUP,
         ADDRESSEE,
         DURABLE
     }
@@ -35,8 +39,13 @@ public record Receiver(Kind kind, String name, String part, boolean replicated) 
     }
 
     /** Returns a persistent durable name. */
-    public static Receiver durable(String name, String topic) {
-        return new Receiver(Kind.DURABLE, name, topic, false);
+    public static Receiver durable(String name, String topic, int replicas) {
+        return new Receiver(Kind.DURABLE, name, topic, replicas > 1);
+    }
+
+    /** Returns the fields with which a durable name is subscribed to. */
+    Map<String, Object> subscription() {
+        return Map.of("patterns", List.of(part), "durable", name, "persistent", true);
     }
 
     /** Returns the receiver's name in an audit. */
@@ -45,6 +54,13 @@ public record Receiver(Kind kind, String name, String part, boolean replicated) 
             return "durable name " + name;
         }
         return part.isEmpty() ? name : name + "/" + part;
+    }
+
+    /** Returns the name under which a delivery counts: a seek makes a group a new receiver. */
+    String label(Fields delivery) {
+        return kind == Kind.SOUGHT_GROUP
+                ? label() + " in epoch " + delivery.whole("epoch")
+                : label();
     }
 
     public static List<String> labels(Collection<Receiver> receivers) {

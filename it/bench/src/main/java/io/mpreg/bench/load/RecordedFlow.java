@@ -13,6 +13,11 @@ public interface RecordedFlow extends AutoCloseable {
     /** Returns the receivers so far. */
     List<Receiver> receivers();
 
+    /** Returns the durable names whose subscribers come only while the load rests. */
+    default List<Receiver> absentNames() {
+        return List.of();
+    }
+
     /** Attaches consumers to a new connection, without waiting. */
     default void connected(AuditedClient client) {}
 
@@ -21,6 +26,9 @@ public interface RecordedFlow extends AutoCloseable {
 
     /** Returns whether messages from a number on have arrived. */
     boolean flowsSince(int number);
+
+    /** Tells that a fault is about to begin; the cluster is still whole. */
+    default void beforeFault() {}
 
     /** Tells that a fault is about to take a node's consumers from their queues. */
     default void disturbed(RigNode node) {}
@@ -37,6 +45,11 @@ public interface RecordedFlow extends AutoCloseable {
     /** Returns the audits of the flow's streams so far. */
     default List<StreamAudit> streams() {
         return List.of();
+    }
+
+    /** Returns the number of messages with which the flow's subscribers have died. */
+    default long unhandled() {
+        return 0;
     }
 
     /** Returns the flow's name in errors. */

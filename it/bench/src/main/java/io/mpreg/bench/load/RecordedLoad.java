@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -69,10 +70,16 @@ public final class RecordedLoad implements AutoCloseable {
         flows.add(new BroadcastFlow(rig, audit));
         flows.add(new JobFlow(rig, audit));
         flows.add(new ReplicatedFlow(rig, audit, seed));
-        if (rig.nodes().get(0).probe().hasStreams()) {
-            flows.add(new StreamFlow(rig, audit, 1, seed));
-            if (rig.plan().replicas() > 1) {
-                flows.add(new StreamFlow(rig, audit, rig.plan().replicas(), seed));
+        RigNode first = rig.nodes().get(0);
+        // The acknowledgements of durable names came in the same release as streams.
+        if (first.probe().hasStreams()) {
+            for (int replicas : new TreeSet<>(List.of(1, rig.plan().replicas()))) {
+                flows.add(new StreamFlow(rig, audit, replicas, false, seed));
+                flows.add(new StreamFlow(rig, audit, replicas, true, seed + replicas));
+                NameFlow names = new NameFlow(rig, audit, replicas, seed);
+                if (replicas == 1 || names.probe(first)) {
+                    flows.add(names);
+                }
             }
         }
         if (rig.far().isPresent()) {
@@ -153,6 +160,7 @@ public final class RecordedLoad implements AutoCloseable {
 
     /** Tells that a fault is about to take the consumers of some nodes from their queues. */
     public synchronized void disturb(List<RigNode> nodes) {
+        flows.forEach(RecordedFlow::beforeFault);
         nodes.forEach(node -> flows.forEach(flow -> flow.disturbed(node)));
     }
 
@@ -196,11 +204,13 @@ public final class RecordedLoad implements AutoCloseable {
         }
         Await.until(() -> "the answers to all sends", this::isIdle);
         List<Receiver> durables =
-                receivers().stream().filter(one -> one.kind() == Receiver.Kind.DURABLE).toList();
+                flows.stream().flatMap(flow -> flow.absentNames().stream()).toList();
         try (AuditedClient client = new AuditedClient(reader, audit)) {
             durables.forEach(client::attach);
             FlowArrivals.await(
                     FlowArrivals.AFTER_FAULTS, () -> audit.missing(sinceRest, receiver -> true));
+            // A message is done only after the subscriber's next pong.
+            FlowArrivals.awaitEmpty(reader, NameFlow.QUEUES);
             durables.forEach(client::detach);
         }
         for (RecordedFlow flow : flows) {
@@ -231,6 +241,17 @@ public final class RecordedLoad implements AutoCloseable {
                         .map(Receiver::label)
                         .collect(Collectors.toSet());
         audit.diskLost(sinceRest, replicated);
+    }
+
+    /** Returns whether the load has durable names whose messages must survive a wipe. */
+    public boolean hasReplicatedNames() {
+        return receivers().stream()
+                .anyMatch(one -> one.kind() == Receiver.Kind.DURABLE && one.replicated());
+    }
+
+    /** Returns the number of messages with which subscribers have died. */
+    public long unhandled() {
+        return flows.stream().mapToLong(RecordedFlow::unhandled).sum();
     }
 
     /** Returns the audits of all streams; none for a build without streams. */

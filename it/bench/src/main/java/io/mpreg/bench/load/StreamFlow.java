@@ -8,11 +8,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CopyOnWriteArrayList;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Sends with ordering keys from every node to a stream, which every node reads in all its groups
  * and by pages. A stream without replicas may begin anew after the loss of a disk, so one with a
  * new name follows it.
+ *
+ * <p>Just before each fault, one group of a trimmed stream is sought backwards, and the other loses
+ * its only consumer until the cluster is whole again.
  */
 final class StreamFlow implements RecordedFlow {
     private static final int KEYS = 8;
@@ -20,26 +24,32 @@ final class StreamFlow implements RecordedFlow {
     private final Rig rig;
     private final DeliveryAudit audit;
     private final int replicas;
+    private final boolean trimmed;
     private final Random random;
     private final List<AuditedStream> streams = new CopyOnWriteArrayList<>();
     private final List<AuditedClient> clients = new ArrayList<>();
+    private @Nullable AuditedClient betweenFaults;
     private boolean replacing;
 
-    StreamFlow(Rig rig, DeliveryAudit audit, int replicas, long seed) {
+    StreamFlow(Rig rig, DeliveryAudit audit, int replicas, boolean trimmed, long seed) {
         this.rig = rig;
         this.audit = audit;
         this.replicas = replicas;
+        this.trimmed = trimmed;
         this.random = new Random(seed);
     }
 
     @Override
     public void create(AuditedClient client) {
         add(client.node());
+        recovered();
     }
 
     private void add(RigNode node) {
-        String name = "stream." + (replicas > 1 ? "replicated" : "single" + streams.size());
-        streams.add(AuditedStream.create(node, name, replicas, audit));
+        String name =
+                (trimmed ? "trimmed." : "stream.")
+                        + (replicas > 1 ? "replicated" : "single" + streams.size());
+        streams.add(new AuditedStream(node, name, replicas, trimmed));
     }
 
     private AuditedStream current() {
@@ -79,6 +89,18 @@ final class StreamFlow implements RecordedFlow {
     }
 
     @Override
+    public void beforeFault() {
+        if (trimmed) {
+            close();
+            current().seekBack(anyNode(), random);
+        }
+    }
+
+    private RigNode anyNode() {
+        return rig.nodes().get(random.nextInt(rig.nodes().size()));
+    }
+
+    @Override
     public void diskLost() {
         if (replicas == 1) {
             current().offsets().diskLost();
@@ -93,6 +115,11 @@ final class StreamFlow implements RecordedFlow {
             clients.forEach(current()::consume);
             replacing = false;
         }
+        if (trimmed) {
+            AuditedClient client = new AuditedClient(anyNode(), audit);
+            betweenFaults = client;
+            streams.forEach(stream -> stream.consumeSecond(client));
+        }
     }
 
     @Override
@@ -102,6 +129,13 @@ final class StreamFlow implements RecordedFlow {
 
     @Override
     public String name() {
-        return "StreamFlow of " + replicas + (replicas == 1 ? " copy" : " copies");
+        return "StreamFlow of " + current().groups().get(0).name();
+    }
+
+    @Override
+    public void close() {
+        if (betweenFaults != null) {
+            betweenFaults.close();
+        }
     }
 }

@@ -42,6 +42,9 @@ public final class Rig implements Closeable {
     /** The start of the names that may cross to the federated cluster. */
     public static final String FAR_PREFIX = "far.";
 
+    /** The start of the names that may cross from the federated cluster. */
+    public static final String NEAR_PREFIX = "near.";
+
     private final Servers servers;
     private final RigPlan plan;
     private final ProxyNetwork network = new ProxyNetwork();
@@ -95,6 +98,7 @@ public final class Rig implements Closeable {
 
     private NodeSpec farSpec(List<NodeSpec> near) throws IOException {
         String id = plan.name() + "-far";
+        String cluster = near.get(0).cluster();
         List<String> urls = new ArrayList<>();
         for (NodeSpec spec : near) {
             urls.add(FederationSpecs.url(network.link(id, spec.node(), spec.port()).port()));
@@ -106,7 +110,11 @@ public final class Rig implements Closeable {
                 Servers.freePort(near.get(near.size() - 1).port() + 1),
                 servers.folder(id),
                 servers.folder(id).resolve("data"),
-                Map.of(FederationSpecs.LINK + near.get(0).cluster(), String.join(",", urls)),
+                Map.of(
+                        FederationSpecs.LINK + cluster,
+                        String.join(",", urls),
+                        FederationSpecs.RULE + "near",
+                        NEAR_PREFIX + "# to=" + cluster),
                 Set.of(Application.MPREG));
     }
 
@@ -328,7 +336,7 @@ public final class Rig implements Closeable {
     }
 
     private void cut(BiPredicate<String, String> directions) {
-        for (RigNode node : nodes) {
+        for (RigNode node : all()) {
             node.isolation = null;
         }
         network.cut(directions);
@@ -384,6 +392,13 @@ public final class Rig implements Closeable {
                 && group.items("nodes").size() == group.integer("size")
                 && group.items("behind").isEmpty()
                 && group.items("movingTo").isEmpty();
+    }
+
+    /** Waits until the nodes and the federated cluster reach each other. */
+    public void awaitLink() throws InterruptedException {
+        Await.until(
+                () -> "the link to the federated cluster",
+                () -> all().stream().allMatch(RigNode::isLinked));
     }
 
     /** Waits until nodes no longer have another in their views. */

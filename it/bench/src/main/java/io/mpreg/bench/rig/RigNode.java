@@ -52,6 +52,15 @@ public final class RigNode {
         return probe().ask(operation, fields);
     }
 
+    public Fields federation() {
+        return ask("federation.status", Map.of());
+    }
+
+    /** Returns whether the node has a path to another cluster. */
+    public boolean isLinked() {
+        return !federation().texts("reachable").isEmpty();
+    }
+
     /** Returns whether no other node can answer this one. */
     public boolean isIsolated() {
         return isolation != null;

@@ -19,7 +19,11 @@ import java.util.stream.Stream;
 /** A check: scripted scenarios on real servers, which share a cluster as long as it is intact. */
 public final class ScenariosWorkload implements Workload {
     private static final List<Scenario> ALL =
-            Stream.of(MoveScenarios.ALL, AbsenceScenarios.ALL, MajorityScenarios.ALL)
+            Stream.of(
+                            MoveScenarios.ALL,
+                            AbsenceScenarios.ALL,
+                            MajorityScenarios.ALL,
+                            FederationScenarios.ALL)
                     .flatMap(List::stream)
                     .toList();
     private static final List<String> QUICK = List.of("pause-new-leader", "restarted-publisher");
@@ -63,9 +67,9 @@ public final class ScenariosWorkload implements Workload {
     /** Plays the next scenarios until one needs another cluster. */
     private void playOnOneCluster(Deque<Scenario> waiting, RigPlan plan, Lines lines)
             throws IOException, InterruptedException {
-        int size = waiting.element().sizeNear(plan.nodes());
-        try (Rig rig = new Rig(root, plan.withNodes(size))) {
-            lines.progress("starting " + size + " nodes on " + plan.on());
+        RigPlan own = waiting.element().plan(plan);
+        try (Rig rig = new Rig(root, own)) {
+            lines.progress("starting " + own.nodes() + " nodes on " + plan.on());
             rig.makeWhole();
             Scenario scenario;
             do {
@@ -77,7 +81,7 @@ public final class ScenariosWorkload implements Workload {
                 }
             } while (!scenario.lasting()
                     && !waiting.isEmpty()
-                    && waiting.element().sizeNear(plan.nodes()) == size
+                    && waiting.element().plan(plan).equals(own)
                     && recovers(rig, scenario, lines));
         }
     }

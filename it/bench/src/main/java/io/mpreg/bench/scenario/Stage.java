@@ -153,7 +153,7 @@ final class Stage {
         String topic = name(suffix + ".topic");
         List<Receiver> receivers = new ArrayList<>(queue(node, suffix, 1, Map.of()));
         node.ask("queue.bind", Map.of("queue", name(suffix), "patterns", List.of(topic)));
-        Receiver durable = Receiver.durable(scenario + "-" + suffix, topic);
+        Receiver durable = Receiver.durable(scenario + "-" + suffix, topic, 1);
         client(node).declare(durable);
         receivers.add(durable);
         return new Feed(topic, name(suffix), receivers);

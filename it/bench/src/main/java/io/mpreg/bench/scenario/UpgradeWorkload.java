@@ -26,11 +26,13 @@ import java.util.concurrent.CompletableFuture;
 
 /**
  * A check: a cluster of another build is filled, and then gets this build on the same data. Its
- * messages, groups, bindings, durable names, deduplication keys and settings have to survive.
+ * messages, groups, bindings, durable names, deduplication keys and settings have to survive. Or
+ * the other build stays, as the federated cluster.
  */
 public final class UpgradeWorkload implements Workload {
     private static final String AT_ONCE = "at-once";
     private static final String NODE_BY_NODE = "node-by-node";
+    private static final String FEDERATED = "federated";
 
     private final Path root;
 
@@ -46,16 +48,19 @@ public final class UpgradeWorkload implements Workload {
         List<String> ways =
                 options.quick() && !options.settings().containsKey("ways")
                         ? List.of(AT_ONCE)
-                        : options.choices("ways", AT_ONCE, NODE_BY_NODE);
+                        : options.choices("ways", AT_ONCE, NODE_BY_NODE, FEDERATED);
         List<String> failed = new ArrayList<>();
         for (String way : ways) {
-            try (Rig rig = new Rig(root, plan)) {
-                for (RigNode node : rig.nodes()) {
+            boolean beside = way.equals(FEDERATED);
+            Scenario.Steps steps =
+                    beside ? FederationScenarios::exchange : stage -> upgrade(stage, way);
+            try (Rig rig = new Rig(root, beside ? FederationScenarios.linked(plan) : plan)) {
+                for (RigNode node : beside ? List.of(rig.far().orElseThrow()) : rig.nodes()) {
                     rig.deploy(node, old);
                 }
-                lines.progress("starting " + plan.nodes() + " nodes of the old build");
+                lines.progress("starting the servers for " + way);
                 rig.makeWhole();
-                if (!Stage.judge(root, rig, way, stage -> upgrade(stage, way), lines)) {
+                if (!Stage.judge(root, rig, way, steps, lines)) {
                     failed.add(way);
                     lines.progress("its logs are in " + rig.keepLogs(way));
                 }
@@ -99,6 +104,10 @@ public final class UpgradeWorkload implements Workload {
         private final Stage stage;
         private final List<Feed> feeds = new ArrayList<>();
         private final List<List<Receiver>> queues = new ArrayList<>();
+
+        /** The durable names that get publications with and without a guarantee, in order. */
+        private final List<Receiver> names = new ArrayList<>();
+
         private final Map<String, Map<?, ?>> configs = new LinkedHashMap<>();
 
         /** The acknowledged EXACTLY_ONCE messages, with a group of their queue. */
@@ -108,9 +117,14 @@ public final class UpgradeWorkload implements Workload {
             this.stage = stage;
         }
 
-        /** Creates a feed, a queue with chosen settings, and a replicated queue at a node. */
+        /**
+         * Creates a feed, a durable name, a queue with chosen settings, and a replicated queue at a
+         * node.
+         */
         void create(RigNode node, int index) {
             feeds.add(stage.feed(node, "feed" + index));
+            names.add(Receiver.durable("mixed" + index, stage.name("mixed"), 1));
+            stage.client(node).declare(names.get(index));
             Map<String, ?> settings =
                     Map.of("type", "PRIORITY", "maxRetries", 9, "dedupeWindowMs", 3_600_000);
             queues.add(stage.queue(node, "plain" + index, 1, settings));
@@ -143,6 +157,13 @@ public final class UpgradeWorkload implements Workload {
         void add(RigNode node) {
             feeds.forEach(feed -> stage.publish(node, feed));
             queues.forEach(groups -> stage.send(node, groups));
+            AuditedClient client = stage.client(node);
+            List<CompletableFuture<Boolean>> mixed = new ArrayList<>();
+            for (int i = 0; i < Stage.BATCH; i++) {
+                mixed.add(client.publishInOrder(stage.name("mixed"), names, i % 3 == 0));
+            }
+            boolean confirmed = confirmed(mixed);
+            expect(confirmed, "a publication failed: " + client.lastFailure());
         }
 
         /** Sends and publishes to everything at a node, which may refuse. */
@@ -164,7 +185,7 @@ public final class UpgradeWorkload implements Workload {
                         boolean confirmed = client.sendOnce(number, group).join();
                         expect(confirmed, "a repeated send failed: " + client.lastFailure());
                     });
-            List<Receiver> receivers = new ArrayList<>();
+            List<Receiver> receivers = new ArrayList<>(names);
             feeds.forEach(feed -> receivers.addAll(feed.receivers()));
             queues.forEach(receivers::addAll);
             stage.collect(stage.last(), receivers);

@@ -209,6 +209,11 @@ public final class NodeProbe implements AutoCloseable {
             writeClose();
             ended.completeOnTimeout(true, CLOSE_SECONDS, TimeUnit.SECONDS).join();
         }
+        abort();
+    }
+
+    /** Ends the connection without a word, like a client that dies. */
+    public void abort() {
         socket.abort();
         end();
     }

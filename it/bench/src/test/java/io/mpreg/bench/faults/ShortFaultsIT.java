@@ -2,6 +2,7 @@ package io.mpreg.bench.faults;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.mpreg.bench.load.NameFlow;
 import io.mpreg.bench.rig.Fault;
 import io.mpreg.bench.rig.Rig;
 import io.mpreg.bench.rig.RigNode;
@@ -39,7 +40,7 @@ class ShortFaultsIT {
     @Timeout(600)
     void noMessageIsLostDoubledReorderedOrFalselyConfirmedInARestartACutAndAKill()
             throws Exception {
-        try (Rig rig = new Rig(ROOT, PLAN);
+        try (Rig rig = new Rig(ROOT, NameFlow.replicating(PLAN));
                 FaultRun run = new FaultRun(rig, 9, 1)) {
             List<RigNode> nodes = rig.nodes();
             run.start();
@@ -48,7 +49,7 @@ class ShortFaultsIT {
             run.round(Fault.KILL, nodes.get(2), Duration.ZERO);
             Map<String, String> backlog = run.drain();
             assertThat(run.findings().violations()).as("%s", run.findings()).isEmpty();
-            assertThat(run.streams()).hasSize(2).flatMap(StreamAudit::check).isEmpty();
+            assertThat(run.streams()).hasSize(4).flatMap(StreamAudit::check).isEmpty();
             assertThat(backlog).isEmpty();
         }
     }
