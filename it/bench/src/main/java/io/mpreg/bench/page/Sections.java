@@ -185,7 +185,9 @@ final class Sections {
                                 "* "
                                         + item.getKey()
                                         + ": "
-                                        + String.join(", ", item.getValue())
+                                        + String.join(
+                                                item.getKey().equals("Machine") ? "; " : ", ",
+                                                item.getValue())
                                         + "\n")
                 .collect(Collectors.joining());
     }
