@@ -470,7 +470,7 @@ export class Mpreg {
    * @param {(message: Message) => void} callback
    * @param {{subscription?: string, group?: string, backlogSeconds?: number, sinceMessageId?: string,
    *   filter?: Record<string, string>, credit?: number, onSlow?: string, keyHeader?: string, durable?: string,
-   *   persistent?: boolean}} [options]
+   *   persistent?: boolean, shared?: boolean}} [options]
    * @returns {Promise<Registration & {replayed: number, truncated: boolean, request: (n: number) => Promise<any>,
    *   ended: Promise<MpregError|null>}>}
    */

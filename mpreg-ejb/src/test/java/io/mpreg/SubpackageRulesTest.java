@@ -36,10 +36,10 @@ class SubpackageRulesTest {
                     Map.entry("journal", "stream maintenance recovery log segment disk spi"),
                     Map.entry(
                             "pubsub",
-                            "cluster cluster.protocol publish durable deliver buffer event backlog store spi"),
+                            "cluster cluster.protocol publish persistent durable deliver buffer event backlog store spi"),
                     Map.entry(
                             "queue",
-                            "cluster cluster.move cluster.consume cluster.send cluster.directory cluster.protocol host replica definition live stream state cursor dedupe capacity store spi.client spi"),
+                            "cluster cluster.move cluster.consume cluster.send cluster.directory cluster.protocol host replica definition live stream state cursor retry dedupe capacity store spi.client spi spi.subscription"),
                     Map.entry("registry", "member voter copy state spi"),
                     Map.entry("rpc", "cluster trigger durable run await provider graph spi"),
                     Map.entry("session", "admin cache queue rpc topic core spi"),

@@ -178,6 +178,7 @@ class PersistentNameClientTest {
         {"op":"subscribe","id":"1","patterns":["t"],"durable":"d","persistent":true}""";
         node.connect("earlier", frame -> got.add(new String(frame, StandardCharsets.UTF_8)))
                 .accept(subscribe.getBytes(StandardCharsets.UTF_8));
+        Awaitility.await().until(() -> String.join("", got).contains("replayed"));
 
         publish(0, 3);
 

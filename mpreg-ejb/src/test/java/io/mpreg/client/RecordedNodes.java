@@ -11,7 +11,6 @@ import io.mpreg.engine.system.NodeStores;
 import io.mpreg.engine.time.Platform;
 import io.mpreg.engine.time.VirtualTime;
 import io.mpreg.engine.transport.spi.Channel;
-import io.mpreg.test.UnsavedDurables;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
@@ -55,11 +54,7 @@ record RecordedNodes(
                                 time,
                                 task -> time.schedule(Duration.ZERO, task),
                                 Thread::new),
-                        new NodeStores(
-                                new MemoryStore(),
-                                new UnsavedDurables(),
-                                Optional.empty(),
-                                Optional.empty()));
+                        new NodeStores(new MemoryStore(), Optional.empty(), Optional.empty()));
         return new RecordedNodes(node, time, Duration.ofMillis(10), Optional.empty(), node::close);
     }
 

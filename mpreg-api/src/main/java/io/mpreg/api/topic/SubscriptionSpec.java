@@ -31,6 +31,8 @@ import java.util.function.Consumer;
  * @param keyHeader the header that {@link SlowConsumerPolicy#COALESCE} and {@link
  *     GroupChoice#STICKY} use as the key
  * @since 0.1
+ * @param shared whether the subscribers under a persistent name get each message once among them:
+ *     the oldest one gets all, and the next one takes over when it ends
  */
 public record SubscriptionSpec(
         Optional<String> id,
@@ -44,7 +46,8 @@ public record SubscriptionSpec(
         boolean persistent,
         OptionalInt credit,
         Optional<SlowConsumerPolicy> slowPolicy,
-        Optional<String> keyHeader) {
+        Optional<String> keyHeader,
+        boolean shared) {
 
     public SubscriptionSpec {
         Objects.requireNonNull(id, "id");
@@ -58,6 +61,36 @@ public record SubscriptionSpec(
         Objects.requireNonNull(credit, "credit");
         Objects.requireNonNull(slowPolicy, "slowPolicy");
         Objects.requireNonNull(keyHeader, "keyHeader");
+    }
+
+    /** Creates a specification that does not share its name. */
+    public SubscriptionSpec(
+            Optional<String> id,
+            List<String> patterns,
+            Optional<String> group,
+            GroupChoice choice,
+            Map<String, String> filter,
+            Duration backlog,
+            Optional<Ulid> since,
+            Optional<String> durable,
+            boolean persistent,
+            OptionalInt credit,
+            Optional<SlowConsumerPolicy> slowPolicy,
+            Optional<String> keyHeader) {
+        this(
+                id,
+                patterns,
+                group,
+                choice,
+                filter,
+                backlog,
+                since,
+                durable,
+                persistent,
+                credit,
+                slowPolicy,
+                keyHeader,
+                false);
     }
 
     /** Creates a spec with a policy of its own for a full buffer. */
@@ -148,6 +181,11 @@ public record SubscriptionSpec(
         return with(next -> next.persistent = onDisk);
     }
 
+    /** Returns this specification with a persistent name that several subscribers share, or not. */
+    public SubscriptionSpec shared(boolean once) {
+        return with(next -> next.shared = once);
+    }
+
     public SubscriptionSpec credit(int messages) {
         return with(next -> next.credit = OptionalInt.of(messages));
     }
@@ -175,7 +213,8 @@ public record SubscriptionSpec(
                 next.persistent,
                 next.credit,
                 next.slowPolicy,
-                next.keyHeader);
+                next.keyHeader,
+                next.shared);
     }
 
     /** A mutable copy of the components that the copy methods change. */
@@ -191,5 +230,6 @@ public record SubscriptionSpec(
         OptionalInt credit = credit();
         Optional<SlowConsumerPolicy> slowPolicy = slowPolicy();
         Optional<String> keyHeader = keyHeader();
+        boolean shared = shared();
     }
 }

@@ -74,7 +74,7 @@ public final class TopicForms {
                                     time -> Millis.of(time) / MILLIS_PER_SECOND))
                     .preset("choice", GroupChoice.ROUND_ROBIN)
                     .atLeast("credit", 0)
-                    .omitPreset("choice", "filter", "backlog", "persistent")
+                    .omitPreset("choice", "filter", "backlog", "persistent", "shared")
                     .build();
 
     /** A message, as it is listed and as it is pushed. */

@@ -260,8 +260,8 @@ public final class LocalNode implements MpregNode, AutoCloseable {
     }
 
     /**
-     * The journal of the queues, or that of durable names if it is in a worse state; empty when the
-     * node has stopped.
+     * The journal of the queues, or another one if that is in a worse state; empty when the node
+     * has stopped.
      */
     public Optional<JournalStatus> storage() {
         return stopping ? Optional.empty() : systems.storage();

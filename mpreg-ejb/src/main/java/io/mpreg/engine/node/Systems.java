@@ -247,7 +247,6 @@ final class Systems implements AutoCloseable {
     Stream<JournalStatus> journals() {
         return Stream.of(
                         queues.storage(),
-                        topics.storage(),
                         queues.replicaStorage(),
                         sharedRegistry().flatMap(ClusterRegistry::storage))
                 .flatMap(Optional::stream);

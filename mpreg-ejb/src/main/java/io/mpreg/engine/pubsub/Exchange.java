@@ -1,13 +1,10 @@
 package io.mpreg.engine.pubsub;
 
 import io.mpreg.api.ErrorCode;
-import io.mpreg.api.MpregException;
 import io.mpreg.api.NodeInfo;
 import io.mpreg.api.queue.QueueClient;
-import io.mpreg.api.topic.MessageListener;
 import io.mpreg.api.topic.SubscriptionSpec;
 import io.mpreg.api.topic.TopicClient;
-import io.mpreg.concurrent.Futures;
 import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.memory.MemoryBudget;
@@ -15,21 +12,18 @@ import io.mpreg.engine.metric.Metric;
 import io.mpreg.engine.metric.MetricSink;
 import io.mpreg.engine.monitor.Monitor;
 import io.mpreg.engine.pubsub.backlog.Backlog;
-import io.mpreg.engine.pubsub.backlog.BacklogReplay;
 import io.mpreg.engine.pubsub.cluster.ClusterTopics;
 import io.mpreg.engine.pubsub.cluster.LocalExchange;
 import io.mpreg.engine.pubsub.deliver.ExchangeContext;
-import io.mpreg.engine.pubsub.deliver.ListenerAdapter;
 import io.mpreg.engine.pubsub.deliver.Subscriber;
-import io.mpreg.engine.pubsub.deliver.SubscriptionHandle;
 import io.mpreg.engine.pubsub.deliver.Subscriptions;
 import io.mpreg.engine.pubsub.durable.DurableNames;
+import io.mpreg.engine.pubsub.persistent.PersistentNames;
 import io.mpreg.engine.pubsub.publish.GuaranteedPublisher;
 import io.mpreg.engine.pubsub.publish.MemoryPressure;
 import io.mpreg.engine.pubsub.publish.Publisher;
 import io.mpreg.engine.pubsub.publish.UnguaranteedCopies;
 import io.mpreg.engine.pubsub.spi.Drop;
-import io.mpreg.engine.pubsub.spi.DurableStore;
 import io.mpreg.engine.pubsub.spi.PatternSet;
 import io.mpreg.engine.pubsub.spi.PubSubSettings;
 import io.mpreg.engine.pubsub.spi.PublicationExport;
@@ -40,15 +34,12 @@ import io.mpreg.engine.route.UnifiedMessage;
 import io.mpreg.engine.time.Platform;
 import io.mpreg.engine.time.UlidSource;
 import io.mpreg.engine.topic.TopicPattern;
-import java.lang.reflect.Type;
 import java.time.Duration;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalInt;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
@@ -73,6 +64,8 @@ public final class Exchange implements AutoCloseable {
     private final Backlog backlog;
     private final Subscriptions subscriptions;
     private final DurableNames durables;
+    private final Optional<PersistentNames> persistent;
+    private final Subscribing subscribing;
     private final UnguaranteedCopies copies;
     private final Publisher publisher;
     private final GuaranteedPublisher guaranteed;
@@ -95,15 +88,13 @@ public final class Exchange implements AutoCloseable {
                 ulids,
                 router,
                 monitor,
-                DurableStore.NONE,
                 MemoryBudget.unlimited(),
                 ExchangeNeighbours.NONE);
     }
 
     /**
-     * Creates an exchange and restores the durable names from a store.
+     * Creates an exchange that knows the persistent names of its queues from the start.
      *
-     * @param store the store of persistent names; closed with the exchange
      * @param memory the budget for messages on the heap
      */
     public Exchange(
@@ -113,21 +104,26 @@ public final class Exchange implements AutoCloseable {
             UlidSource ulids,
             Router router,
             Monitor monitor,
-            DurableStore store,
             MemoryBudget memory,
             ExchangeNeighbours neighbours) {
         this.queues = neighbours.queues().orElse(null);
         this.shared = new ExchangeContext(settings, node, platform, ulids, router, monitor, memory);
         this.backlog = new Backlog(settings, platform.clock(), shared.sequencer, memory);
         this.subscriptions = new Subscriptions(shared);
-        this.durables = new DurableNames(shared, subscriptions, store);
+        this.durables = new DurableNames(shared, subscriptions);
         this.pressure = new MemoryPressure(shared, backlog, subscriptions::stream);
         this.copies = new UnguaranteedCopies(shared, neighbours.ownQueues());
         this.publisher = new Publisher(shared, backlog, pressure, copies, memory);
         this.guaranteed = new GuaranteedPublisher(shared, publisher);
         this.burst = new Burst(publisher);
-        durables.restore();
+        this.persistent =
+                neighbours
+                        .names()
+                        .map(stored -> new PersistentNames(shared, subscriptions, stored));
         this.others = neighbours.members().map(members -> join(members, memory)).orElse(null);
+        this.subscribing =
+                new Subscribing(
+                        shared, backlog, subscriptions, durables, persistent, publisher, others);
         sweepLater();
     }
 
@@ -135,13 +131,12 @@ public final class Exchange implements AutoCloseable {
         ClusterTopics joined =
                 new ClusterTopics(
                         members.cluster(),
-                        members.registry(),
                         members.router(),
                         new LocalExchange(shared, backlog, pressure, guaranteed),
                         durables,
                         memory);
         publisher.join(joined.forwarder());
-        guaranteed.awaitReceiversAt(members.gate(), joined.forwarder());
+        guaranteed.awaitReceiversAt(members.gate());
         shared.join(joined);
         members.router().join(joined);
         subscriptions.stream().forEach(joined::changed);
@@ -168,7 +163,7 @@ public final class Exchange implements AutoCloseable {
         publisher.exportThrough(export);
     }
 
-    /** Hands the durable names to other nodes before this one leaves its cluster. */
+    /** Hands the names in memory to other nodes before this one leaves its cluster. */
     public void leave() {
         Optional.ofNullable(others).ifPresent(joined -> joined.names().leave());
     }
@@ -180,7 +175,7 @@ public final class Exchange implements AutoCloseable {
 
     /** Creates a client with its own namespace of subscription ids. */
     public TopicClient client(ClientContext context) {
-        return new ExchangeClient(this, publisher, guaranteed, context);
+        return new ExchangeClient(this, subscribing, publisher, guaranteed, context);
     }
 
     /** Returns the means to publish several messages as one burst. */
@@ -205,7 +200,7 @@ public final class Exchange implements AutoCloseable {
                 copies.missed(),
                 publisher.evictedIds(),
                 shared.events.drops.counts(),
-                subscriptions.size(),
+                subscriptionCount(),
                 backlog.messages(),
                 backlog.bytes());
     }
@@ -219,12 +214,18 @@ public final class Exchange implements AutoCloseable {
     public void report(MetricSink out) {
         shared.events.report(out);
         copies.report(out);
-        out.value(Metric.TOPIC_SUBSCRIPTIONS, subscriptions.size());
+        out.value(Metric.TOPIC_SUBSCRIPTIONS, subscriptionCount());
+    }
+
+    private int subscriptionCount() {
+        return subscriptions.size() + persistent.map(PersistentNames::size).orElse(0);
     }
 
     /** Describes the subscriptions of this node. */
     public Stream<SubscriptionView> subscriptionViews() {
-        return subscriptions.stream().map(Subscriber::view);
+        return Stream.concat(
+                subscriptions.stream().map(Subscriber::view),
+                persistent.stream().flatMap(PersistentNames::views));
     }
 
     /** Returns the most recent drops, oldest first. */
@@ -238,10 +239,10 @@ public final class Exchange implements AutoCloseable {
     public void close() {
         shared.close();
         subscriptions.closeAll();
+        persistent.ifPresent(PersistentNames::close);
         if (others != null) {
             others.close();
         }
-        durables.close();
     }
 
     /** Creates a queue client for a publisher; empty if the node has no queues. */
@@ -276,101 +277,24 @@ public final class Exchange implements AutoCloseable {
         return terms;
     }
 
-    /**
-     * Subscribes; a refused request changes nothing.
-     *
-     * @param before the subscription to replace; null for none
-     */
-    SubscriptionHandle subscribe(
-            ClientContext context,
-            SubscriptionSpec spec,
-            SubscriptionTerms terms,
-            Type type,
-            MessageListener<Object> listener,
-            @Nullable SubscriptionHandle before) {
-        String id = spec.id().orElseGet(() -> shared.ulids.next().toString());
-        ListenerAdapter adapter = new ListenerAdapter(shared, context, id, type, listener);
-        BacklogReplay replay = new BacklogReplay(backlog, spec, terms);
-        ClusterTopics joined = others;
-        Consumer<SubscriptionHandle> announce =
-                joined == null ? null : joined.subscribing(spec, terms, replay);
-        String name =
-                spec.durable().map(plain -> context.caller().owner() + '\n' + plain).orElse("");
-        boolean moves = joined != null && joined.names().isElsewhere(name, adapter.isInProcess());
-        if (joined != null
-                && moves
-                && !(adapter.isInProcess() && joined.names().isInProcessElsewhere(name))) {
-            // The name exists, so its own messages take the place of the backlog.
-            replay.cancel();
-        }
-        SubscriptionHandle handle =
-                spec.durable().isPresent()
-                        ? durables.attach(name, spec, terms, adapter, replay, before, moves)
-                        : open(spec, terms, adapter, replay, before);
-        if (shared.isClosed()) {
-            subscriptions.closeAll();
-            shared.checkOpen();
-        }
-        if (joined != null && announce != null) {
-            announce.accept(handle);
-            if (moves || joined.names().isElsewhere(name, adapter.isInProcess())) {
-                handle.readyAfter(
-                        CompletableFuture.allOf(
-                                handle.pending().orElseThrow(),
-                                joined.names().gather(name).thenAccept(handle::replays)));
-            }
-            joined.names()
-                    .define(name)
-                    .ifPresent(
-                            defined ->
-                                    handle.readyAfter(
-                                            CompletableFuture.allOf(
-                                                            handle.pending().orElseThrow(), defined)
-                                                    .whenComplete(
-                                                            (known, failure) -> {
-                                                                if (failure != null) {
-                                                                    handle.unsubscribe();
-                                                                }
-                                                            })));
-            if (!adapter.isBatched()) {
-                handle.pending().ifPresent(this::await);
-            }
-        }
-        handle.check(replay);
-        if (context.caller().origin() != Caller.Origin.NODE) {
-            shared.router.otherClusters().ifPresent(clusters -> announce(clusters, terms, handle));
-        }
-        return handle;
-    }
-
-    private void await(CompletableFuture<Void> ready) {
-        publisher.awaitOthers(ready);
-        if (ready.isCompletedExceptionally()
-                && Futures.unwrap(ready.handle((done, failure) -> failure).join())
-                        instanceof MpregException refusal) {
-            throw refusal;
-        }
-    }
-
     /** Ends the messages that a caller's persistent name has sent, up to the one with a mark. */
     public void acknowledge(Caller caller, String durable, long mark) {
-        durables.acknowledge(caller.owner() + '\n' + durable, mark);
+        persistent.ifPresent(names -> names.acknowledge(caller, durable, mark));
     }
 
     /** Returns whether a caller's persistent name is known to this node alone. */
     public boolean isProvisional(Caller caller, String durable) {
-        ClusterTopics joined = others;
-        return joined != null && joined.names().isProvisional(caller.owner() + '\n' + durable);
+        return persistent.filter(names -> names.isProvisional(caller, durable)).isPresent();
     }
 
-    private static void announce(
-            Router.OtherClusters clusters, SubscriptionTerms terms, SubscriptionHandle handle) {
-        CompletableFuture<Void> known = clusters.announce(terms.patterns().patterns());
-        if (!handle.listener().isBatched()) {
-            clusters.await(known);
-        } else if (!known.isDone()) {
-            handle.readyAfter(CompletableFuture.allOf(handle.pending().orElse(known), known));
-        }
+    /**
+     * Stores a persistent name of an earlier release in a queue. Call it before the cluster starts
+     * and there are clients; a repeated call adds only what is missing.
+     *
+     * @param name the name with its owner
+     */
+    public void restore(String name, SubscriptionSpec spec, Iterator<UnifiedMessage> messages) {
+        persistent.orElseThrow().restore(name, spec, messages);
     }
 
     List<UnifiedMessage> latest(TopicPattern pattern, int limit) {
@@ -383,32 +307,6 @@ public final class Exchange implements AutoCloseable {
                         : backlog.latest(new PatternSet(List.of(pattern)), limit);
         newest.removeIf(message -> message.deadline() <= now);
         return newest;
-    }
-
-    private SubscriptionHandle open(
-            SubscriptionSpec spec,
-            SubscriptionTerms terms,
-            ListenerAdapter adapter,
-            BacklogReplay replay,
-            @Nullable SubscriptionHandle before) {
-        Subscriber known = before == null ? null : before.nonDurable();
-        if (before != null && known != null) {
-            OptionalInt replayed =
-                    subscriptions.replace(known, before.listener(), spec, terms, adapter, replay);
-            if (replayed.isPresent()) {
-                return new SubscriptionHandle(
-                        adapter, known, replayed.getAsInt(), false, subscriptions.leaving());
-            }
-        }
-        subscriptions.reserveSlot(before);
-        if (before != null) {
-            before.unsubscribe();
-        }
-        Subscriber subscriber =
-                new Subscriber(shared, terms, adapter, null, subscriptions.closing());
-        int replayed = subscriptions.open(subscriber, spec, replay, null);
-        return new SubscriptionHandle(
-                adapter, subscriber, replayed, false, subscriptions.leaving());
     }
 
     int maxSubscriptions() {

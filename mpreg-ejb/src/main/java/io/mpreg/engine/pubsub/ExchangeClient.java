@@ -17,10 +17,10 @@ import io.mpreg.engine.gate.Action;
 import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.gate.UserLimits;
 import io.mpreg.engine.memory.IdIndex;
-import io.mpreg.engine.pubsub.deliver.SubscriptionHandle;
 import io.mpreg.engine.pubsub.publish.GuaranteedPublisher;
 import io.mpreg.engine.pubsub.publish.HeldPublications;
 import io.mpreg.engine.pubsub.publish.Publisher;
+import io.mpreg.engine.pubsub.spi.LocalSubscription;
 import io.mpreg.engine.pubsub.spi.OrderedPublisher;
 import io.mpreg.engine.pubsub.spi.SubscriptionTerms;
 import io.mpreg.engine.topic.TopicPattern;
@@ -43,11 +43,12 @@ final class ExchangeClient implements TopicClient, OrderedPublisher {
     private static final int MIN_PURGE_SIZE = 64;
 
     private final Exchange exchange;
+    private final Subscribing subscribing;
     private final Publisher publisher;
     private final GuaranteedPublisher guaranteed;
     private final ClientContext context;
     private final HeldPublications order;
-    private final IdIndex<SubscriptionHandle> subscriptions = new IdIndex<>(SubscriptionHandle::id);
+    private final IdIndex<LocalSubscription> subscriptions = new IdIndex<>(LocalSubscription::id);
     private volatile Optional<QueueClient> queues = Optional.empty();
 
     /** Number of ids at which the next purge runs. */
@@ -55,10 +56,12 @@ final class ExchangeClient implements TopicClient, OrderedPublisher {
 
     ExchangeClient(
             Exchange exchange,
+            Subscribing subscribing,
             Publisher publisher,
             GuaranteedPublisher guaranteed,
             ClientContext context) {
         this.exchange = exchange;
+        this.subscribing = subscribing;
         this.publisher = publisher;
         this.guaranteed = guaranteed;
         this.context = context;
@@ -147,15 +150,15 @@ final class ExchangeClient implements TopicClient, OrderedPublisher {
             return withinShare(spec, terms, type, any, null);
         }
         String id = spec.id().get();
-        SubscriptionHandle before = subscriptions.get(id);
-        SubscriptionHandle handle = withinShare(spec, terms, type, any, before);
-        SubscriptionHandle replaced = subscriptions.put(handle);
+        LocalSubscription before = subscriptions.get(id);
+        LocalSubscription handle = withinShare(spec, terms, type, any, before);
+        LocalSubscription replaced = subscriptions.put(handle);
         if (replaced != null && replaced != before) {
             // Another thread subscribed under this id meanwhile.
             replaced.unsubscribe();
         }
         if (subscriptions.size() >= purgeAt) {
-            subscriptions.removeIf(SubscriptionHandle::isOver);
+            subscriptions.removeIf(LocalSubscription::isOver);
             purgeAt = Math.max(MIN_PURGE_SIZE, 2 * subscriptions.size());
         }
         return handle;
@@ -182,21 +185,21 @@ final class ExchangeClient implements TopicClient, OrderedPublisher {
     }
 
     /* Counts the subscription for its user until it ends. A replacement always fits. */
-    private SubscriptionHandle withinShare(
+    private LocalSubscription withinShare(
             SubscriptionSpec spec,
             SubscriptionTerms terms,
             Type type,
             MessageListener<Object> listener,
-            @Nullable SubscriptionHandle before) {
+            @Nullable LocalSubscription before) {
         UserLimits limits = context.permissions().limits();
         limits.acquire(
                 UserLimits.Resource.SUBSCRIPTIONS,
                 before == null || before.isOver()
                         ? exchange.maxSubscriptions()
                         : Integer.MAX_VALUE);
-        SubscriptionHandle handle;
+        LocalSubscription handle;
         try {
-            handle = exchange.subscribe(context, spec, terms, type, listener, before);
+            handle = subscribing.subscribe(context, spec, terms, type, listener, before);
         } catch (RuntimeException e) {
             limits.release(UserLimits.Resource.SUBSCRIPTIONS);
             throw e;

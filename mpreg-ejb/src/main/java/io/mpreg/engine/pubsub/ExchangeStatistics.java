@@ -10,8 +10,7 @@ import java.util.Map;
  * @param delivered messages delivered to listeners
  * @param failed messages whose listener threw
  * @param unreadable messages whose payload could not be converted
- * @param unsaved messages that a persistent name held only in memory, because its store refused
- *     them
+ * @param unsaved messages that a persistent name has missed, because its queue could not store them
  * @param missedByQueues copies of publications without a guarantee that a bound queue has not
  *     confirmed
  * @param evictedIds ids of EXACTLY_ONCE publications evicted before their expiry

@@ -20,16 +20,18 @@ import io.mpreg.engine.queue.definition.KnownQueue;
 import io.mpreg.engine.queue.definition.QueueDefinitions;
 import io.mpreg.engine.queue.definition.QueueHome;
 import io.mpreg.engine.queue.host.OwnQueues;
+import io.mpreg.engine.queue.host.QueueEditor;
 import io.mpreg.engine.queue.host.ServedQueues;
 import io.mpreg.engine.queue.live.LiveQueue;
 import io.mpreg.engine.queue.live.QueueArguments;
 import io.mpreg.engine.queue.live.QueueContext;
-import io.mpreg.engine.queue.live.QueueEditor;
 import io.mpreg.engine.queue.live.QueueSend;
 import io.mpreg.engine.queue.replica.ReplicatedQueues;
 import io.mpreg.engine.queue.spi.QueueEngineSettings;
+import io.mpreg.engine.queue.spi.StoredQueue;
 import io.mpreg.engine.queue.spi.client.ConsumerEnd;
 import io.mpreg.engine.queue.spi.client.NodeConsumer;
+import io.mpreg.engine.queue.spi.subscription.QueueSubscription;
 import io.mpreg.engine.registry.spi.SharedRegistry;
 import java.util.List;
 import java.util.Map;
@@ -38,6 +40,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -148,6 +151,47 @@ final class ClusterPlacement implements QueuePlacement {
         boolean inRegistry =
                 (settings.replicas() > 1 && served.own().find(name) == null) || isShared(name);
         return inRegistry ? cluster.creation.create(name, settings, by) : lone.create(spec, by);
+    }
+
+    @Override
+    public boolean create(String name, QueueSubscription subscription) {
+        int copies = served.shared().settings.replication().replicas(name);
+        return cluster.creation.create(StoredQueue.fresh(name, subscription, copies), null);
+    }
+
+    @Override
+    public LiveQueue restore(String name, QueueSubscription subscription) {
+        LiveQueue queue = lone.restore(name, subscription);
+        // The keeper would come too late for the node's first word to its cluster.
+        cluster.context
+                .definitions()
+                .introduce(cluster.context.here(), List.of(queue.definition()));
+        return queue;
+    }
+
+    @Override
+    public Optional<QueueSubscription> subscription(String name) {
+        return known(name).flatMap(queue -> queue.definition().subscription());
+    }
+
+    @Override
+    public void awaitKnown(String name) {
+        cluster.creation.awaitKnown(name);
+    }
+
+    @Override
+    public void watch(Consumer<String> listener) {
+        cluster.directory.watch(listener);
+    }
+
+    @Override
+    public boolean isPresent(String node) {
+        return cluster.context.cluster().member(node).isPresent();
+    }
+
+    @Override
+    public @Nullable LiveQueue servedHere(String name) {
+        return cluster.directory.served(name);
     }
 
     @Override

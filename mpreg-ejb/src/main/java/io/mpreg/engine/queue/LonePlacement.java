@@ -11,11 +11,11 @@ import io.mpreg.engine.queue.cluster.send.ParkedSends;
 import io.mpreg.engine.queue.cluster.send.SendOptions;
 import io.mpreg.engine.queue.host.OwnQueueEditor;
 import io.mpreg.engine.queue.host.OwnQueues;
+import io.mpreg.engine.queue.host.QueueEditor;
 import io.mpreg.engine.queue.host.ServedQueues;
 import io.mpreg.engine.queue.live.LiveQueue;
 import io.mpreg.engine.queue.live.LocalConsumer;
 import io.mpreg.engine.queue.live.QueueContext;
-import io.mpreg.engine.queue.live.QueueEditor;
 import io.mpreg.engine.queue.live.QueueReplication;
 import io.mpreg.engine.queue.live.QueueSend;
 import io.mpreg.engine.queue.spi.QueueEngineSettings;
@@ -23,12 +23,14 @@ import io.mpreg.engine.queue.spi.SendOrigin;
 import io.mpreg.engine.queue.spi.StoredQueue;
 import io.mpreg.engine.queue.spi.client.ConsumerEnd;
 import io.mpreg.engine.queue.spi.client.NodeConsumer;
+import io.mpreg.engine.queue.spi.subscription.QueueSubscription;
 import io.mpreg.engine.registry.spi.Definition;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -94,6 +96,45 @@ record LonePlacement(ServedQueues served) implements QueuePlacement {
                                         by == null ? "" : by.caller().owner())
                                 .identified(Definition.idOf(served.shared().ulids.next())),
                         by);
+    }
+
+    @Override
+    public boolean create(String name, QueueSubscription subscription) {
+        return served.own()
+                .create(
+                        StoredQueue.fresh(name, subscription, 1)
+                                .identified(Definition.idOf(served.shared().ulids.next())),
+                        null);
+    }
+
+    @Override
+    public LiveQueue restore(String name, QueueSubscription subscription) {
+        create(name, subscription);
+        return Objects.requireNonNull(served.own().find(name));
+    }
+
+    @Override
+    public Optional<QueueSubscription> subscription(String name) {
+        return Optional.ofNullable(served.own().find(name))
+                .flatMap(queue -> queue.definition().subscription());
+    }
+
+    @Override
+    public void awaitKnown(String name) {}
+
+    @Override
+    public void watch(Consumer<String> listener) {
+        served.shared().watchDefinitions(listener);
+    }
+
+    @Override
+    public boolean isPresent(String node) {
+        return true;
+    }
+
+    @Override
+    public @Nullable LiveQueue servedHere(String name) {
+        return served.own().find(name);
     }
 
     @Override

@@ -3,6 +3,7 @@ package io.mpreg.engine.queue;
 import io.mpreg.api.MpregRequestException;
 import io.mpreg.api.Ulid;
 import io.mpreg.api.queue.DeadLetter;
+import io.mpreg.api.queue.QueueBinding;
 import io.mpreg.api.queue.QueueInfo;
 import io.mpreg.api.queue.RedriveSpec;
 import io.mpreg.api.queue.WaitingMessage;
@@ -20,6 +21,7 @@ import io.mpreg.engine.queue.spi.DeadLetterCause;
 import io.mpreg.engine.queue.spi.DeadLetterJob;
 import io.mpreg.engine.queue.spi.QueueGauges;
 import io.mpreg.engine.queue.spi.client.QueuePage;
+import io.mpreg.engine.queue.spi.subscription.QueueSubscription;
 import io.mpreg.engine.queue.state.QueueReadings;
 import io.mpreg.engine.queue.state.QueueState;
 import java.util.ArrayList;
@@ -32,6 +34,7 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * One caller's access to the queues that this node owns or leads: the work of an {@link
@@ -116,8 +119,11 @@ public final class QueueAdministration {
 
     /** Returns the patterns to which a queue is bound. */
     public List<String> patterns(String queue) {
-        return served.get(queue).bindings().all().stream()
-                .flatMap(binding -> binding.patterns().stream())
+        LiveQueue live = served.get(queue);
+        return Stream.concat(
+                        live.bindings().all().stream().map(QueueBinding::patterns),
+                        live.definition().subscription().stream().map(QueueSubscription::patterns))
+                .flatMap(List::stream)
                 .toList();
     }
 
@@ -212,8 +218,8 @@ public final class QueueAdministration {
     }
 
     void authorizeChange(String queue, String maker) {
-        if (queue.startsWith(QueueExport.LINK_QUEUES)) {
-            // Operators may pause, purge, redrive and delete these queues of the node.
+        if (isOperated(queue)) {
+
             permissions.authorize(Action.ADMINISTER, queue);
             return;
         }
@@ -225,5 +231,13 @@ public final class QueueAdministration {
     LiveQueue readable(String queue) {
         permissions.authorizeRead(Action.BROWSE, queue);
         return served.get(queue);
+    }
+
+    /**
+     * Returns whether operators may pause, purge, redrive and delete a queue below {@code mpreg.}.
+     */
+    public static boolean isOperated(String queue) {
+        return queue.startsWith(QueueExport.LINK_QUEUES)
+                || queue.startsWith(QueueSubscription.QUEUES);
     }
 }

@@ -20,6 +20,7 @@ import io.mpreg.engine.queue.spi.QueueGauges;
 import io.mpreg.engine.queue.spi.QueueStore;
 import io.mpreg.engine.queue.spi.client.NodeQueueClient;
 import io.mpreg.engine.queue.spi.client.OrderedSends;
+import io.mpreg.engine.queue.spi.client.SubscriptionQueues;
 import io.mpreg.engine.queue.state.QueueReadings;
 import io.mpreg.engine.registry.spi.SharedRegistry;
 import io.mpreg.engine.route.Router;
@@ -141,6 +142,11 @@ public final class QueueEngine implements AutoCloseable {
                 queue ->
                         owner.begin(OwnerOperation.INFO, queue, Nothing.VALUE)
                                 .thenApply(OwnerOperation.Info::queue));
+    }
+
+    /** Creates the port of pub/sub to the queues of its persistent names; it acts as the node. */
+    public SubscriptionQueues subscriptions(ClientContext node) {
+        return new NodeSubscriptionQueues(placement, node, client(node, false));
     }
 
     /** Returns the sends that wait for a commit. */

@@ -5,11 +5,13 @@ import io.mpreg.engine.gate.Permissions;
 import io.mpreg.engine.queue.cluster.OwnerRequests;
 import io.mpreg.engine.queue.cluster.consume.ConsumerRequest;
 import io.mpreg.engine.queue.cluster.send.OrderedSender;
+import io.mpreg.engine.queue.host.QueueEditor;
 import io.mpreg.engine.queue.live.LiveQueue;
-import io.mpreg.engine.queue.live.QueueEditor;
 import io.mpreg.engine.queue.spi.client.NodeConsumer;
+import io.mpreg.engine.queue.spi.subscription.QueueSubscription;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -46,6 +48,30 @@ interface QueuePlacement extends QueueOwnership, OrderedSender.Destinations, Aut
      * Creates a queue for a client, which is null if it is the node; returns false if it exists.
      */
     boolean create(QueueSpec spec, @Nullable Permissions by);
+
+    /** Creates a subscription queue; returns false if it exists. */
+    boolean create(String name, QueueSubscription subscription);
+
+    /**
+     * Returns a queue of the node's own store, which is created and introduced to the cluster if it
+     * is missing.
+     */
+    LiveQueue restore(String name, QueueSubscription subscription);
+
+    /** Returns the durable name that a queue on any node collects for. */
+    Optional<QueueSubscription> subscription(String name);
+
+    /** Waits until this node knows a queue, or can tell that there is none. */
+    void awaitKnown(String name);
+
+    /** Adds a listener for the names of queues that may have changed. It must not block. */
+    void watch(Consumer<String> listener);
+
+    /** Returns whether a node is this one, or a member of its cluster. */
+    boolean isPresent(String node);
+
+    /** Returns the open queue that this node owns or leads; null if there is none. */
+    @Nullable LiveQueue servedHere(String name);
 
     /** Waits for a queue that an earlier send is about to create. */
     void awaitCreation(String name);

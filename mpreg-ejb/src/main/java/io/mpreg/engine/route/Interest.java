@@ -40,6 +40,14 @@ public interface Interest {
         return Optional.empty();
     }
 
+    /**
+     * Returns whether every node of the cluster registers it and serves it for its own messages, so
+     * that it is no receiver of this node in particular.
+     */
+    default boolean isOnEveryNode() {
+        return false;
+    }
+
     /** Returns its location, which must not change while it is registered. */
     default Reach reach() {
         return Reach.LOCAL;

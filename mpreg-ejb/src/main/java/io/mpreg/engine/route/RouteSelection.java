@@ -273,7 +273,8 @@ final class RouteSelection implements Consumer<RouteSelection.Entry> {
     private void preferLocal() {
         boolean[] here = new boolean[InterestKind.values().length];
         for (Entry entry : chosen) {
-            here[entry.interest().kind().ordinal()] |= entry.interest().reach().isLocal();
+            here[entry.interest().kind().ordinal()] |=
+                    entry.interest().reach().isLocal() && !entry.interest().isOnEveryNode();
         }
         chosen =
                 without(

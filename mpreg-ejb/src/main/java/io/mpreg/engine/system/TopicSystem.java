@@ -1,15 +1,15 @@
 package io.mpreg.engine.system;
 
+import io.mpreg.api.queue.Durability;
 import io.mpreg.engine.gate.Caller;
-import io.mpreg.engine.journal.spi.JournalStatus;
+import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.monitor.NodeMonitor;
 import io.mpreg.engine.pubsub.Exchange;
 import io.mpreg.engine.pubsub.ExchangeNeighbours;
 import io.mpreg.engine.pubsub.ExchangeNeighbours.Members;
 import io.mpreg.engine.pubsub.ExchangeStatistics;
 import io.mpreg.engine.pubsub.spi.DropReason;
-import io.mpreg.engine.pubsub.spi.DurableStore;
-import io.mpreg.engine.pubsub.store.LazyDurables;
+import io.mpreg.engine.pubsub.store.ReleasedNames;
 import io.mpreg.engine.queue.QueueEngine;
 import io.mpreg.engine.route.UnifiedRouter;
 import io.mpreg.engine.session.PayloadCodec;
@@ -18,13 +18,12 @@ import java.util.Optional;
 import java.util.function.ToLongFunction;
 
 /**
- * The topics of a node, with the store of their durable names. Guaranteed publications reach the
- * queues that are bound to their topics.
+ * The topics of a node. Guaranteed publications reach the queues that are bound to their topics.
  */
-public record TopicSystem(Exchange exchange, DurableStore durables) implements AutoCloseable {
+public record TopicSystem(Exchange exchange) implements AutoCloseable {
 
     /**
-     * Opens the topics; the durable names are restored when this returns.
+     * Opens the topics; the persistent names of an earlier release are queues when this returns.
      *
      * @throws io.mpreg.api.MpregStorageException if their data cannot be read or are in use
      */
@@ -35,17 +34,15 @@ public record TopicSystem(Exchange exchange, DurableStore durables) implements A
     private static TopicSystem open(
             NodeServices node, UnifiedRouter router, QueueEngine queues, OpenParts parts) {
         NodeMonitor monitor = node.monitor();
-        DurableStore durables =
-                parts.add(node.stores().map(NodeStores::durables).orElseGet(() -> journal(node)));
         Optional<Members> members =
                 node.cluster()
                         .map(
                                 cluster ->
                                         new Members(
                                                 cluster,
-                                                node.sharedRegistry().orElseThrow(),
                                                 queues.ownership().gate().orElseThrow(),
                                                 router));
+        ClientContext self = node.context(Caller.NODE, new PayloadCodec());
         Exchange exchange =
                 new Exchange(
                         node.settings().pubSub(),
@@ -54,25 +51,19 @@ public record TopicSystem(Exchange exchange, DurableStore durables) implements A
                         node.ulids(),
                         router,
                         monitor,
-                        durables,
                         node.memory(),
                         new ExchangeNeighbours(
                                 Optional.of(queues::existing),
-                                Optional.of(
-                                        queues.existing(
-                                                node.context(Caller.NODE, new PayloadCodec()))),
+                                Optional.of(queues.existing(self)),
+                                Optional.of(queues.subscriptions(self)),
                                 members));
+        parts.add(exchange);
+        if (node.stores().isEmpty() && node.settings().pubSub().durability() != Durability.MEMORY) {
+            ReleasedNames.migrate(
+                    node.settings().data(), node.platform(), node.ulids(), exchange::restore);
+        }
         registerGauges(monitor, exchange);
-        return new TopicSystem(exchange, durables);
-    }
-
-    private static DurableStore journal(NodeServices node) {
-        NodeSettings settings = node.settings();
-        return LazyDurables.of(
-                settings.data().resolve("pubsub"),
-                settings.pubSub().durability(),
-                node.platform(),
-                node.ulids());
+        return new TopicSystem(exchange);
     }
 
     private static void registerGauges(NodeMonitor monitor, Exchange exchange) {
@@ -103,11 +94,6 @@ public record TopicSystem(Exchange exchange, DurableStore durables) implements A
             String name,
             ToLongFunction<ExchangeStatistics> number) {
         monitor.gauge("pubsub." + name, () -> number.applyAsLong(exchange.statistics()));
-    }
-
-    /** Returns the status of the journal of durable names; empty if none is open. */
-    public Optional<JournalStatus> storage() {
-        return LazyDurables.status(durables);
     }
 
     @Override

@@ -18,7 +18,6 @@ import io.mpreg.engine.monitor.MonitorSettings;
 import io.mpreg.engine.monitor.NodeMonitor;
 import io.mpreg.engine.pubsub.Exchange;
 import io.mpreg.engine.pubsub.ExchangeNeighbours;
-import io.mpreg.engine.pubsub.spi.DurableStore;
 import io.mpreg.engine.pubsub.spi.PubSubSettings;
 import io.mpreg.engine.queue.QueueEngine;
 import io.mpreg.engine.queue.spi.QueueEngineSettings;
@@ -80,10 +79,10 @@ final class CallNode {
                         ulids,
                         router,
                         monitor,
-                        DurableStore.NONE,
                         MemoryBudget.unlimited(),
                         new ExchangeNeighbours(
                                 Optional.of(queueing::existing),
+                                Optional.empty(),
                                 Optional.empty(),
                                 Optional.empty()));
         engine =

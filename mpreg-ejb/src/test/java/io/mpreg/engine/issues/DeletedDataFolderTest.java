@@ -2,13 +2,11 @@ package io.mpreg.engine.issues;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregClient;
 import io.mpreg.api.codec.Codecs;
 import io.mpreg.api.queue.QueueSpec;
-import io.mpreg.api.topic.SubscriptionSpec;
 import io.mpreg.engine.journal.spi.JournalState;
 import io.mpreg.engine.node.LocalNode;
 import io.mpreg.engine.system.NodeIdentity;
@@ -62,24 +60,6 @@ class DeletedDataFolderTest {
                 .hasFieldOrPropertyWithValue("code", ErrorCode.STORAGE)
                 .hasMessageContaining("deleted or replaced");
         assertThat(node.storage().orElseThrow().state()).isEqualTo(JournalState.FAILED);
-    }
-
-    @Test
-    void theFolderOfDurableNamesCountsToo() throws IOException {
-        client.topics()
-                .subscribe(
-                        SubscriptionSpec.of("orders.#").durable("billing").persistent(true),
-                        String.class,
-                        message -> {});
-        assertThat(node.storage().orElseThrow().state()).isEqualTo(JournalState.OK);
-
-        delete(data.resolve("pubsub"));
-        time.advance(Duration.ofSeconds(1));
-
-        await().untilAsserted(
-                        () ->
-                                assertThat(node.storage().orElseThrow().state())
-                                        .isEqualTo(JournalState.FAILED));
     }
 
     private static void delete(Path folder) throws IOException {

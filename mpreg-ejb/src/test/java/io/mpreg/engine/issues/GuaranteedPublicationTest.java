@@ -2,6 +2,7 @@ package io.mpreg.engine.issues;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import io.mpreg.api.Correlation;
 import io.mpreg.api.ErrorCode;
@@ -212,6 +213,12 @@ class GuaranteedPublicationTest {
         node.direct.topics().publish("orders.placed", 5);
         durable(node.direct, "d");
         assertThat(List.of(next(), next(), next(), next())).containsExactly(0, 1, 2, 3);
+        await().until(
+                        () ->
+                                node.node
+                                        .exchange()
+                                        .subscriptionViews()
+                                        .allMatch(view -> view.pending() == 0));
         assertThat(node.direct.topics().publish(more).durables()).containsExactly("d");
         assertThat(next()).isEqualTo(4);
         assertThat(heard).isEmpty();

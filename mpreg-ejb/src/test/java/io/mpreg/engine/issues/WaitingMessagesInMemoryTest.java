@@ -24,7 +24,6 @@ import io.mpreg.engine.monitor.Monitor;
 import io.mpreg.engine.pubsub.Exchange;
 import io.mpreg.engine.pubsub.ExchangeNeighbours;
 import io.mpreg.engine.pubsub.spi.DropReason;
-import io.mpreg.engine.pubsub.spi.DurableStore;
 import io.mpreg.engine.pubsub.spi.PubSubSettings;
 import io.mpreg.engine.route.UnifiedRouter;
 import io.mpreg.engine.session.PayloadCodec;
@@ -62,7 +61,6 @@ class WaitingMessagesInMemoryTest {
                     new UlidSource(time, new Random(1)),
                     new UnifiedRouter(new NodeInfo("n", "c", "test")),
                     Monitor.OFF,
-                    DurableStore.NONE,
                     memory,
                     ExchangeNeighbours.NONE);
     private final TopicClient client =

@@ -25,7 +25,6 @@ import io.mpreg.engine.system.NodeStores;
 import io.mpreg.engine.time.VirtualTime;
 import io.mpreg.engine.topic.TopicPattern;
 import io.mpreg.engine.transport.spi.Channel;
-import io.mpreg.test.UnsavedDurables;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -141,7 +140,6 @@ public final class SimulatedFederation implements AutoCloseable {
                                 ? Optional.of(
                                         new NodeStores(
                                                 new MemoryStore(),
-                                                new UnsavedDurables(),
                                                 Optional.of(new HeapDisk(1 << 20)),
                                                 Optional.of(new HeapDisk(256 << 10))))
                                 : Optional.empty(),

@@ -13,7 +13,6 @@ import io.mpreg.engine.queue.MemoryStore;
 import io.mpreg.engine.system.NodeIdentity;
 import io.mpreg.engine.system.NodeSettings;
 import io.mpreg.engine.system.NodeStores;
-import io.mpreg.test.UnsavedDurables;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
@@ -65,10 +64,7 @@ public final class SimulatedNodes implements AutoCloseable {
         stores =
                 id ->
                         Optional.of(
-                                new NodeStores(
-                                        new MemoryStore(),
-                                        new UnsavedDurables(),
-                                        Optional.of(replicas.apply(id))));
+                                new NodeStores(new MemoryStore(), Optional.of(replicas.apply(id))));
         return this;
     }
 
@@ -142,7 +138,6 @@ public final class SimulatedNodes implements AutoCloseable {
                                         given ->
                                                 new NodeStores(
                                                         given.queues(),
-                                                        given.durables(),
                                                         given.replicas(),
                                                         Optional.of(registryDisk(id)))),
                         Optional.of(group)));

@@ -7,7 +7,6 @@ import io.mpreg.api.Ulid;
 import io.mpreg.api.topic.Publication;
 import io.mpreg.api.topic.TopicClient;
 import io.mpreg.engine.memory.MemoryBudget;
-import io.mpreg.engine.pubsub.spi.DurableStore;
 import io.mpreg.engine.pubsub.spi.PubSubSettings;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
@@ -16,7 +15,7 @@ import org.junit.jupiter.api.Test;
 class DeduplicationMemoryTest {
     private final MemoryBudget memory = new MemoryBudget(1 << 20, Runnable::run);
     private final ExchangeFixture fixture =
-            new ExchangeFixture(PubSubSettings.defaults(), 1, DurableStore.NONE, memory);
+            new ExchangeFixture(PubSubSettings.defaults(), 1, memory);
     private final TopicClient client = fixture.client();
     private final Publication publication =
             Publication.on("a.b").payload("x").guarantee(Guarantee.EXACTLY_ONCE);

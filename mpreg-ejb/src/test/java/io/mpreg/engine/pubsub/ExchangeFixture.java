@@ -15,8 +15,11 @@ import io.mpreg.engine.gate.GateSettings;
 import io.mpreg.engine.memory.MemoryBudget;
 import io.mpreg.engine.monitor.MonitorSettings;
 import io.mpreg.engine.monitor.NodeMonitor;
-import io.mpreg.engine.pubsub.spi.DurableStore;
 import io.mpreg.engine.pubsub.spi.PubSubSettings;
+import io.mpreg.engine.queue.QueueEngine;
+import io.mpreg.engine.queue.cluster.HeapQueueDisk;
+import io.mpreg.engine.queue.spi.QueueEngineSettings;
+import io.mpreg.engine.queue.spi.QueueStore;
 import io.mpreg.engine.route.UnifiedRouter;
 import io.mpreg.engine.time.Platform;
 import io.mpreg.engine.time.UlidSource;
@@ -26,6 +29,7 @@ import java.lang.reflect.Type;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.Executor;
 
@@ -40,20 +44,43 @@ public final class ExchangeFixture {
     final UnifiedRouter router = new UnifiedRouter(NODE);
     final NodeMonitor monitor;
     public final Exchange exchange;
+    private final Optional<QueueEngine> queues;
 
     ExchangeFixture(PubSubSettings settings, long seed) {
-        this(settings, seed, DurableStore.NONE);
+        this(settings, seed, MemoryBudget.unlimited());
     }
 
-    ExchangeFixture(PubSubSettings settings, long seed, DurableStore store) {
-        this(settings, seed, store, MemoryBudget.unlimited());
+    ExchangeFixture(PubSubSettings settings, long seed, MemoryBudget memory) {
+        this(settings, seed, Optional.empty(), memory);
     }
 
-    ExchangeFixture(PubSubSettings settings, long seed, DurableStore store, MemoryBudget memory) {
+    /** Creates an exchange whose persistent names are queues in a store. */
+    ExchangeFixture(PubSubSettings settings, long seed, HeapQueueDisk disk) {
+        this(settings, seed, Optional.of(disk.open()), MemoryBudget.unlimited());
+    }
+
+    private ExchangeFixture(
+            PubSubSettings settings, long seed, Optional<QueueStore> store, MemoryBudget memory) {
         random = new Random(seed);
         Platform platform = new Platform(time, time, tasks::add, Thread::new);
         UlidSource ulids = new UlidSource(time, new Random(seed + 1));
         monitor = new NodeMonitor(MonitorSettings.defaults(), NODE, platform, ulids);
+        queues =
+                store.map(
+                        kept ->
+                                new QueueEngine(
+                                        QueueEngineSettings.defaults(),
+                                        NODE,
+                                        platform,
+                                        ulids,
+                                        router,
+                                        monitor,
+                                        kept,
+                                        memory,
+                                        Optional.empty()));
+        ClientContext self =
+                new ClientContext(
+                        Caller.NODE, new Texts(), new Gate(GateSettings.defaults()), tasks::add);
         exchange =
                 new Exchange(
                         settings,
@@ -62,9 +89,23 @@ public final class ExchangeFixture {
                         ulids,
                         router,
                         monitor,
-                        store,
                         memory,
-                        ExchangeNeighbours.NONE);
+                        new ExchangeNeighbours(
+                                Optional.empty(),
+                                Optional.empty(),
+                                queues.map(engine -> engine.subscriptions(self)),
+                                Optional.empty()));
+    }
+
+    /** Stops the exchange and its queues in order. */
+    void close() {
+        exchange.close();
+        queues.ifPresent(QueueEngine::close);
+    }
+
+    /** Returns the names of the queues. */
+    List<String> queueNames() {
+        return List.copyOf(queues.orElseThrow().gauges().keySet());
     }
 
     public ExchangeFixture() {

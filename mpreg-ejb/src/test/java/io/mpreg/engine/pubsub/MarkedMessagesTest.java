@@ -13,6 +13,7 @@ import io.mpreg.engine.pubsub.spi.BatchedListener;
 import io.mpreg.engine.pubsub.spi.MessageBatch;
 import io.mpreg.engine.pubsub.spi.PubSubSettings;
 import io.mpreg.engine.pubsub.spi.SubscriptionView;
+import io.mpreg.engine.queue.cluster.HeapQueueDisk;
 import io.mpreg.wire.topic.ListenerStop;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,7 +27,7 @@ class MarkedMessagesTest {
     private static final SubscriptionSpec NAME =
             SubscriptionSpec.of("t").id("s").durable("d").persistent(true);
 
-    private final InMemoryDurableStore store = new InMemoryDurableStore();
+    private final HeapQueueDisk store = new HeapQueueDisk();
     private ExchangeFixture node = new ExchangeFixture(PubSubSettings.defaults(), 1, store);
     private int published;
 
@@ -140,9 +141,7 @@ class MarkedMessagesTest {
                 case 0 -> reader.subscription.close();
                 case 1 -> {
                     if (random.nextInt(4) == 0) {
-                        node.exchange.close();
-                        // The open receipts would keep every former node on the heap.
-                        store.saving.clear();
+                        node.close();
                         node = new ExchangeFixture(PubSubSettings.defaults(), seed, store);
                         // The clock of a fixture starts anew, and with it the marks.
                         reader.marks.clear();
@@ -174,7 +173,7 @@ class MarkedMessagesTest {
             assertThat(reader.got)
                     .as("seed %d", seed)
                     .isEqualTo(IntStream.range(first, first + reader.got.size()).boxed().toList());
-            assertThat(store.waiting()).as("seed %d", seed).isEqualTo(published - done);
+            assertThat(store.size()).as("seed %d", seed).isEqualTo(published - done);
         }
         publish();
         Reader last = new Reader();

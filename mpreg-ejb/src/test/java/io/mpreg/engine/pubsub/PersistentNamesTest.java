@@ -13,6 +13,7 @@ import io.mpreg.api.topic.TopicClient;
 import io.mpreg.engine.TestSettings;
 import io.mpreg.engine.pubsub.ExchangeFixture.Inbox;
 import io.mpreg.engine.pubsub.spi.PubSubSettings;
+import io.mpreg.engine.queue.cluster.HeapQueueDisk;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,12 +25,12 @@ class PersistentNamesTest {
     private static final SubscriptionSpec SPEC =
             SubscriptionSpec.of("a.#").durable("d").persistent(true);
 
-    private final InMemoryDurableStore store = new InMemoryDurableStore();
+    private final HeapQueueDisk store = new HeapQueueDisk();
     private ExchangeFixture fixture = new ExchangeFixture(PubSubSettings.defaults(), 1, store);
     private final Inbox inbox = new Inbox();
 
     private void restart() {
-        fixture.exchange.close();
+        fixture.close();
         fixture = new ExchangeFixture(PubSubSettings.defaults(), 1, store);
     }
 
@@ -50,8 +51,7 @@ class PersistentNamesTest {
         assertThat(second.replayed()).isEqualTo(2);
         assertThat(later.bodies()).containsExactly("1", "2", "3");
         assertThat(later.messages).extracting(Message::replayed).containsExactly(true, true, false);
-        assertThat(store.waiting()).isZero();
-        assertThat(store.closed).isOne();
+        assertThat(store.size()).isZero();
     }
 
     @Test
@@ -84,12 +84,12 @@ class PersistentNamesTest {
     void aNameThatExpiresIsForgotten() {
         inbox.on(fixture.client(), SPEC).close();
         fixture.client().publish("a", "1");
-        assertThat(store.waiting()).isOne();
+        assertThat(store.size()).isOne();
         restart();
         fixture.time.advance(Duration.ofHours(25));
         fixture.settle();
-        assertThat(store.names).isEmpty();
-        assertThat(store.waiting()).isZero();
+        assertThat(fixture.queueNames()).isEmpty();
+        assertThat(store.size()).isZero();
         assertThat(fixture.exchange.statistics().subscriptions()).isZero();
     }
 
@@ -98,26 +98,28 @@ class PersistentNamesTest {
         SubscriptionSpec inMemory = SPEC.persistent(false);
         inbox.on(fixture.client(), inMemory).close();
         fixture.client().publish("a", "1");
-        assertThat(store.waiting()).isZero();
+        assertThat(store.size()).isZero();
         inbox.on(fixture.client(), SPEC.credit(0)).close();
-        assertThat(store.waiting()).isOne();
+        assertThat(store.size()).isOne();
         inbox.on(fixture.client(), inMemory.credit(0)).close();
-        assertThat(store.waiting()).isZero();
-        assertThat(store.names).isEmpty();
+        assertThat(store.size()).isZero();
+        assertThat(fixture.queueNames()).isEmpty();
         inbox.on(fixture.client(), inMemory);
         fixture.settle();
         assertThat(inbox.bodies()).containsExactly("1");
     }
 
     @Test
-    void unsavedMessagesWaitInMemory() {
-        Subscription first = inbox.on(fixture.client(), SPEC);
-        store.refuses = true;
-        first.close();
+    void aMessageThatTheDiskRefusesIsCounted() {
+        inbox.on(fixture.client(), SPEC).close();
+        store.capacity = 0;
         fixture.client().publish("a", "1");
+        store.capacity = 1;
+        fixture.client().publish("a", "2");
         inbox.on(fixture.client(), SPEC);
         fixture.settle();
-        assertThat(inbox.bodies()).containsExactly("1");
+
+        assertThat(inbox.bodies()).containsExactly("2");
         assertThat(fixture.exchange.statistics().unsaved()).isOne();
     }
 
@@ -125,7 +127,7 @@ class PersistentNamesTest {
     void nothingIsLostNorLeftWhateverThePolicy() {
         for (long seed = 0; seed < 100; seed++) {
             Random random = new Random(seed);
-            InMemoryDurableStore kept = new InMemoryDurableStore();
+            HeapQueueDisk kept = new HeapQueueDisk();
             PubSubSettings settings = TestSettings.buffer(1 + random.nextInt(8));
             ExchangeFixture node = new ExchangeFixture(settings, seed, kept);
             SlowConsumerPolicy policy =
@@ -153,13 +155,13 @@ class PersistentNamesTest {
                     }
                     case 1 -> {
                         dropped += drops(node);
-                        node.exchange.close();
+                        node.close();
                         node = new ExchangeFixture(settings, seed + step, kept);
                         there = null;
                     }
                     case 2 -> node.step();
                     default -> {
-                        if (!kept.names.isEmpty()) {
+                        if (!node.queueNames().isEmpty()) {
                             node.client().publish("a." + step % 3, number++);
                         }
                     }
@@ -173,7 +175,7 @@ class PersistentNamesTest {
             dropped += drops(node);
             assertThat(got).as("seed %d", seed).doesNotHaveDuplicates();
             assertThat(got.size() + dropped).as("seed %d", seed).isEqualTo(number);
-            assertThat(kept.waiting()).as("seed %d", seed).isZero();
+            assertThat(kept.size()).as("seed %d", seed).isZero();
         }
     }
 

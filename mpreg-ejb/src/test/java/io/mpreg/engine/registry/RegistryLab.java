@@ -51,7 +51,6 @@ final class RegistryLab implements AutoCloseable {
     final List<String> errors = new CopyOnWriteArrayList<>();
     private final Map<String, HeapQueueDisk> queues = new HashMap<>();
     private final Map<String, HeapDisk> replicas = new HashMap<>();
-    private final Map<String, HeapDurables> durables = new HashMap<>();
     private final Map<String, MpregClient> clients = new HashMap<>();
     private final Random random;
     private final Logger log = Logger.getLogger("io.mpreg");
@@ -126,7 +125,6 @@ final class RegistryLab implements AutoCloseable {
                         new NodeStores(
                                 queues.computeIfAbsent(id, key -> new HeapQueueDisk())
                                         .open(group.platform().timers()),
-                                durables.computeIfAbsent(id, key -> new HeapDurables()).open(),
                                 Optional.of(
                                         replicas.computeIfAbsent(
                                                 id, key -> new HeapDisk(1 << 20)))))
@@ -146,7 +144,6 @@ final class RegistryLab implements AutoCloseable {
         for (String id : ids) {
             running.remove(id);
             replicas.put(id, replicas.get(id).afterCrash(random));
-            durables.put(id, durables.get(id).afterCrash());
             queues.put(id, queues.get(id).copy());
             nodes.kill(id);
         }
@@ -156,7 +153,6 @@ final class RegistryLab implements AutoCloseable {
     void wipe(String id) {
         queues.remove(id);
         replicas.remove(id);
-        durables.remove(id);
         nodes.registryDisk(id, new HeapDisk(256 << 10));
     }
 

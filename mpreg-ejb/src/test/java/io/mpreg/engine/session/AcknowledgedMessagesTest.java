@@ -8,8 +8,8 @@ import io.mpreg.api.topic.PublishReceipt;
 import io.mpreg.api.topic.TopicClient;
 import io.mpreg.engine.RecordCopy;
 import io.mpreg.engine.memory.MemoryBudget;
-import io.mpreg.engine.pubsub.InMemoryDurableStore;
 import io.mpreg.engine.pubsub.spi.PubSubSettings;
+import io.mpreg.engine.queue.cluster.HeapQueueDisk;
 import io.mpreg.engine.session.spi.SessionSettings;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,7 +26,7 @@ class AcknowledgedMessagesTest {
 
     private static final int CAPACITY = 300;
 
-    private final InMemoryDurableStore store = new InMemoryDurableStore();
+    private final HeapQueueDisk store = new HeapQueueDisk();
     private final SessionNode node =
             new SessionNode(
                     SessionSettings.defaults(),
@@ -34,7 +34,7 @@ class AcknowledgedMessagesTest {
                             .with("durableMessages", CAPACITY)
                             .build(),
                     MemoryBudget.unlimited(),
-                    store);
+                    store.open());
     private final TopicClient publisher = node.localTopics();
     private final WireClient client = node.connect();
     private long published;
@@ -135,7 +135,7 @@ class AcknowledgedMessagesTest {
         client.ok("subscription.ack", "durable", "name", "mark", frames.get(0).get("mark"));
 
         assertThat(client.probes).isEmpty();
-        assertThat(store.waiting()).isEqualTo(2);
+        assertThat(store.size()).isEqualTo(2);
         assertThat(nextSubscriberGets()).containsExactly(1L, 3L);
     }
 
@@ -166,7 +166,7 @@ class AcknowledgedMessagesTest {
         assertThat(node.connect().error("subscription.ack", "durable", "name", "mark", mark))
                 .isEqualTo("MPREG-1400");
 
-        assertThat(store.waiting()).isOne();
+        assertThat(store.size()).isOne();
     }
 
     @Test
@@ -178,7 +178,7 @@ class AcknowledgedMessagesTest {
         client.ok("subscription.ack", "durable", "name", "mark", marks(client).get(0));
 
         publish(1);
-        assertThat(store.waiting()).isEqualTo(CAPACITY);
+        assertThat(store.size()).isEqualTo(CAPACITY);
     }
 
     @ParameterizedTest
@@ -188,13 +188,13 @@ class AcknowledgedMessagesTest {
         subscribe(client, false);
         publish(3);
         assertThat(client.rest()).extracting(push -> push.get("payload")).isEqualTo(numbers(0, 3));
-        assertThat(store.waiting()).isEqualTo(3);
+        assertThat(store.size()).isEqualTo(3);
 
         answerProbe();
-        assertThat(store.waiting()).isEqualTo(2);
+        assertThat(store.size()).isEqualTo(2);
         answerProbe();
 
-        assertThat(store.waiting()).isZero();
+        assertThat(store.size()).isZero();
         assertThat(client.probes).isEmpty();
     }
 
@@ -213,7 +213,7 @@ class AcknowledgedMessagesTest {
         client.read();
         answerProbe();
 
-        assertThat(store.waiting()).isEqualTo(2);
+        assertThat(store.size()).isEqualTo(2);
     }
 
     @ParameterizedTest
@@ -281,7 +281,7 @@ class AcknowledgedMessagesTest {
 
         client.ok("subscription.ack", "durable", "name", "mark", marks(client).get(0));
 
-        assertThat(store.waiting()).isEqualTo(2);
+        assertThat(store.size()).isEqualTo(2);
     }
 
     @Test
@@ -291,6 +291,6 @@ class AcknowledgedMessagesTest {
 
         assertThat(subscribe(node.connect(), true, "name", "u")).isEqualTo(0L);
 
-        assertThat(store.waiting()).isZero();
+        assertThat(store.size()).isZero();
     }
 }

@@ -114,7 +114,7 @@ class ProtocolReferenceTest {
                 lists(WIRE, "never", row -> row.threading() == Threading.READER),
                 lists(
                         WIRE,
-                        "only for some regions in a cluster",
+                        "only for some regions in a cluster, or with a durable name",
                         row ->
                                 row.threading() != Threading.READER
                                         && row.threading() != Threading.WORKER));

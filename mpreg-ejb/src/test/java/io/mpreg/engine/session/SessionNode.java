@@ -6,6 +6,7 @@ import io.mpreg.api.Guarantee;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.NodeInfo;
 import io.mpreg.api.cache.CacheClient;
+import io.mpreg.api.codec.Codecs;
 import io.mpreg.api.federation.FederationClient;
 import io.mpreg.api.monitor.MonitorClient;
 import io.mpreg.api.route.Explanation;
@@ -27,11 +28,11 @@ import io.mpreg.engine.policy.Policies;
 import io.mpreg.engine.pubsub.Burst;
 import io.mpreg.engine.pubsub.Exchange;
 import io.mpreg.engine.pubsub.ExchangeNeighbours;
-import io.mpreg.engine.pubsub.spi.DurableStore;
 import io.mpreg.engine.pubsub.spi.PubSubSettings;
 import io.mpreg.engine.queue.MemoryStore;
 import io.mpreg.engine.queue.QueueEngine;
 import io.mpreg.engine.queue.spi.QueueEngineSettings;
+import io.mpreg.engine.queue.spi.QueueStore;
 import io.mpreg.engine.queue.spi.client.NodeQueueClient;
 import io.mpreg.engine.registry.LoneRegistry;
 import io.mpreg.engine.route.MessageKind;
@@ -91,14 +92,14 @@ public final class SessionNode implements AutoCloseable {
     }
 
     public SessionNode(SessionSettings settings, PubSubSettings pubSub, MemoryBudget memory) {
-        this(settings, pubSub, memory, DurableStore.NONE);
+        this(settings, pubSub, memory, new MemoryStore());
     }
 
     SessionNode(
             SessionSettings settings,
             PubSubSettings pubSub,
             MemoryBudget memory,
-            DurableStore names) {
+            QueueStore store) {
         platform = new Platform(time, time, tasks::add, Thread::new);
         UlidSource ulids = new UlidSource(time, new Random(1));
         policies =
@@ -128,7 +129,7 @@ public final class SessionNode implements AutoCloseable {
                         ulids,
                         router,
                         monitor,
-                        new MemoryStore(),
+                        store,
                         MemoryBudget.unlimited(),
                         Optional.empty());
         exchange =
@@ -139,10 +140,18 @@ public final class SessionNode implements AutoCloseable {
                         ulids,
                         router,
                         monitor,
-                        names,
                         MemoryBudget.unlimited(),
                         new ExchangeNeighbours(
-                                Optional.of(queues::existing), Optional.empty(), Optional.empty()));
+                                Optional.of(queues::existing),
+                                Optional.empty(),
+                                Optional.of(
+                                        queues.subscriptions(
+                                                new ClientContext(
+                                                        Caller.NODE,
+                                                        Codecs.plain(),
+                                                        new Gate(GateSettings.defaults()),
+                                                        tasks::add))),
+                                Optional.empty()));
         sessions = new Sessions(settings, NODE, platform, ulids, monitor, memory, Client::new);
     }
 

@@ -15,7 +15,6 @@ import io.mpreg.api.transaction.TransactionClient;
 import io.mpreg.config.NodeConfiguration;
 import io.mpreg.engine.journal.SimJournal;
 import io.mpreg.engine.node.LocalNode;
-import io.mpreg.engine.pubsub.spi.DurableStore;
 import io.mpreg.engine.system.NodeSettings;
 import io.mpreg.engine.system.NodeStores;
 import io.mpreg.engine.time.Platform;
@@ -68,7 +67,7 @@ public final class CrashableNode {
                             }
                         },
                         Thread::new);
-        node = LocalNode.start(settings, platform, new NodeStores(disk.store(), DurableStore.NONE));
+        node = LocalNode.start(settings, platform, new NodeStores(disk.store()));
         client = node.client("shop", Codecs.plain());
         transactions = client.transactions();
     }

@@ -43,11 +43,7 @@ public final class TestNode implements AutoCloseable {
 
     private TestNode(NodeSettings settings, Map<String, String> configuration) {
         this.configuration = configuration;
-        node =
-                LocalNode.start(
-                        settings,
-                        platform.platform(),
-                        new NodeStores(new MemoryStore(), new UnsavedDurables()));
+        node = LocalNode.start(settings, platform.platform(), new NodeStores(new MemoryStore()));
         client = node.client("test", codec);
         platform.skipWaitsOf(Thread.currentThread());
     }

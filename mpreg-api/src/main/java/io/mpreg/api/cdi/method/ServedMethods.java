@@ -19,6 +19,7 @@ import io.mpreg.api.stream.MpregStream;
 import io.mpreg.api.topic.GroupChoice;
 import io.mpreg.api.topic.MpregSubscribe;
 import io.mpreg.api.topic.OnTopic;
+import io.mpreg.api.topic.SharedSubscription;
 import io.mpreg.api.topic.SlowConsumerPolicy;
 import io.mpreg.api.topic.SubscriptionOptions;
 import io.mpreg.wire.DurationText;
@@ -155,6 +156,13 @@ public final class ServedMethods {
             Bean<?> bean, MethodGuard guard, AnnotatedMethod<?> annotated, Method method) {
         MpregSubscribe subscribe = Annotations.read(annotated, MpregSubscribe.class);
         SubscriptionOptions options = Annotations.read(annotated, SubscriptionOptions.class);
+        boolean shared = Annotations.read(annotated, SharedSubscription.class) != null;
+        if (shared && (options == null || !options.persistent())) {
+            problems.add(
+                    SharedSubscription.class,
+                    method,
+                    "it needs @MpregSubscribe and @SubscriptionOptions(durable = \"...\", persistent = true); add them");
+        }
         if (subscribe == null) {
             if (options != null) {
                 problems.add(
@@ -190,7 +198,10 @@ public final class ServedMethods {
                     "keyHeader has no effect unless onSlow is COALESCE; set that, or remove it");
         }
         return MethodSignature.ofReceiver(MpregSubscribe.class, Message.class, method, problems)
-                .map(signature -> new SubscriberMethod(bean, guard, signature, subscribe, options));
+                .map(
+                        signature ->
+                                new SubscriberMethod(
+                                        bean, guard, signature, subscribe, options, shared));
     }
 
     private Optional<ServedMethod> consumer(

@@ -22,13 +22,14 @@ record SubscriberMethod(
         MethodGuard guard,
         MethodSignature signature,
         MpregSubscribe annotation,
-        @Nullable SubscriptionOptions options)
+        @Nullable SubscriptionOptions options,
+        boolean shared)
         implements ServedMethod {
 
     @Override
     public TrackedRegistration<Subscription> tracked(
             BeanInvoker invoker, CallsInFlight running, NodeTracker node) {
-        SubscriptionSpec spec = DeclaredSubscription.of(annotation, options);
+        SubscriptionSpec spec = DeclaredSubscription.of(annotation, options).shared(shared);
         MethodSignature.PayloadParameter payload = signature.payloads().get(0);
         return new TrackedRegistration<>(
                 "subscriber "

@@ -15,7 +15,6 @@ import io.mpreg.engine.admin.inquiry.Row;
 import io.mpreg.engine.admin.spi.RestResponse;
 import io.mpreg.engine.gate.Action;
 import io.mpreg.engine.queue.QueueAdministration;
-import io.mpreg.engine.queue.QueueExport;
 import io.mpreg.engine.queue.spi.QueueGauges;
 import io.mpreg.engine.topic.TopicName;
 import io.mpreg.wire.Fields;
@@ -141,7 +140,7 @@ final class QueueResource {
             if (in.mayAsOwner(Action.ADMINISTER, name, maker, in.permissions().usesQueue(name))) {
                 may.add(Action.ADMINISTER.word());
             }
-        } else if (name.startsWith(QueueExport.LINK_QUEUES)) {
+        } else if (QueueAdministration.isOperated(name)) {
             may.addAll(in.may(name, Action.ADMINISTER));
         }
         return may;

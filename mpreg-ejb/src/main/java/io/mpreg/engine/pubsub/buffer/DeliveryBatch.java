@@ -1,6 +1,5 @@
 package io.mpreg.engine.pubsub.buffer;
 
-import io.mpreg.engine.pubsub.spi.DurableStore;
 import io.mpreg.engine.pubsub.spi.MessageBatch;
 import io.mpreg.engine.route.UnifiedMessage;
 import java.util.ArrayList;
@@ -33,7 +32,7 @@ public final class DeliveryBatch implements MessageBatch {
     private @Nullable UnifiedMessage @Nullable [] redacted;
     private long @Nullable [] marks;
     private boolean timed;
-    private boolean stored;
+
     private int delivered;
 
     /** The size of the last batch. */
@@ -72,18 +71,13 @@ public final class DeliveryBatch implements MessageBatch {
             return 0;
         }
         timed |= message.deadline() != UnifiedMessage.NO_DEADLINE;
-        stored |= DurableStore.isSpilled(message);
+
         return message.payload().weight();
     }
 
     /** Returns whether any message from the buffer has a deadline. */
     public boolean hasDeadlines() {
         return timed;
-    }
-
-    /** Returns whether any payload is only in the store. */
-    public boolean hasSpilled() {
-        return stored;
     }
 
     /**
@@ -111,7 +105,7 @@ public final class DeliveryBatch implements MessageBatch {
         marks = null;
         count = 0;
         timed = false;
-        stored = false;
+
         replayed = 0;
         delivered = 0;
     }
@@ -168,12 +162,14 @@ public final class DeliveryBatch implements MessageBatch {
         return marks == null ? NO_MARK : marks[index];
     }
 
-    /** Gives a message a mark. No message may leave the batch afterwards. */
-    void mark(int index, long mark) {
-        if (marks == null) {
-            marks = new long[count];
+    /** Adds a message of a persistent name to a batch that has room. Replayed ones come first. */
+    public void add(UnifiedMessage message, boolean isReplayed, long mark) {
+        replayed += isReplayed ? 1 : 0;
+        if (mark != NO_MARK) {
+            marks = marks == null ? new long[MAX_MESSAGES] : marks;
+            marks[count] = mark;
         }
-        marks[index] = mark;
+        add(message);
     }
 
     /** Sets the number of delivered messages. */

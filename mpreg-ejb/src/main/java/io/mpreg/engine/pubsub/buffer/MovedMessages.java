@@ -1,7 +1,6 @@
 package io.mpreg.engine.pubsub.buffer;
 
 import io.mpreg.api.Ulid;
-import io.mpreg.engine.pubsub.spi.DurableStore;
 import io.mpreg.engine.pubsub.spi.SubscriptionTerms;
 import io.mpreg.engine.route.UnifiedMessage;
 import java.util.ArrayList;
@@ -41,13 +40,12 @@ public final class MovedMessages {
             if (ids.contains(message.id())) {
                 beforeCommon = beforeCommon < 0 ? here.size() : beforeCommon;
                 onlyMoved.remove(message.id());
-                pending.release(message);
+
             } else {
                 here.add(message);
             }
         }
         List<UnifiedMessage> wanted = moved.stream().filter(terms::covers).toList();
-        moved.stream().filter(message -> !terms.covers(message)).forEach(pending::release);
 
         int older = (int) here.stream().takeWhile(olderThan(moved)).count();
         int between = Math.max(older, beforeCommon);
@@ -64,7 +62,7 @@ public final class MovedMessages {
                         wanted.subList(commonEnd, wanted.size()),
                         here.subList(between, here.size()))
                 .flatMap(List::stream)
-                .forEach(message -> pending.replay().addLast(storedLast(pending, message)));
+                .forEach(pending.replay()::addLast);
     }
 
     /**
@@ -76,21 +74,5 @@ public final class MovedMessages {
         return message ->
                 message.timestamp()
                         < time - (message.id().compareTo(id) < 0 ? 0 : CLOCK_TOLERANCE_MILLIS);
-    }
-
-    /** Stores a message again, because a restart replays messages in the order of the store. */
-    private static UnifiedMessage storedLast(PendingMessages pending, UnifiedMessage message) {
-        PersistentMessages persistence = pending.persistence();
-        UnifiedMessage whole = pending.withPayload(message);
-        if (persistence == null || DurableStore.isSpilled(whole)) {
-            return whole;
-        }
-        UnifiedMessage copy = whole.withPayload(whole.payload());
-        persistence.keep(copy);
-        if (!persistence.has(copy)) {
-            return whole;
-        }
-        persistence.release(whole);
-        return copy;
     }
 }

@@ -1,14 +1,9 @@
 package io.mpreg.engine.pubsub.buffer;
 
-import io.mpreg.api.Guarantee;
-import io.mpreg.api.MpregException;
-import io.mpreg.api.MpregLimitException;
 import io.mpreg.api.Ulid;
 import io.mpreg.engine.pubsub.backlog.Sequencer;
 import io.mpreg.engine.pubsub.event.PendingDrops;
 import io.mpreg.engine.pubsub.spi.DropReason;
-import io.mpreg.engine.pubsub.spi.DurableStore;
-import io.mpreg.engine.pubsub.spi.MessageBatch;
 import io.mpreg.engine.pubsub.spi.PubSubSettings;
 import io.mpreg.engine.pubsub.spi.SubscriptionTerms;
 import io.mpreg.engine.route.UnifiedMessage;
@@ -20,17 +15,12 @@ import java.util.Deque;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.Objects;
 import java.util.Set;
-import java.util.function.LongSupplier;
-import java.util.function.Predicate;
-import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The messages that wait for one subscriber: replayed ones first, then live ones. {@link
- * SlowConsumerRule} decides which are dropped when there is no room. A persistent name also keeps
- * {@link UnacknowledgedMessages}, which wait for no delivery until they are recalled.
+ * SlowConsumerRule} decides which are dropped when there is no room.
  *
  * <p><b>Threads.</b> Guarded by the subscriber's lock, except for {@link #addToChunk}.
  */
@@ -42,20 +32,14 @@ public final class PendingMessages {
     private static final Comparator<UnifiedMessage> ORDER =
             Comparator.comparingLong(UnifiedMessage::timestamp).thenComparing(UnifiedMessage::id);
 
-    /** The retry delay that is advised when a durable name is full. */
-    private static final long RETRY_AFTER_MS = 1_000;
-
     private final PubSubSettings settings;
     private final BufferMemory bufferMemory;
-    private @Nullable PersistentMessages persistence;
+
     private @Nullable String coalesceBy;
 
     // Both are created lazily, and discarded by trim() when empty.
     private @Nullable MessageRing replay;
     private @Nullable SubscriberBuffer buffer;
-
-    /** Null until a message gets a mark. */
-    private @Nullable UnacknowledgedMessages unacknowledged;
 
     /**
      * The messages after those of the buffer. They move there before the buffer is changed or
@@ -64,13 +48,10 @@ public final class PendingMessages {
     private volatile @Nullable IncomingChunk chunk;
 
     public PendingMessages(
-            PubSubSettings settings,
-            BufferMemory bufferMemory,
-            SubscriptionTerms terms,
-            @Nullable PersistentMessages persistence) {
+            PubSubSettings settings, BufferMemory bufferMemory, SubscriptionTerms terms) {
         this.settings = settings;
         this.bufferMemory = bufferMemory;
-        this.persistence = persistence;
+
         this.coalesceBy = terms.coalesceBy();
     }
 
@@ -138,9 +119,9 @@ public final class PendingMessages {
     public boolean hasRoom(UnifiedMessage message, boolean away) {
         closeChunk();
         if (away) {
-            int all = size() + unacknowledged();
+            int all = size();
             return all == 0
-                    || (all < settings.durableMessages() && wholeBytes() < settings.durableBytes());
+                    || (all < settings.durableMessages() && bytes() < settings.durableBytes());
         }
         if (buffer == null) {
             return true;
@@ -153,22 +134,15 @@ public final class PendingMessages {
     /** Returns the approximate heap size of the messages. */
     public long bytes() {
         closeChunk();
-        return (replay == null ? 0 : replay.bytes())
-                + (buffer == null ? 0 : buffer.bytes())
-                + (unacknowledged == null ? 0 : unacknowledged.bytes());
-    }
-
-    /** Includes spilled payloads. */
-    private long wholeBytes() {
-        return bytes() + (persistence == null ? 0 : persistence.spilledBytes());
+        return (replay == null ? 0 : replay.bytes()) + (buffer == null ? 0 : buffer.bytes());
     }
 
     /**
-     * Adds a message as the first of a chunk; returns false if it must be stored or coalesced, or
-     * does not fit.
+     * Adds a message as the first of a chunk; returns false if it must be coalesced, or does not
+     * fit.
      */
     public boolean openChunk(UnifiedMessage message) {
-        if (persistence != null || coalesces()) {
+        if (coalesces()) {
             return false;
         }
         SubscriberBuffer older = buffer();
@@ -199,16 +173,7 @@ public final class PendingMessages {
 
     /** Adds a message; returns the message that it replaced, or null. */
     public @Nullable UnifiedMessage add(UnifiedMessage message) {
-        keep(message);
-        return enqueue(message);
-    }
-
-    private @Nullable UnifiedMessage enqueue(UnifiedMessage message) {
-        UnifiedMessage before = buffer().add(message);
-        if (before != null) {
-            release(before);
-        }
-        return before;
+        return buffer().add(message);
     }
 
     /**
@@ -224,31 +189,13 @@ public final class PendingMessages {
         if (!waiting.isEmpty()) {
             past.forEach(kept -> both.add(kept.id()));
             waiting.stream().filter(m -> !both.contains(m.id())).forEach(replay()::addLast);
-            both.retainAll(waiting.stream().map(UnifiedMessage::id).toList());
         }
         for (UnifiedMessage kept : past) {
             if (terms.wants(kept)) {
-                if (!both.contains(kept.id())) {
-                    keep(kept);
-                }
+
                 replay().addLast(kept);
             }
         }
-    }
-
-    /** Removes and returns the oldest message that passes a test; null if there is none. */
-    @Nullable UnifiedMessage removeFirst(Predicate<UnifiedMessage> test) {
-        UnifiedMessage removed = unacknowledged == null ? null : unacknowledged.removeFirst(test);
-        if (removed == null) {
-            removed = replay().removeFirst(test);
-        }
-        if (removed == null) {
-            removed = buffer().removeFirst(test);
-        }
-        if (removed != null) {
-            release(removed);
-        }
-        return removed;
     }
 
     private List<UnifiedMessage> takeReplayed() {
@@ -275,80 +222,18 @@ public final class PendingMessages {
                 while (!here.isEmpty() && ORDER.compare(here.getFirst(), message) < 0) {
                     replay().addLast(here.removeFirst());
                 }
-                keep(message);
+
                 replay().addLast(message);
             }
         }
         here.forEach(replay()::addLast);
     }
 
-    /** Puts messages recovered from the store ahead of the live ones. */
-    public void restore(List<UnifiedMessage> kept) {
-        kept.forEach(replay()::addLast);
-    }
-
-    public boolean isPersistent() {
-        return persistence != null;
-    }
-
-    /** Returns the storage of a persistent name, or else null. */
-    public @Nullable PersistentMessages persistence() {
-        return persistence;
-    }
-
-    /**
-     * Returns whether a message must not be dropped, because its receipt says that it is stored.
-     */
-    public boolean isGuaranteed(UnifiedMessage message) {
-        return persistence != null && message.guarantee() != Guarantee.FIRE_AND_FORGET;
-    }
-
-    /** Adds a message that is already being written; returns the message it replaced, or null. */
-    public @Nullable UnifiedMessage addWritten(UnifiedMessage message, DurableStore.Ticket ticket) {
-        Objects.requireNonNull(persistence).adopt(message, ticket);
-        return enqueue(message);
-    }
-
-    /** Returns the refusal of a guaranteed publication by a full durable name. */
-    public MpregException full(String name) {
-        return MpregLimitException.refusal(
-                "durable name '"
-                        + name
-                        + "' is at its capacity of "
-                        + settings.durableMessages()
-                        + " messages or "
-                        + settings.durableBytes()
-                        + " bytes",
-                settings.durableMessages(),
-                RETRY_AFTER_MS);
-    }
-
-    /** Moves the pending messages to other storage, or to memory only if that is null. */
-    public void persistIn(@Nullable PersistentMessages other) {
-        if (persistence != null && persistence.spilledBytes() > 0) {
-            replaceAll(this::withPayload);
-        }
-        persistence = other;
-        if (other != null) {
-            messages().forEach(other::keep);
-        }
-    }
-
-    /** Returns a copy of all messages in order, beginning with the unacknowledged ones. */
+    /** Returns a copy of all messages in order. */
     public List<UnifiedMessage> messages() {
-        List<UnifiedMessage> all =
-                new ArrayList<>(unacknowledged == null ? List.of() : unacknowledged.messages());
-        all.addAll(replay().messages());
+        List<UnifiedMessage> all = new ArrayList<>(replay().messages());
         all.addAll(buffer().messages());
         return all;
-    }
-
-    void replaceAll(UnaryOperator<UnifiedMessage> by) {
-        if (unacknowledged != null) {
-            unacknowledged.replaceAll(by);
-        }
-        replay().replaceAll(by);
-        buffer().replaceAll(by);
     }
 
     /**
@@ -367,8 +252,9 @@ public final class PendingMessages {
 
     private void applyTerms(UnifiedMessage message, SubscriptionTerms terms, boolean asReplayed) {
         if (!terms.covers(message)) {
-            release(message);
-        } else if (asReplayed) {
+            return;
+        }
+        if (asReplayed) {
             replay().addLast(message);
         } else {
             buffer().add(message);
@@ -408,77 +294,11 @@ public final class PendingMessages {
                     if (message.deadline() > now) {
                         return message;
                     }
-                    release(message);
+
                     report[0] |= drops.add(message, DropReason.EXPIRED);
                     return null;
                 });
         return report[0];
-    }
-
-    /** Removes messages from a batch and from the store, without counting them as drops. */
-    public void remove(DeliveryBatch batch, Predicate<UnifiedMessage> unwanted) {
-        batch.replaceAll(
-                message -> {
-                    if (!unwanted.test(message)) {
-                        return message;
-                    }
-                    release(message);
-                    return null;
-                });
-    }
-
-    /** Releases the delivered messages of a batch from the store, except those with marks. */
-    public void delivered(DeliveryBatch batch) {
-        for (int i = 0; persistence != null && i < batch.delivered(); i++) {
-            if (batch.mark(i) == MessageBatch.NO_MARK) {
-                persistence.release(batch.get(i));
-            }
-        }
-    }
-
-    /** Gives each guaranteed message of a batch a mark, and keeps it until that is acknowledged. */
-    public void mark(DeliveryBatch batch, LongSupplier marks) {
-        for (int i = 0; i < batch.count(); i++) {
-            if (isGuaranteed(batch.get(i))) {
-                if (unacknowledged == null) {
-                    unacknowledged = new UnacknowledgedMessages(bufferMemory);
-                }
-                batch.mark(i, marks.getAsLong());
-                unacknowledged.add(batch.mark(i), batch.get(i));
-            }
-        }
-    }
-
-    /** Returns the number of messages with marks. */
-    public int unacknowledged() {
-        return unacknowledged == null ? 0 : unacknowledged.size();
-    }
-
-    /** Releases the message with a mark and those before it, unless they have been recalled. */
-    public void acknowledge(long mark) {
-        if (unacknowledged != null) {
-            unacknowledged.removeThrough(mark).forEach(this::release);
-        }
-    }
-
-    /** Puts the unacknowledged messages back at the front, if the terms still cover them. */
-    public void recall(SubscriptionTerms terms) {
-        List<UnifiedMessage> sent = unacknowledged == null ? List.of() : unacknowledged.drain();
-        unacknowledged = null;
-        for (int i = sent.size() - 1; i >= 0; i--) {
-            if (terms.covers(sent.get(i))) {
-                replay().addFirst(sent.get(i));
-            } else {
-                release(sent.get(i));
-            }
-        }
-    }
-
-    /** Frees the memory of the unacknowledged messages, and leaves them in the store. */
-    public void abandonUnacknowledged() {
-        if (unacknowledged != null) {
-            unacknowledged.drain();
-        }
     }
 
     /**
@@ -491,9 +311,8 @@ public final class PendingMessages {
         inReplay.addAll(replay().messages());
         for (int i = batch.count() - 1; i >= batch.delivered(); i--) {
             UnifiedMessage message = batch.get(i);
-            if (!terms.covers(message)) {
-                release(message);
-            } else if (!inReplay.contains(message)
+            if (terms.covers(message)
+                    && !inReplay.contains(message)
                     && (batch.isReplayed(i) || replayed() > 0 || !buffer().putBack(message))) {
                 replay().addFirst(message);
             }
@@ -508,29 +327,6 @@ public final class PendingMessages {
         }
         if (replayed() == 0) {
             replay = null;
-        }
-    }
-
-    void release(UnifiedMessage message) {
-        if (persistence != null) {
-            persistence.release(message);
-        }
-    }
-
-    private void keep(UnifiedMessage message) {
-        if (persistence != null) {
-            persistence.keep(message);
-        }
-    }
-
-    UnifiedMessage withPayload(UnifiedMessage message) {
-        try {
-            return persistence != null && DurableStore.isSpilled(message)
-                    ? persistence.fetch(message)
-                    : message;
-        } catch (MpregException e) {
-            // It stays without a payload, and is reported as unreadable at its delivery.
-            return message;
         }
     }
 }

@@ -4,7 +4,6 @@ import io.mpreg.api.topic.SlowConsumerPolicy;
 import io.mpreg.engine.pubsub.event.PendingDrops;
 import io.mpreg.engine.pubsub.spi.DropReason;
 import io.mpreg.engine.route.UnifiedMessage;
-import java.util.List;
 import java.util.Objects;
 
 /**
@@ -19,9 +18,7 @@ import java.util.Objects;
  * DISCONNECT    arriving; the subscription ends  oldest; the subscription ends
  * </pre>
  *
- * <p>A durable name without a listener drops its oldest messages, whatever its policy. A persistent
- * name never drops an unexpired guaranteed message to make room, and spills payloads to its store
- * when memory is short.
+ * <p>A durable name without a listener drops its oldest messages, whatever its policy.
  *
  * <p>Methods that drop messages return whether a report is due, as {@link PendingDrops#add} does.
  *
@@ -65,33 +62,9 @@ public final class SlowConsumerRule {
         };
     }
 
-    /** Makes room for a guaranteed message within the limits of a durable name, if possible. */
-    public static boolean beforeGuaranteed(
-            PendingMessages pending, UnifiedMessage arriving, PendingDrops drops) {
-        long now = arriving.timestamp();
-        boolean report = false;
-        while (!pending.hasRoom(arriving, true)) {
-            UnifiedMessage dropped =
-                    pending.removeFirst(old -> !pending.isGuaranteed(old) || old.deadline() <= now);
-            if (dropped == null) {
-                break;
-            }
-            report |=
-                    drops.add(
-                            dropped,
-                            dropped.deadline() <= now ? DropReason.EXPIRED : DropReason.OLDEST);
-        }
-        return report;
-    }
-
     /** Frees memory until {@code maxBytes} or a single message is left. */
     public static boolean onMemoryShortage(
             PendingMessages pending, long maxBytes, SlowConsumerPolicy policy, PendingDrops drops) {
-        PersistentMessages persistence = pending.persistence();
-        if (persistence != null) {
-            pending.replaceAll(persistence::spill);
-            return pending.bytes() > maxBytes && dropUnsaved(pending, persistence, drops);
-        }
         boolean newest =
                 policy == SlowConsumerPolicy.DROP_NEWEST || policy == SlowConsumerPolicy.BLOCK;
         boolean report = false;
@@ -116,18 +89,15 @@ public final class SlowConsumerRule {
         return report;
     }
 
-    /* Stops when there is room, or at a message that must stay. */
     private static boolean dropOldest(
             PendingMessages pending, UnifiedMessage arriving, boolean away, PendingDrops drops) {
         boolean report = false;
         while (!pending.hasRoom(arriving, away)) {
             SubscriberBuffer part = away ? oldestPart(pending) : pending.buffer();
-            UnifiedMessage oldest = part.peek();
-            if (oldest == null || pending.isGuaranteed(oldest)) {
+            UnifiedMessage oldest = part.poll();
+            if (oldest == null) {
                 break;
             }
-            part.poll();
-            pending.release(oldest);
             report |= drops.add(oldest, DropReason.OLDEST);
         }
         return report;
@@ -135,21 +105,5 @@ public final class SlowConsumerRule {
 
     private static SubscriberBuffer oldestPart(PendingMessages pending) {
         return pending.replayed() > 0 ? pending.replay() : pending.buffer();
-    }
-
-    /* Messages that the store refused exist only in memory, so they cannot be spilled. */
-    private static boolean dropUnsaved(
-            PendingMessages pending, PersistentMessages persistence, PendingDrops drops) {
-        boolean report = false;
-        for (SubscriberBuffer part : List.of(pending.replay(), pending.buffer())) {
-            for (UnifiedMessage message : part.drain()) {
-                if (persistence.has(message)) {
-                    part.add(message);
-                } else {
-                    report |= drops.add(message, DropReason.MEMORY);
-                }
-            }
-        }
-        return report;
     }
 }

@@ -66,20 +66,16 @@ final class Advertiser {
     void registration(TopicPattern pattern, Interest interest, boolean added) {
         boolean plain =
                 interest instanceof Subscriber || interest.kind() == InterestKind.CACHE_RULE;
-        if (plain && !outlivesNode(interest)) {
+        if (plain) {
             change(() -> count(Demand.PLAIN, pattern, added));
         }
     }
 
-    /** Advertises whether a subscriber blocks publishers or stores messages now. */
+    /** Advertises whether a subscriber blocks publishers now. */
     void subscriber(Subscriber subscriber) {
-        if (outlivesNode(subscriber)) {
-            return;
-        }
+
         Set<Demand> demands = EnumSet.noneOf(Demand.class);
-        if (subscriber.isPersistent()) {
-            demands.add(Demand.PERSISTENT);
-        }
+
         if (subscriber.terms().onSlow() == SlowConsumerPolicy.BLOCK) {
             demands.add(Demand.BLOCKING);
         }
@@ -95,11 +91,6 @@ final class Advertiser {
                         count(before, false);
                     }
                 });
-    }
-
-    /* The entries of a persistent name stay, so that a closed node gets its messages and refuses them. */
-    private boolean outlivesNode(Interest interest) {
-        return shared.isClosed() && interest instanceof Subscriber name && name.isPersistent();
     }
 
     /** Changes the number of a share's members. */

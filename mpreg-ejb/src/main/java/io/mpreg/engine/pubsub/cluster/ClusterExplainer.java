@@ -6,6 +6,8 @@ import io.mpreg.engine.cluster.spi.Member;
 import io.mpreg.engine.pubsub.cluster.protocol.ExplainQuery;
 import io.mpreg.engine.pubsub.cluster.protocol.ExplainQuery.Line;
 import io.mpreg.engine.pubsub.cluster.protocol.TopicQuestions;
+import io.mpreg.engine.pubsub.deliver.OtherNodes;
+import io.mpreg.engine.pubsub.persistent.NameReceiver;
 import io.mpreg.engine.route.UnifiedRouter;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,8 +17,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Explains a route through the cluster. This node's router decides which nodes get the message, and
- * each node names its own receivers. A silent node is shown by its catalog entries. Queues are
- * named from this node's definitions alone, since it sends to them by name.
+ * each node names its own receivers. A silent node is shown by its catalog entries. Queues and
+ * persistent names are listed from this node's definitions alone, since it sends to them by name.
  *
  * <p><b>Threads.</b> Safe for use by any number of threads.
  */
@@ -30,7 +32,8 @@ final class ClusterExplainer {
         this.router = router;
         this.interests = interests;
         peers.questions.answer(
-                TopicQuestions.EXPLAIN, query -> withoutQueues(lines(local(query), peers.self)));
+                TopicQuestions.EXPLAIN,
+                query -> withoutNames(withoutQueues(lines(local(query), peers.self))));
     }
 
     private Explanation local(ExplainQuery query) {
@@ -64,6 +67,10 @@ final class ClusterExplainer {
 
     private static List<Line> withoutQueues(List<Line> lines) {
         return lines.stream().filter(line -> line.system() != MpregSystem.QUEUE).toList();
+    }
+
+    private static List<Line> withoutNames(List<Line> lines) {
+        return lines.stream().filter(line -> !line.text().contains(NameReceiver.REMARK)).toList();
     }
 
     Explanation explain(ExplainQuery query) {
@@ -184,7 +191,7 @@ final class ClusterExplainer {
          * does.
          */
         String obstacle(Line line, List<Line> entries) {
-            if (!Fanout.travels(query.topic())) {
+            if (!OtherNodes.travels(query.topic())) {
                 return "each node publishes this event for its own receivers";
             }
             if (line.system() == MpregSystem.CACHE

@@ -18,7 +18,6 @@ import io.mpreg.engine.pubsub.durable.DurableNames;
 import io.mpreg.engine.pubsub.publish.Forwarder;
 import io.mpreg.engine.pubsub.spi.PatternSet;
 import io.mpreg.engine.pubsub.spi.SubscriptionTerms;
-import io.mpreg.engine.registry.spi.SharedRegistry;
 import io.mpreg.engine.route.ClusterRouting;
 import io.mpreg.engine.route.Interest;
 import io.mpreg.engine.route.MessageKind;
@@ -60,7 +59,6 @@ public final class ClusterTopics implements ClusterRouting, OtherNodes, AutoClos
     /** Registers the frames and catalog entries of pub/sub with a cluster. */
     public ClusterTopics(
             Cluster cluster,
-            SharedRegistry registry,
             UnifiedRouter router,
             LocalExchange local,
             DurableNames durables,
@@ -75,8 +73,8 @@ public final class ClusterTopics implements ClusterRouting, OtherNodes, AutoClos
         interests = new RemoteInterests(cluster.catalog(), local.shared());
         waits = new WaitLeases(peers);
         relay = new GroupRelay(peers);
-        names = new MovingNames(peers, durables, registry, advertiser::subscriber);
-        fanout = new Fanout(peers, local.backlog(), relay, names.persistent());
+        names = new MovingNames(peers, durables, advertiser::subscriber);
+        fanout = new Fanout(peers, local.backlog(), relay);
         receiver = new TopicBatchReceiver(peers, local, relay, interests);
         pages = new BacklogPages(peers, local.backlog());
         early = new EarlyReplays(peers);
@@ -94,6 +92,11 @@ public final class ClusterTopics implements ClusterRouting, OtherNodes, AutoClos
 
     public MovingNames names() {
         return names;
+    }
+
+    /** Waits until the messages that other nodes have sent here so far are delivered. */
+    public void awaitArrivals() {
+        peers.await(peers.arrived(TopicQuestions.STEP_TIME));
     }
 
     /** Returns the port for this node's publications. */
@@ -243,7 +246,7 @@ public final class ClusterTopics implements ClusterRouting, OtherNodes, AutoClos
     @Override
     public boolean handOver(String group, UnifiedMessage message) {
         return haveMembers(group)
-                && Fanout.travels(message.topic())
+                && OtherNodes.travels(message.topic())
                 && relay.handOver(group, message, 0);
     }
 }

@@ -11,16 +11,17 @@ import io.mpreg.engine.pubsub.cluster.protocol.Assignment;
 import io.mpreg.engine.pubsub.cluster.protocol.Demand;
 import io.mpreg.engine.pubsub.cluster.protocol.TopicBatchWriter;
 import io.mpreg.engine.pubsub.deliver.ExchangeContext;
+import io.mpreg.engine.pubsub.deliver.OtherNodes;
 import io.mpreg.engine.pubsub.deliver.StorageOutcomes;
 import io.mpreg.engine.pubsub.deliver.Subscriber;
 import io.mpreg.engine.pubsub.deliver.SubscriberGroup;
+import io.mpreg.engine.pubsub.persistent.NameReceiver;
 import io.mpreg.engine.pubsub.publish.Forwarder;
 import io.mpreg.engine.route.Interest;
 import io.mpreg.engine.route.RouteReceiver;
 import io.mpreg.engine.route.RouteResult;
 import io.mpreg.engine.route.Target;
 import io.mpreg.engine.route.UnifiedMessage;
-import io.mpreg.engine.topic.TopicName;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -36,8 +37,6 @@ import org.jspecify.annotations.Nullable;
  * <p><b>Threads.</b> Publications need the sequencer lock; events come on any thread.
  */
 final class Fanout implements Forwarder {
-    /** The events that every node publishes about the same fact. */
-    private static final String NODE_LOCAL = TopicName.CONTROL_PREFIX + "gossip.";
 
     private static final long RETRY_AFTER_MS = 250;
 
@@ -45,29 +44,22 @@ final class Fanout implements Forwarder {
     private final ExchangeContext shared;
     private final Backlog backlog;
     private final GroupRelay relay;
-    private final PersistentNames persistent;
 
     /** Guarded by the sequencer lock. */
     private final List<CompletableFuture<?>> pauses = new ArrayList<>();
 
-    Fanout(TopicPeers peers, Backlog backlog, GroupRelay relay, PersistentNames persistent) {
+    Fanout(TopicPeers peers, Backlog backlog, GroupRelay relay) {
         this.peers = peers;
         this.shared = peers.shared;
         this.backlog = backlog;
         this.relay = relay;
-        this.persistent = persistent;
-    }
-
-    /** Returns whether the messages of a topic go to other nodes. */
-    static boolean travels(TopicName topic) {
-        return !topic.value().startsWith(NODE_LOCAL);
     }
 
     @Override
     public Distribution plan(UnifiedMessage message, boolean blocking) {
         Plan plan = new Plan(message, shared.router.route(message), blocking);
         if (message.guarantee() != Guarantee.FIRE_AND_FORGET) {
-            persistent.requireCollected(message.topic());
+
             plan.outcomes = shared.outcomes();
         }
         for (int i = 0; i < plan.stops.size(); i++) {
@@ -121,18 +113,14 @@ final class Fanout implements Forwarder {
     }
 
     @Override
-    public boolean isCollected(TopicName topic) {
-        return persistent.isCollected(topic);
-    }
-
-    @Override
-    public CompletableFuture<Void> whenCollected(TopicName topic) {
-        return persistent.whenCollected(topic);
-    }
-
-    @Override
     public void await(CompletableFuture<?> future) {
         peers.await(future);
+    }
+
+    private static boolean counts(RouteReceiver receiver, UnifiedMessage message) {
+        return receiver instanceof Subscriber one
+                ? one.wants(message)
+                : receiver instanceof NameReceiver name && name.wants(message);
     }
 
     private static <T> List<T> with(List<T> list, T more) {
@@ -179,7 +167,7 @@ final class Fanout implements Forwarder {
             this.message = message;
             this.targets = route.targets();
             this.blocking = blocking;
-            if (route.leavesNode() && travels(message.topic())) {
+            if (route.leavesNode() && OtherNodes.travels(message.topic())) {
                 findNodes();
             }
         }
@@ -205,7 +193,6 @@ final class Fanout implements Forwarder {
                 Stop stop = find(extras.get(i).owner);
                 if (stop != null) {
                     stop.blocks |= extras.get(i).demand == Demand.BLOCKING;
-                    stop.stores |= extras.get(i).demand == Demand.PERSISTENT;
                 }
             }
         }
@@ -310,7 +297,7 @@ final class Fanout implements Forwarder {
                     }
                 } else if (interest instanceof RouteReceiver receiver) {
                     receiver.accept(message);
-                    matched += receiver instanceof Subscriber one && one.wants(message) ? 1 : 0;
+                    matched += counts(receiver, message) ? 1 : 0;
                 }
             }
             return matched;

@@ -12,7 +12,6 @@ import io.mpreg.engine.pubsub.deliver.ListenerAdapter;
 import io.mpreg.engine.pubsub.deliver.Subscriber;
 import io.mpreg.engine.pubsub.durable.DurableNames;
 import io.mpreg.engine.pubsub.durable.NameWatcher;
-import io.mpreg.engine.registry.spi.SharedRegistry;
 import io.mpreg.wire.bin.BinaryReader;
 import io.mpreg.wire.form.Nothing;
 import io.mpreg.wire.text.LogText;
@@ -23,23 +22,19 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Durable names that follow their subscribers from node to node. Whenever several nodes have a
- * name, the one with the greatest {@link NameClaim} takes in the others:
+ * Durable names in memory, which follow their subscribers from node to node. Whenever several nodes
+ * have a name, the one with the greatest {@link NameClaim} takes in the others:
  *
  * <ol>
- *   <li>It pauses delivery and waits until all publishers send to it; for a persistent name the
- *       registry makes sure of that.
+ *   <li>It pauses delivery and waits until all publishers send to it.
  *   <li>The other node ends its listener, waits for the messages on their way, and offers its list.
- *   <li>The taker stores the list, waits for the messages on their way, and drops those it has
+ *   <li>The taker fetches the list, waits for the messages on their way, and drops those it has
  *       twice.
  *   <li>The other node removes the name.
  * </ol>
@@ -58,7 +53,7 @@ public final class MovingNames implements NameWatcher {
     private final DurableNames names;
     private final Consumer<Subscriber> advertise;
     private final NameHandovers handovers;
-    private final PersistentNames persistent;
+
     private final Map<String, NameClaim> claims = new ConcurrentHashMap<>();
     private final Map<String, Map<Member, NameClaim>> rivals = new ConcurrentHashMap<>();
 
@@ -67,31 +62,17 @@ public final class MovingNames implements NameWatcher {
 
     private volatile boolean leaving;
 
-    MovingNames(
-            TopicPeers peers,
-            DurableNames names,
-            SharedRegistry registry,
-            Consumer<Subscriber> advertise) {
+    MovingNames(TopicPeers peers, DurableNames names, Consumer<Subscriber> advertise) {
+
         this.peers = peers;
         this.names = names;
         this.advertise = advertise;
         this.handovers = new NameHandovers(peers, names, claims, name -> claim(name, false));
-        this.persistent = new PersistentNames(peers, registry, new CatalogCopies());
+
         names.watch(this);
         peers.cluster.catalog().watch(NameClaim.KIND, this::claimed);
         peers.questions.answerLater(
                 TopicQuestions.ADOPT_NAME, peers.workers, (from, terms) -> adopt(terms));
-        persistent.start();
-    }
-
-    /** Makes a persistent name known to all publishers; empty if there is nothing to wait for. */
-    public Optional<CompletableFuture<?>> define(String name) {
-        return persistent.define(name);
-    }
-
-    /** Returns whether a persistent name is known to this node alone. */
-    public boolean isProvisional(String name) {
-        return persistent.isProvisional(name);
     }
 
     /**
@@ -135,7 +116,7 @@ public final class MovingNames implements NameWatcher {
         if (change == NameWatcher.Change.REMOVED) {
             claims.remove(name);
             peers.cluster.catalog().remove(NameClaim.KIND, name);
-            persistent.withdraw(name);
+
         } else {
             claim(name, change == NameWatcher.Change.ATTACHED);
         }
@@ -162,22 +143,13 @@ public final class MovingNames implements NameWatcher {
                     if (rivalsOf(name).values().stream().anyMatch(claim::staysBeside)) {
                         claim = claim.asPerNode();
                     }
-                    // First, or a review would take this copy for one that is not persistent.
-                    if (subscriber.isPersistent() && !claim.perNode()) {
-                        persistent.announce(name, describe(name, subscriber));
-                    } else {
-                        persistent.withdraw(name);
-                    }
+
                     claims.put(name, claim);
                     peers.cluster
                             .catalog()
                             .put(NameClaim.KIND, name, TopicCodec.body(claim::write));
                     return subscriber;
                 });
-    }
-
-    PersistentNames persistent() {
-        return persistent;
     }
 
     private void claimed(Member member, String name, byte @Nullable [] value) {
@@ -234,9 +206,10 @@ public final class MovingNames implements NameWatcher {
             return CompletableFuture.completedFuture(replayed);
         }
         target.pause(true);
+        advertise.accept(target);
         return new NameFetch(
                         peers, names, handovers, name, target, others.keySet().iterator().next())
-                .run(claim, persistent)
+                .run(claim)
                 .handleAsync(
                         (now, failure) ->
                                 failure == null
@@ -301,7 +274,7 @@ public final class MovingNames implements NameWatcher {
     }
 
     private static byte[] describe(String name, Subscriber subscriber) {
-        return NameDefinition.write(name, subscriber.terms(), subscriber.isPersistent());
+        return NameDefinition.write(name, subscriber.terms());
     }
 
     private CompletableFuture<Nothing> adopt(byte[] definition) {
@@ -319,26 +292,5 @@ public final class MovingNames implements NameWatcher {
                 .propagated()
                 .thenCompose(known -> gather(name))
                 .thenApply(replayed -> Nothing.VALUE);
-    }
-
-    private final class CatalogCopies implements PersistentNames.Copies {
-        @Override
-        public Set<Member> holders(String name) {
-            return Stream.concat(
-                            rivalsOf(name).keySet().stream(),
-                            Stream.of(peers.self).filter(self -> claims.containsKey(name)))
-                    .filter(peers.cluster.members()::contains)
-                    .collect(Collectors.toSet());
-        }
-
-        @Override
-        public void advertise(String name) {
-            names.with(name, same -> same).ifPresent(advertise);
-        }
-
-        @Override
-        public CompletableFuture<Nothing> adopt(byte[] definition) {
-            return MovingNames.this.adopt(definition);
-        }
     }
 }

@@ -1,10 +1,8 @@
 package io.mpreg.engine.pubsub.cluster;
 
-import io.mpreg.concurrent.Futures;
 import io.mpreg.engine.cluster.spi.Member;
 import io.mpreg.engine.cluster.spi.MemberQuestion;
 import io.mpreg.engine.pubsub.buffer.MovedMessages;
-import io.mpreg.engine.pubsub.buffer.PersistentMessages;
 import io.mpreg.engine.pubsub.cluster.protocol.NameClaim;
 import io.mpreg.engine.pubsub.cluster.protocol.TopicBatchReader;
 import io.mpreg.engine.pubsub.cluster.protocol.TopicQuestions;
@@ -14,7 +12,6 @@ import io.mpreg.engine.route.UnifiedMessage;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The taking side of one move of a durable name.
@@ -28,10 +25,10 @@ final class NameFetch {
     private final NameHandovers ownHandovers;
     private final String name;
     private final Subscriber target;
-    private final @Nullable PersistentMessages persistence;
+
     private final Member source;
 
-    /** The messages that are fetched and stored, but not merged. */
+    /** The messages that are fetched, but not merged. */
     private final List<UnifiedMessage> fetched = new ArrayList<>();
 
     private long handover;
@@ -48,15 +45,16 @@ final class NameFetch {
         this.ownHandovers = ownHandovers;
         this.name = name;
         this.target = target;
-        this.persistence = target.persistence();
+
         this.source = source;
     }
 
     /** Completes with the number of replayed messages, once the source has given up the name. */
-    CompletableFuture<Integer> run(NameClaim claim, PersistentNames registered) {
+    CompletableFuture<Integer> run(NameClaim claim) {
         TopicQuestions.Claim request = new TopicQuestions.Claim(name, claim);
-        return registered
-                .register(name)
+        return peers.cluster
+                .catalog()
+                .propagated()
                 .thenCompose(
                         known -> peers.questions.ask(source, TopicQuestions.CLAIM_NAME, request))
                 .thenCompose(
@@ -64,13 +62,12 @@ final class NameFetch {
                             handover = number;
                             return pages(0);
                         })
-                .thenCompose(stored -> peers.arrived(TopicQuestions.STEP_TIME))
+                .thenCompose(all -> peers.arrived(TopicQuestions.STEP_TIME))
                 .thenApplyAsync(
                         arrived ->
                                 names.with(name, this::merge)
                                         .orElseThrow(() -> NameHandovers.changed(name)),
                         peers.workers)
-                .whenComplete((replayed, failure) -> discard())
                 .thenCompose(
                         replayed -> ask(TopicQuestions.NAME_TAKEN, 0).thenApply(gone -> replayed));
     }
@@ -89,44 +86,23 @@ final class NameFetch {
         long now = peers.clock.millis();
         TopicBatchReader run = new TopicBatchReader(page, 0, page.length, peers.names, now);
         long behind = now - run.sentMillis();
-        int from = fetched.size();
+
         run.read(
                 (message, sequence, assignment) -> fetched.add(message),
                 Math.abs(behind) <= MovedMessages.CLOCK_TOLERANCE_MILLIS ? 0 : behind,
                 Integer.MAX_VALUE);
-        CompletableFuture<Void> stored = store(fetched.subList(from, fetched.size()));
-        return run.position() == 0 ? stored : stored.thenCompose(done -> pages(run.position()));
-    }
-
-    /** Forces a page of a persistent name to disk, and then frees its payloads. */
-    private CompletableFuture<Void> store(List<UnifiedMessage> page) {
-        PersistentMessages disk = persistence;
-        if (disk == null) {
-            return CompletableFuture.completedFuture(null);
-        }
-        List<CompletableFuture<?>> forced = new ArrayList<>();
-        for (UnifiedMessage message : page) {
-            PersistentMessages.Write write = disk.save(message);
-            disk.adopt(message, write.ticket());
-            forced.add(write.saved());
-        }
-        return Futures.allOf(forced)
-                .thenRunAsync(() -> page.replaceAll(disk::spill), peers.workers);
+        return run.position() == 0
+                ? CompletableFuture.completedFuture(null)
+                : pages(run.position());
     }
 
     private int merge(Subscriber present) {
-        if (present != target || present.persistence() != persistence) {
+        if (present != target) {
             throw NameHandovers.changed(name);
         }
         ownHandovers.withdraw(name);
         int replayed = present.merge(fetched);
         fetched.clear();
         return replayed;
-    }
-
-    private void discard() {
-        if (persistence != null) {
-            fetched.forEach(persistence::release);
-        }
     }
 }

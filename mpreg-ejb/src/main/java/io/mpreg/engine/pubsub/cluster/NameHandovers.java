@@ -2,7 +2,6 @@ package io.mpreg.engine.pubsub.cluster;
 
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
-import io.mpreg.engine.pubsub.buffer.PersistentMessages;
 import io.mpreg.engine.pubsub.cluster.protocol.Assignment;
 import io.mpreg.engine.pubsub.cluster.protocol.NameClaim;
 import io.mpreg.engine.pubsub.cluster.protocol.TopicBatchWriter;
@@ -14,16 +13,14 @@ import io.mpreg.wire.form.Nothing;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The giving side of a durable name's move. The name keeps its messages, and collects more, until
- * the other node has stored them.
+ * the other node has them.
  *
  * <p><b>Threads.</b> Thread-safe. A handover is made and completed under the lock of the names.
  */
@@ -31,8 +28,7 @@ final class NameHandovers {
     private static final int PAGE_BYTES = 256 << 10;
     private static final Duration LIFETIME = Duration.ofMinutes(2);
 
-    private record Handover(
-            long number, List<UnifiedMessage> messages, @Nullable PersistentMessages persistence) {}
+    private record Handover(long number, List<UnifiedMessage> messages) {}
 
     private final TopicPeers peers;
     private final DurableNames names;
@@ -97,9 +93,9 @@ final class NameHandovers {
     private long list(String name, Subscriber subscriber) {
         long number = peers.numbers.incrementAndGet();
         List<UnifiedMessage> messages = subscriber.pending();
-        // A stopping node has emptied its buffers, but not its store.
+        // A stopping node has emptied its buffers.
         peers.shared.checkOpen();
-        handovers.put(name, new Handover(number, messages, subscriber.persistence()));
+        handovers.put(name, new Handover(number, messages));
         peers.workers.after(
                 LIFETIME,
                 () ->
@@ -112,14 +108,11 @@ final class NameHandovers {
     /** Returns a run whose position is the start of the next page; 0 after the last. */
     private byte[] page(Handover handover, int first) {
         TopicBatchWriter run = new TopicBatchWriter();
-        PersistentMessages persistence = handover.persistence;
+
         int next = first;
         while (next < handover.messages.size() && run.size() < PAGE_BYTES) {
             UnifiedMessage message = handover.messages.get(next++);
-            Optional<UnifiedMessage> whole =
-                    persistence == null ? Optional.of(message) : persistence.peek(message);
-            whole.ifPresent(
-                    found -> run.message(found, TopicBatchWriter.NOT_RETAINED, Assignment.NONE));
+            run.message(message, TopicBatchWriter.NOT_RETAINED, Assignment.NONE);
         }
         return TopicBatchWriter.stamp(
                 run.finish(), peers.clock.millis(), next < handover.messages.size() ? next : 0);

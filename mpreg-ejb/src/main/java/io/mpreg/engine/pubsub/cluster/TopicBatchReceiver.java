@@ -12,6 +12,7 @@ import io.mpreg.engine.pubsub.cluster.protocol.TopicBatchWriter;
 import io.mpreg.engine.pubsub.cluster.protocol.TopicCodec;
 import io.mpreg.engine.pubsub.deliver.BlockedOffers;
 import io.mpreg.engine.pubsub.deliver.ExchangeContext;
+import io.mpreg.engine.pubsub.deliver.OtherNodes;
 import io.mpreg.engine.pubsub.deliver.StorageReport;
 import io.mpreg.engine.pubsub.deliver.Subscriber;
 import io.mpreg.engine.pubsub.deliver.SubscriberGroup;
@@ -45,9 +46,6 @@ final class TopicBatchReceiver {
 
     /** Timestamps are kept if the sender's clock, with the transit, is at most this far off. */
     private static final long IN_STEP_MILLIS = 500;
-
-    /** The header that names the other node on which an event happened. */
-    private static final String NODE_HEADER = "mpreg.node";
 
     private final TopicPeers peers;
     private final LocalExchange local;
@@ -165,7 +163,7 @@ final class TopicBatchReceiver {
                 UnifiedMessage event =
                         message.with(
                                 message.payload(),
-                                message.headers().with(NODE_HEADER, from.member.node()));
+                                message.headers().with(OtherNodes.NODE_HEADER, from.member.node()));
                 shared.sequencer.exclusively(() -> deliver(event, sequence, assignment));
             } else if (stored) {
                 shared.sequencer.exclusively(() -> deliver(message, sequence, assignment));
@@ -312,9 +310,10 @@ final class TopicBatchReceiver {
         }
     }
 
-    /* Groups need an assignment. Cache rules ignore the caches of other nodes, whose rules would answer in turn. */
+    /* Groups need an assignment, and the sender has served the persistent names. Cache rules ignore the caches of other nodes, whose rules would answer in turn. */
     private static boolean takes(RouteReceiver receiver, UnifiedMessage message) {
         return !(receiver instanceof SubscriberGroup)
+                && !receiver.isOnEveryNode()
                 && (message.kind() != MessageKind.CACHE || receiver.system() != MpregSystem.CACHE);
     }
 }

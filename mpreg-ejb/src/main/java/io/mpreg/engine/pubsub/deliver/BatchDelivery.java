@@ -1,21 +1,17 @@
 package io.mpreg.engine.pubsub.deliver;
 
-import io.mpreg.api.ErrorCode;
-import io.mpreg.api.MpregException;
 import io.mpreg.engine.pubsub.buffer.DeliveryBatch;
 import io.mpreg.engine.pubsub.buffer.PendingMessages;
-import io.mpreg.engine.pubsub.buffer.PersistentMessages;
 import io.mpreg.engine.pubsub.event.DeliveryRecorder;
 import io.mpreg.engine.pubsub.event.PendingDrops;
-import io.mpreg.engine.pubsub.spi.DurableStore;
 import io.mpreg.engine.route.InterestKind;
 import io.mpreg.engine.route.TrafficClass;
 import io.mpreg.engine.route.UnifiedMessage;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The way of a batch from the buffer to the listener. Expired, unreadable and forbidden messages
- * leave the batch, spilled payloads are read, and the delivery is measured and recorded.
+ * The way of a batch from the buffer to the listener. Expired and forbidden messages leave the
+ * batch, and the delivery is measured and recorded.
  *
  * <p><b>Threads.</b> Confined to the active run of the {@link DeliveryLoop}.
  */
@@ -67,39 +63,21 @@ final class BatchDelivery {
         if (batch.hasDeadlines()) {
             expire(batch);
         }
-        if (batch.hasSpilled()) {
-            fetch(to, batch);
-        }
+
         boolean restricted = lifecycle.terms().patterns().seesControl() && to.isRestricted();
         if (restricted) {
-            synchronized (lock) {
-                pending.remove(batch, to::hides);
-            }
+            batch.replaceAll(message -> to.hides(message) ? null : message);
         }
-        boolean marked = to.acknowledges() && mark(to, batch);
+
         measure(batch);
         deliveries.begin(batch.count());
         if (restricted) {
             batch.redact(to::view);
         }
-        int done = to.deliver(batch, deliveries, () -> marked || lifecycle.isFor(to));
+        int done = to.deliver(batch, deliveries, () -> lifecycle.isFor(to));
         batch.unredact();
         deliveries.end();
         batch.delivered(done);
-    }
-
-    /*
-     * Marks come before the call, which their acknowledgement may overtake. A marked batch counts as
-     * delivered even if the listener leaves now, or its messages would return twice.
-     */
-    private boolean mark(ListenerAdapter to, DeliveryBatch batch) {
-        synchronized (lock) {
-            boolean current = lifecycle.isFor(to);
-            if (current) {
-                pending.mark(batch, shared.marks::incrementAndGet);
-            }
-            return current;
-        }
     }
 
     private void expire(DeliveryBatch batch) {
@@ -112,34 +90,6 @@ final class BatchDelivery {
         if (report) {
             shared.sequencer.defer(drops);
         }
-    }
-
-    /* Reads spilled payloads. An unreadable message is reported and stays in the store. */
-    private void fetch(ListenerAdapter to, DeliveryBatch batch) {
-        PersistentMessages persistence;
-        synchronized (lock) {
-            persistence = pending.persistence();
-        }
-        batch.replaceAll(
-                message -> {
-                    if (!DurableStore.isSpilled(message)) {
-                        return message;
-                    }
-                    if (persistence == null) {
-                        to.unreadable(
-                                message,
-                                MpregException.of(
-                                        ErrorCode.STORAGE,
-                                        "the payload is no longer in the store"));
-                        return null;
-                    }
-                    try {
-                        return persistence.fetch(message);
-                    } catch (MpregException e) {
-                        to.unreadable(message, e);
-                        return null;
-                    }
-                });
     }
 
     /** Reports the latency of sampled messages to the router. */

@@ -1,7 +1,6 @@
 package io.mpreg.engine.pubsub.deliver;
 
 import io.mpreg.engine.pubsub.backlog.Sequencer;
-import io.mpreg.engine.route.UnifiedMessage;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -37,8 +36,8 @@ public final class BlockedOffers {
      *
      * @return false if the publisher may not wait
      */
-    boolean add(Subscriber subscriber, UnifiedMessage message) {
-        return sequencer.isHeld() && mayBlock && offers.add(new Offer(subscriber, message));
+    public boolean add(Offer offer) {
+        return sequencer.isHeld() && mayBlock && offers.add(offer);
     }
 
     /** Removes and returns the offers of the current publisher. */
@@ -51,12 +50,10 @@ public final class BlockedOffers {
         return taken;
     }
 
-    /** A message that found a subscriber's buffer full. */
-    public record Offer(Subscriber subscriber, UnifiedMessage message) {
-
+    /** A message that may have to wait for room at a subscriber. */
+    @FunctionalInterface
+    public interface Offer {
         /** Offers the message, waiting for room. */
-        public void complete() {
-            subscriber.offerBlocking(message);
-        }
+        void complete();
     }
 }

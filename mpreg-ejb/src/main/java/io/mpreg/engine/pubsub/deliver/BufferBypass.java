@@ -33,8 +33,8 @@ final class BufferBypass {
     }
 
     /**
-     * Returns whether a message may skip the buffer: nothing is ahead of it, it need not be stored
-     * or coalesced, and the listener accepts it on the publisher's thread.
+     * Returns whether a message may skip the buffer: nothing is ahead of it, it need not be
+     * coalesced, and the listener accepts it on the publisher's thread.
      *
      * @param idle whether the subscription is open and its delivery loop is not running
      */
@@ -47,7 +47,6 @@ final class BufferBypass {
         return idle
                 && credit > 0
                 && pending.isEmpty()
-                && !pending.isPersistent()
                 && !pending.coalesces()
                 && sequencer.isHeld()
                 && listener.isPrompt();

@@ -3,7 +3,6 @@ package io.mpreg.engine.pubsub.deliver;
 import io.mpreg.concurrent.CooperativeTask;
 import io.mpreg.engine.pubsub.buffer.DeliveryBatch;
 import io.mpreg.engine.pubsub.buffer.PendingMessages;
-import io.mpreg.engine.pubsub.buffer.PersistentMessages;
 import io.mpreg.engine.pubsub.event.DeliveryRecorder;
 import io.mpreg.engine.pubsub.event.PendingDrops;
 import io.mpreg.engine.route.UnifiedMessage;
@@ -209,7 +208,6 @@ final class DeliveryLoop implements CooperativeTask {
         int count = batch.count();
         List<UnifiedMessage> left = List.of();
         synchronized (lock) {
-            pending.delivered(batch);
             if (batch.delivered() < count && lifecycle.isDrained()) {
                 left = batch.undelivered();
             } else if (batch.delivered() < count) {
@@ -218,7 +216,7 @@ final class DeliveryLoop implements CooperativeTask {
             if (batch.delivered() < spent) {
                 lifecycle.refund(to, spent - batch.delivered());
             }
-            lifecycle.batchEnded();
+
             batch.clear();
             lock.endDelivery();
         }
@@ -246,19 +244,10 @@ final class DeliveryLoop implements CooperativeTask {
     /** Delivers one batch on this thread if that is allowed, and the rest on the executor. */
     private void start() {
         ListenerAdapter to = lifecycle.listener();
-        boolean inline = bypass() != null || (to != null && to.isPrompt() && !readsStore());
+        boolean inline = bypass() != null || (to != null && to.isPrompt());
         if (!inline || deliverInline()) {
             resume(this);
         }
-    }
-
-    /* Returns whether delivery may read the disk, which must not delay publishers. */
-    private boolean readsStore() {
-        PersistentMessages persistence;
-        synchronized (lock) {
-            persistence = pending.persistence();
-        }
-        return persistence != null && persistence.spilledBytes() > 0;
     }
 
     /* Returns whether there is more to do. */

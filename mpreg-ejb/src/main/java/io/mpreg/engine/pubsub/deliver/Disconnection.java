@@ -3,7 +3,6 @@ package io.mpreg.engine.pubsub.deliver;
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.topic.SlowConsumerPolicy;
-import io.mpreg.engine.pubsub.event.DropChunk;
 import java.lang.System.Logger;
 import java.time.Duration;
 import java.util.Map;
@@ -13,7 +12,7 @@ import java.util.Map;
  *
  * <p><b>Threads.</b> Safe for use by any number of threads.
  */
-final class Disconnection implements Runnable {
+public final class Disconnection implements Runnable {
 
     private static final Logger LOG = System.getLogger(Disconnection.class.getName());
 
@@ -28,12 +27,12 @@ final class Disconnection implements Runnable {
     }
 
     /** Returns the error that the subscriber receives. */
-    static MpregException failure(ExchangeContext shared, DropChunk lost) {
-        String topic = String.valueOf(lost.first().topic());
+    public static MpregException failure(
+            ExchangeContext shared, String subscription, String topic, String messageId) {
         return MpregException.of(
                 ErrorCode.LIMIT_REACHED,
                 "subscription '"
-                        + lost.subscription()
+                        + subscription
                         + "' on node '"
                         + shared.node.node()
                         + "' has ended, as its policy DISCONNECT demands: its buffer of "
@@ -46,12 +45,18 @@ final class Disconnection implements Runnable {
                         + " again with a quicker listener, a group, or a policy that drops"
                         + " messages",
                 Map.of(
-                        "subscription", lost.subscription(),
-                        "onSlow", SlowConsumerPolicy.DISCONNECT.name(),
-                        "limit", shared.settings.buffer(),
-                        "limitBytes", shared.settings.bufferBytes(),
-                        "topic", topic,
-                        "messageId", lost.first().trackingId().toString()));
+                        "subscription",
+                        subscription,
+                        "onSlow",
+                        SlowConsumerPolicy.DISCONNECT.name(),
+                        "limit",
+                        shared.settings.buffer(),
+                        "limitBytes",
+                        shared.settings.bufferBytes(),
+                        "topic",
+                        topic,
+                        "messageId",
+                        messageId));
     }
 
     @Override

@@ -38,7 +38,7 @@ public final class ExchangeContext {
     final SubscriberGroups groups;
 
     /** The last mark that any name has given to a message. */
-    final AtomicLong marks;
+    public final AtomicLong marks;
 
     private volatile boolean closed;
     private volatile OtherNodes others = OtherNodes.NONE;

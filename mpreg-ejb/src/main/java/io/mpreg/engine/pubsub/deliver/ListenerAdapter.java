@@ -117,7 +117,7 @@ public final class ListenerAdapter {
         return true;
     }
 
-    Executor executor() {
+    public Executor executor() {
         return context.callbacks();
     }
 
@@ -126,28 +126,28 @@ public final class ListenerAdapter {
     }
 
     /** Returns whether control events about other users must be redacted for this listener. */
-    boolean isRestricted() {
+    public boolean isRestricted() {
         return !context.permissions().isUnrestricted();
     }
 
     /** Returns a message as the listener's user may see it. */
-    UnifiedMessage view(UnifiedMessage message) {
+    public UnifiedMessage view(UnifiedMessage message) {
         return ControlView.of(message, context.permissions());
     }
 
     /** Returns whether the listener's user must not get a message. */
-    boolean hides(UnifiedMessage message) {
+    public boolean hides(UnifiedMessage message) {
         return ControlView.hides(message, context.permissions());
     }
 
-    SubscriptionOwner owner() {
+    public SubscriptionOwner owner() {
         return SubscriptionOwner.of(context.caller(), batched == null ? "" : batched.client());
     }
 
     /**
      * Returns a stage that completes at the end, exceptionally if the node ended the subscription.
      */
-    CompletionStage<Void> ended() {
+    public CompletionStage<Void> ended() {
         CompletableFuture<Void> stage;
         boolean now;
         synchronized (this) {
@@ -208,7 +208,7 @@ public final class ListenerAdapter {
      *
      * @return the number of delivered messages
      */
-    int deliver(DeliveryBatch batch, DeliveryRecorder deliveries, BooleanSupplier still) {
+    public int deliver(DeliveryBatch batch, DeliveryRecorder deliveries, BooleanSupplier still) {
         if (batch.count() == 0) {
             return 0;
         }
@@ -320,17 +320,22 @@ public final class ListenerAdapter {
     /**
      * Returns whether guaranteed messages stay until the listener's client has acknowledged them.
      */
-    boolean acknowledges() {
+    public boolean acknowledges() {
         return batched != null && batched.acknowledges();
     }
 
+    /** Returns whether an acknowledgement of the listener's client can still come. */
+    public boolean mayAcknowledge() {
+        return batched != null && batched.acknowledges() && batched.isConnected();
+    }
+
     /** Returns whether the listener's client handles what was sent to the one that it replaces. */
-    boolean continues() {
+    public boolean continues() {
         return batched != null && batched.continues();
     }
 
     /** Returns whether the listener takes no more messages, because its application stops. */
-    boolean hasStopped() {
+    public boolean hasStopped() {
         return stopped;
     }
 
@@ -361,7 +366,7 @@ public final class ListenerAdapter {
     }
 
     /** Reports a message that is skipped because it cannot be read. */
-    void unreadable(UnifiedMessage message, RuntimeException e) {
+    private void unreadable(UnifiedMessage message, RuntimeException e) {
         shared.events.unreadable.increment();
         String code = e instanceof MpregException known ? known.code().id() : "MPREG-2002";
         if (shared.events.warnings.allows()) {

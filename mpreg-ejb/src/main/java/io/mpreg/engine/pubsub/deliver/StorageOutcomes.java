@@ -7,11 +7,9 @@ import io.mpreg.api.Ulid;
 import io.mpreg.api.topic.Publication;
 import io.mpreg.api.topic.PublishReceipt;
 import io.mpreg.concurrent.Futures;
-import io.mpreg.engine.pubsub.buffer.PersistentMessages;
 import io.mpreg.engine.pubsub.deliver.StorageReport.Place;
 import io.mpreg.engine.route.UnifiedMessage;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -30,13 +28,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class StorageOutcomes {
 
-    /**
-     * A queue or durable name that must store the message.
-     *
-     * @param refusing the durable name's subscriber, if it refused the message
-     */
-    private record Destination(
-            Place place, String name, CompletableFuture<?> outcome, @Nullable Subscriber refusing) {
+    /** A queue or durable name that must store the message. */
+    private record Destination(Place place, String name, CompletableFuture<?> outcome) {
         @Override
         public String toString() {
             return place.name().toLowerCase(Locale.ROOT).replace('_', ' ') + " '" + name + "'";
@@ -44,32 +37,19 @@ public final class StorageOutcomes {
     }
 
     /**
-     * The part of the outcomes that a duplicate needs. Queues deduplicate by themselves, so it
-     * covers only durable names and storing listeners.
+     * The part of the outcomes that a duplicate needs. Queues and names deduplicate by themselves.
      */
-    public static final class Names {
-        private static final Names NONE = new Names(List.of(), List.of(), List.of());
+    public static final class Listeners {
+        private static final Listeners NONE = new Listeners(List.of());
 
-        private final List<Destination> accepting;
-        private final List<Subscriber> refusing;
-        private final List<ListenerWrite> listeners;
+        private final List<ListenerWrite> writes;
 
-        private Names(
-                List<Destination> accepting,
-                List<Subscriber> refusing,
-                List<ListenerWrite> listeners) {
-            this.listeners = List.copyOf(listeners);
-            this.accepting = List.copyOf(accepting);
-            this.refusing = List.copyOf(refusing);
-        }
-
-        /** Returns the subscribers that refused the message. */
-        public List<Subscriber> refusing() {
-            return refusing;
+        private Listeners(List<ListenerWrite> writes) {
+            this.writes = List.copyOf(writes);
         }
 
         public int size() {
-            return accepting.size() + refusing.size() + listeners.size();
+            return writes.size();
         }
     }
 
@@ -82,8 +62,7 @@ public final class StorageOutcomes {
     }
 
     private final List<Destination> destinations = new ArrayList<>(2);
-    private final Map<Subscriber, PersistentMessages.Write> writes = new HashMap<>(2);
-    private final List<Subscriber> storedEarlier = new ArrayList<>(0);
+
     private List<CompletableFuture<StorageReport>> reports = List.of();
     private Predicate<String> excluded = queue -> false;
     private List<ListenerWrite> listeners = List.of();
@@ -99,75 +78,9 @@ public final class StorageOutcomes {
         return excluded.test(queue);
     }
 
-    /**
-     * Starts to write the message ahead of its dispatch, if the subscriber's name is persistent.
-     */
-    public void save(UnifiedMessage message, Subscriber by) {
-        PersistentMessages persistence = by.persistence();
-        if (persistence == null) {
-            return;
-        }
-        if (persistence.repeatsRecovered(message)) {
-            storedEarlier(by, persistence.name());
-            return;
-        }
-        try {
-            writes.put(by, persistence.save(message));
-        } catch (MpregException e) {
-            refused(by, persistence.name(), e);
-        }
-    }
-
-    /** Removes and returns the write in flight for a subscriber; null if there is none. */
-    PersistentMessages.@Nullable Write take(Subscriber by) {
-        return writes.remove(by);
-    }
-
-    /** Records that a durable name accepted the message. */
-    void taken(String durable, PersistentMessages.Write write) {
-        destinations.add(new Destination(Place.DURABLE_NAME, durable, write.saved(), null));
-    }
-
-    /** Releases the writes that no durable name has adopted. */
-    public void discard() {
-        writes.values().forEach(write -> write.ticket().release());
-        writes.clear();
-    }
-
-    /** Records that a durable name stored the message before the node restarted. */
-    private void storedEarlier(Subscriber by, String durable) {
-        storedEarlier.add(by);
-        destinations.add(
-                new Destination(
-                        Place.DURABLE_NAME,
-                        durable,
-                        CompletableFuture.completedFuture(null),
-                        null));
-    }
-
-    /**
-     * Returns whether a durable name must skip the message, having refused or already stored it.
-     */
-    boolean skips(Subscriber one) {
-        return storedEarlier.contains(one) || refusing().contains(one);
-    }
-
-    /** Returns the subscribers that refused the message. */
-    private List<Subscriber> refusing() {
-        List<Subscriber> all = new ArrayList<>(0);
-        for (Destination destination : destinations) {
-            if (destination.refusing != null) {
-                all.add(destination.refusing);
-            }
-        }
-        return all;
-    }
-
-    /** Records that a durable name refused the message. */
-    void refused(Subscriber by, String durable, MpregException why) {
-        destinations.add(
-                new Destination(
-                        Place.DURABLE_NAME, durable, CompletableFuture.failedFuture(why), by));
+    /** Records a send in flight to the queue of a durable name. */
+    public void keeping(String durable, CompletableFuture<?> sent) {
+        destinations.add(new Destination(Place.DURABLE_NAME, durable, sent));
     }
 
     /** Records that another node will report its outcomes; the future must not fail. */
@@ -205,39 +118,28 @@ public final class StorageOutcomes {
                             one.name(),
                             why == null
                                     ? CompletableFuture.completedFuture(null)
-                                    : CompletableFuture.failedFuture(why),
-                            null));
+                                    : CompletableFuture.failedFuture(why)));
         }
     }
 
     /** Records a send in flight to a queue. */
     public void sending(String queue, CompletableFuture<?> sent) {
-        destinations.add(new Destination(Place.QUEUE, queue, sent, null));
+        destinations.add(new Destination(Place.QUEUE, queue, sent));
     }
 
-    /**
-     * Marks the message as a duplicate and copies the outcomes of the names that accepted it
-     * earlier. Those that refused it, and listeners that have not confirmed it, get it again.
-     */
-    public void repeat(Names earlier, UnifiedMessage message) {
+    /** Marks the message as a duplicate. Listeners that have not confirmed it get it again. */
+    public void repeat(Listeners earlier, UnifiedMessage message) {
         duplicate = true;
-        destinations.addAll(earlier.accepting);
-        earlier.refusing.forEach(subscriber -> subscriber.accept(message));
-        for (ListenerWrite write : earlier.listeners) {
+        for (ListenerWrite write : earlier.writes) {
             if (!write.isConfirmed()) {
                 write.listener.store(message);
             }
         }
     }
 
-    /** Returns the outcomes of the durable names, once the message is dispatched. */
-    public Names ofNames() {
-        if (destinations.isEmpty() && listeners.isEmpty()) {
-            return Names.NONE;
-        }
-        List<Destination> accepting = new ArrayList<>(destinations);
-        accepting.removeIf(one -> one.place == Place.QUEUE || one.refusing != null);
-        return new Names(accepting, refusing(), listeners);
+    /** Returns the writes of the storing listeners, once the message is dispatched. */
+    public Listeners ofListeners() {
+        return listeners.isEmpty() ? Listeners.NONE : new Listeners(listeners);
     }
 
     /** Returns a future that completes when every destination has stored or refused the message. */
@@ -263,8 +165,8 @@ public final class StorageOutcomes {
             MpregException failure = failure(destination.outcome);
             if (failure == null) {
                 stored.add(destination);
-            } else if (destination.place != Place.QUEUE || failure.code() != ErrorCode.NOT_FOUND) {
-                // Any failure counts, except that of a queue deleted meanwhile.
+            } else if (destination.place == Place.NODE || failure.code() != ErrorCode.NOT_FOUND) {
+                // Any failure counts, except that of a queue or name deleted meanwhile.
                 failures.put(destination, failure);
             }
         }

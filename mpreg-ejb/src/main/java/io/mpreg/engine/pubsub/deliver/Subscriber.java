@@ -4,7 +4,6 @@ import io.mpreg.api.topic.SlowConsumerPolicy;
 import io.mpreg.engine.pubsub.backlog.BacklogReplay;
 import io.mpreg.engine.pubsub.buffer.MovedMessages;
 import io.mpreg.engine.pubsub.buffer.PendingMessages;
-import io.mpreg.engine.pubsub.buffer.PersistentMessages;
 import io.mpreg.engine.pubsub.buffer.SlowConsumerRule;
 import io.mpreg.engine.pubsub.event.DropChunk;
 import io.mpreg.engine.pubsub.event.PendingDrops;
@@ -17,7 +16,6 @@ import io.mpreg.engine.route.RouteReceiver;
 import io.mpreg.engine.route.UnifiedMessage;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -48,20 +46,17 @@ public final class Subscriber implements RouteReceiver, PendingDrops.Source {
      * Creates a subscription without a listener.
      *
      * @param id the id until a listener attaches
-     * @param persistence the storage of a persistent name; null for none
      * @param onDisconnect ends the subscription when it is too slow; called on a worker
      */
     public Subscriber(
             ExchangeContext shared,
             String id,
             SubscriptionTerms terms,
-            @Nullable PersistentMessages persistence,
             Consumer<Subscriber> onDisconnect) {
         this.shared = shared;
         this.onDisconnect = onDisconnect;
         this.lock = new SubscriberLock(shared.platform.clock());
-        this.pending =
-                new PendingMessages(shared.settings, shared.bufferMemory, terms, persistence);
+        this.pending = new PendingMessages(shared.settings, shared.bufferMemory, terms);
         this.lifecycle = new SubscriberLifecycle(shared, lock, pending, id, terms);
         this.loop = new DeliveryLoop(shared, lifecycle, lock, pending, this);
     }
@@ -71,9 +66,8 @@ public final class Subscriber implements RouteReceiver, PendingDrops.Source {
             ExchangeContext shared,
             SubscriptionTerms terms,
             ListenerAdapter to,
-            @Nullable PersistentMessages persistence,
             Consumer<Subscriber> onDisconnect) {
-        this(shared, to.id(), terms, persistence, onDisconnect);
+        this(shared, to.id(), terms, onDisconnect);
         lifecycle.begin(to);
     }
 
@@ -93,10 +87,7 @@ public final class Subscriber implements RouteReceiver, PendingDrops.Source {
         if (!terms().filter().isEmpty()) {
             remarks.add("if its headers have " + terms().filter());
         }
-        PersistentMessages persistence = persistence();
-        if (persistence != null) {
-            remarks.add("kept on disk for durable name '" + persistence.name() + "'");
-        } else if (isDetached()) {
+        if (isDetached()) {
             remarks.add("kept until somebody subscribes under the durable name");
         }
         return remarks.isEmpty() ? Optional.empty() : Optional.of(String.join(", ", remarks));
@@ -139,31 +130,6 @@ public final class Subscriber implements RouteReceiver, PendingDrops.Source {
         }
     }
 
-    private int kept() {
-        synchronized (lock) {
-            return load() + pending.unacknowledged();
-        }
-    }
-
-    /** Returns the storage of a persistent name, or else null. */
-    public @Nullable PersistentMessages persistence() {
-        synchronized (lock) {
-            return pending.persistence();
-        }
-    }
-
-    /** Returns whether the messages survive a restart. */
-    public boolean isPersistent() {
-        return persistence() != null;
-    }
-
-    /** Switches to other storage, or to memory only if that is null. */
-    public void persistIn(@Nullable PersistentMessages persistence) {
-        synchronized (lock) {
-            pending.persistIn(persistence);
-        }
-    }
-
     // ---- incoming messages
 
     @Override
@@ -189,13 +155,7 @@ public final class Subscriber implements RouteReceiver, PendingDrops.Source {
                 return OfferResult.ENDED;
             }
             boolean away = lifecycle.isAway();
-            StorageOutcomes outcomes = pending.isGuaranteed(message) ? shared.outcomes() : null;
-            PersistentMessages.Write write = outcomes == null ? null : outcomes.take(this);
-            if (outcomes != null && write != null) {
-                report = addGuaranteed(message, write, outcomes);
-            } else if (outcomes != null && outcomes.skips(this)) {
-                return OfferResult.TAKEN;
-            } else if (loop.openBypass(message)) {
+            if (loop.openBypass(message)) {
                 start = true;
             } else if (loop.openChunk(message)) {
                 start = loop.schedule();
@@ -204,7 +164,7 @@ public final class Subscriber implements RouteReceiver, PendingDrops.Source {
             } else if (!insist) {
                 return OfferResult.FULL;
             } else if (SlowConsumerRule.blocks(terms().onSlow(), away)
-                    && shared.blockedOffers.add(this, message)) {
+                    && shared.blockedOffers.add(() -> offerBlocking(message))) {
                 return OfferResult.TAKEN;
             } else {
                 report = SlowConsumerRule.onFull(pending, message, terms().onSlow(), away, drops());
@@ -213,21 +173,6 @@ public final class Subscriber implements RouteReceiver, PendingDrops.Source {
         }
         afterUnlock(start, report);
         return OfferResult.TAKEN;
-    }
-
-    /* Adds or refuses a guaranteed message; returns whether a drop report is due. */
-    private boolean addGuaranteed(
-            UnifiedMessage message, PersistentMessages.Write write, StorageOutcomes outcomes) {
-        String name = Objects.requireNonNull(pending.persistence()).name();
-        boolean report = SlowConsumerRule.beforeGuaranteed(pending, message, drops());
-        if (pending.hasRoom(message, true)) {
-            outcomes.taken(name, write);
-            report |= coalesced(pending.addWritten(message, write.ticket()));
-        } else {
-            write.ticket().release();
-            outcomes.refused(this, name, pending.full(name));
-        }
-        return report;
     }
 
     private boolean coalesced(@Nullable UnifiedMessage replaced) {
@@ -278,17 +223,16 @@ public final class Subscriber implements RouteReceiver, PendingDrops.Source {
         }
     }
 
-    /** Returns a copy of the unacknowledged and the pending messages. */
+    /** Returns a copy of the pending messages. */
     public List<UnifiedMessage> pending() {
         synchronized (lock) {
             return pending.messages();
         }
     }
 
-    /** Adds the stored messages of another node; returns the number of replayed messages. */
+    /** Adds the messages of another node or of a queue; returns the number of replayed messages. */
     public int merge(List<UnifiedMessage> moved) {
         synchronized (lock) {
-            lifecycle.recallIfAway();
             MovedMessages.merge(pending, moved, terms());
             return pending.replayed();
         }
@@ -354,13 +298,6 @@ public final class Subscriber implements RouteReceiver, PendingDrops.Source {
         return replay.isDeferred() ? 0 : open(replay.messages());
     }
 
-    /** Ends the message with a mark and those before it; an unknown mark has no effect. */
-    public void acknowledge(long mark) {
-        synchronized (lock) {
-            pending.acknowledge(mark);
-        }
-    }
-
     /** Attaches a new listener; returns the number of pending messages, which count as replayed. */
     public int attach(SubscriptionTerms other, ListenerAdapter to) {
         int replayed = lifecycle.attach(other, to);
@@ -372,7 +309,13 @@ public final class Subscriber implements RouteReceiver, PendingDrops.Source {
     @Override
     public void onDropped(DropChunk lost) {
         if (SlowConsumerRule.disconnects(terms().onSlow(), lost.reason())
-                && lifecycle.disconnect(() -> Disconnection.failure(shared, lost))) {
+                && lifecycle.disconnect(
+                        () ->
+                                Disconnection.failure(
+                                        shared,
+                                        lost.subscription(),
+                                        String.valueOf(lost.first().topic()),
+                                        lost.first().trackingId().toString()))) {
             new Disconnection(shared, () -> onDisconnect.accept(this)).run();
         }
     }
@@ -383,11 +326,11 @@ public final class Subscriber implements RouteReceiver, PendingDrops.Source {
                 id(),
                 terms(),
                 !isDetached(),
-                isPersistent(),
+                false,
                 owner.client(),
                 owner.address(),
                 owner.user(),
-                kept(),
+                load(),
                 bytes());
     }
 }

@@ -61,12 +61,6 @@ public final class SubscriberLifecycle {
     private boolean opening = true;
     private boolean paused;
 
-    /** The listener that is about to attach and inherits the unacknowledged messages. */
-    private @Nullable ListenerAdapter heir;
-
-    /** Whether the unacknowledged messages return when the batch in flight has ended. */
-    private boolean recallDue;
-
     SubscriberLifecycle(
             ExchangeContext shared,
             SubscriberLock lock,
@@ -90,44 +84,14 @@ public final class SubscriberLifecycle {
     }
 
     /**
-     * Leaves the unacknowledged messages of the current listener to its replacement, if that
-     * attaches next and its client goes on to handle them.
-     */
-    public void bequeath(ListenerAdapter from, ListenerAdapter to) {
-        synchronized (lock) {
-            heir = isFor(from) && to.continues() ? to : null;
-        }
-    }
-
-    /**
-     * Attaches a new listener, which begins with the unacknowledged messages unless it inherits
-     * them.
+     * Attaches a new listener.
      *
      * @return the number of pending messages, which count as replayed
      */
     int attach(SubscriptionTerms other, ListenerAdapter to) {
         synchronized (lock) {
             switchTo(other, to, true);
-            if (heir != to) {
-                recall();
-            }
-            heir = null;
-            return pending.replayed() + (recallDue ? pending.unacknowledged() : 0);
-        }
-    }
-
-    /** Takes back the unacknowledged messages of a name without a listener. Needs the lock. */
-    void recallIfAway() {
-        if (isAway()) {
-            recall();
-        }
-    }
-
-    /* The rest of a batch in flight is younger, so it must be put back first. */
-    private void recall() {
-        recallDue = lock.isDelivering();
-        if (!recallDue) {
-            pending.recall(terms);
+            return pending.replayed();
         }
     }
 
@@ -147,7 +111,7 @@ public final class SubscriberLifecycle {
         pending.applyTerms(other, past);
         id = to.id();
         terms = other;
-        tooSlow = null;
+
         credit = other.credit();
         listener = to;
         enter(Phase.ATTACHED);
@@ -200,19 +164,16 @@ public final class SubscriberLifecycle {
     }
 
     /**
-     * Ends the subscription as too slow, unless it is a persistent name, which outlives its
-     * listener.
+     * Ends the subscription as too slow.
      *
      * @return false if that has already happened
      */
     boolean disconnect(Supplier<MpregException> failure) {
         synchronized (lock) {
-            if (isEnded() || tooSlow != null) {
+            if (isEnded()) {
                 return false;
             }
-            if (!pending.isPersistent()) {
-                enter(Phase.ENDED);
-            }
+            enter(Phase.ENDED);
             tooSlow = failure.get();
             lock.wake();
             return true;
@@ -230,7 +191,6 @@ public final class SubscriberLifecycle {
             awaitQuiet();
             phase = Phase.DRAINED;
             left = pending.drain();
-            pending.abandonUnacknowledged();
         }
         handOver(left);
     }
@@ -287,14 +247,6 @@ public final class SubscriberLifecycle {
         }
     }
 
-    /** Ends the opening with messages recovered from the store. */
-    void restore(List<UnifiedMessage> kept) {
-        synchronized (lock) {
-            pending.restore(kept);
-            opening = false;
-        }
-    }
-
     /** Suspends delivery until the next {@link #open}; returns false if that listener has left. */
     boolean hold(ListenerAdapter current) {
         synchronized (lock) {
@@ -345,14 +297,6 @@ public final class SubscriberLifecycle {
         }
     }
 
-    /** Completes a recall that has waited for the batch in flight. */
-    void batchEnded() {
-        if (recallDue) {
-            recallDue = false;
-            pending.recall(terms);
-        }
-    }
-
     void spend(int messages) {
         if (credit != SubscriptionTerms.UNLIMITED) {
             credit -= messages;
@@ -374,7 +318,7 @@ public final class SubscriberLifecycle {
     }
 
     /** Returns the error if the listener was disconnected as too slow, or else null. */
-    public @Nullable MpregException tooSlow() {
+    @Nullable MpregException tooSlow() {
         return tooSlow;
     }
 

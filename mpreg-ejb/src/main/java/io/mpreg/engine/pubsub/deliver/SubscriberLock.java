@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p><b>Threads.</b> Callers synchronize on this object.
  */
-final class SubscriberLock {
+public final class SubscriberLock {
 
     private static final long NANOS_PER_MILLI = 1_000_000;
 
@@ -19,21 +19,21 @@ final class SubscriberLock {
     private int waiting;
     private @Nullable Thread delivering;
 
-    SubscriberLock(Clock clock) {
+    public SubscriberLock(Clock clock) {
         this.clock = clock;
     }
 
     /** Records that the calling thread is about to call the listener. */
-    void beginDelivery() {
+    public void beginDelivery() {
         delivering = Thread.currentThread();
     }
 
-    void endDelivery() {
+    public void endDelivery() {
         delivering = null;
         wake();
     }
 
-    boolean isDelivering() {
+    public boolean isDelivering() {
         return delivering != null;
     }
 
@@ -47,7 +47,7 @@ final class SubscriberLock {
      *
      * @return false on timeout
      */
-    boolean awaitQuiet(Duration time) {
+    public boolean awaitQuiet(Duration time) {
         return isCalledByListener() || await(time, () -> delivering == null);
     }
 

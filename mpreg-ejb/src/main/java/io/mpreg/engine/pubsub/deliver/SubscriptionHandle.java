@@ -1,8 +1,8 @@
 package io.mpreg.engine.pubsub.deliver;
 
-import io.mpreg.api.MpregRequestException;
 import io.mpreg.engine.pubsub.backlog.BacklogReplay;
 import io.mpreg.engine.pubsub.spi.LocalSubscription;
+import io.mpreg.engine.pubsub.spi.SubscriptionTerms;
 import io.mpreg.engine.route.UnifiedMessage;
 import java.util.List;
 import java.util.Optional;
@@ -99,7 +99,7 @@ public final class SubscriptionHandle implements LocalSubscription {
         return subscriber.terms().covers(message);
     }
 
-    /** Returns whether this handle's listener gets no more messages. */
+    @Override
     public boolean isOver() {
         return !subscriber.lifecycle().isFor(listener);
     }
@@ -116,10 +116,7 @@ public final class SubscriptionHandle implements LocalSubscription {
 
     @Override
     public void request(int messages) {
-        if (messages < 1) {
-            throw MpregRequestException.field("n", "it must be at least 1, was " + messages);
-        }
-        subscriber.request(listener, messages);
+        subscriber.request(listener, SubscriptionTerms.checkCredit(messages));
     }
 
     @Override

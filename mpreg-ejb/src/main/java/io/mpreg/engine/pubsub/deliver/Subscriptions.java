@@ -4,7 +4,6 @@ import io.mpreg.api.MpregLimitException;
 import io.mpreg.api.topic.SubscriptionSpec;
 import io.mpreg.engine.pubsub.backlog.BacklogReplay;
 import io.mpreg.engine.pubsub.spi.SubscriptionTerms;
-import io.mpreg.engine.route.UnifiedMessage;
 import io.mpreg.engine.topic.TopicPattern;
 import java.util.List;
 import java.util.OptionalInt;
@@ -145,13 +144,15 @@ public final class Subscriptions {
         return OptionalInt.of(replayed);
     }
 
-    /** Registers a subscription recovered from the store, without a listener. */
-    public void restore(Subscriber subscriber, List<UnifiedMessage> messages) {
-        SubscriptionTerms terms = subscriber.terms();
-        forceSlot();
+    /** Registers a subscription that has a slot and no listener. */
+    public void adopt(Subscriber subscriber) {
         all.add(subscriber);
-        subscriber.lifecycle().restore(messages);
-        terms.patterns().patterns().forEach(pattern -> shared.router.add(pattern, subscriber));
+        subscriber.open(List.of());
+        subscriber
+                .terms()
+                .patterns()
+                .patterns()
+                .forEach(pattern -> shared.router.add(pattern, subscriber));
     }
 
     /** Updates the router after a change of patterns. */

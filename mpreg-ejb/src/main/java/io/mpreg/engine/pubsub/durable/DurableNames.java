@@ -4,20 +4,14 @@ import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.topic.SubscriptionSpec;
 import io.mpreg.engine.pubsub.backlog.BacklogReplay;
-import io.mpreg.engine.pubsub.buffer.PersistentMessages;
 import io.mpreg.engine.pubsub.deliver.ExchangeContext;
 import io.mpreg.engine.pubsub.deliver.ListenerAdapter;
 import io.mpreg.engine.pubsub.deliver.Subscriber;
 import io.mpreg.engine.pubsub.deliver.SubscriptionHandle;
 import io.mpreg.engine.pubsub.deliver.Subscriptions;
-import io.mpreg.engine.pubsub.spi.DurableStore;
 import io.mpreg.engine.pubsub.spi.SubscriptionTerms;
-import io.mpreg.engine.route.UnifiedMessage;
 import io.mpreg.engine.time.Timers;
-import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -25,18 +19,17 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The subscriptions with durable names. They stay registered without a listener and collect
- * messages, up to a capacity and a timeout. Persistent ones also survive a restart.
+ * The durable names that are not persistent. They stay registered without a listener and collect
+ * messages, up to a capacity and a timeout.
  *
  * <p>A name is scoped to its user or, without a user, to its application.
  *
  * <p><b>Threads.</b> Safe for use by any number of threads.
  */
-public final class DurableNames implements AutoCloseable {
+public final class DurableNames {
 
     private final ExchangeContext shared;
     private final Subscriptions subscriptions;
-    private final DurableStore store;
 
     /** Changed under its own lock; acknowledgements read it without. */
     private final Map<String, Subscriber> names = new ConcurrentHashMap<>();
@@ -45,52 +38,9 @@ public final class DurableNames implements AutoCloseable {
 
     private volatile NameWatcher watcher = NameWatcher.NONE;
 
-    public DurableNames(ExchangeContext shared, Subscriptions subscriptions, DurableStore store) {
+    public DurableNames(ExchangeContext shared, Subscriptions subscriptions) {
         this.shared = shared;
         this.subscriptions = subscriptions;
-        this.store = store;
-    }
-
-    /** Registers the names that are in the store. */
-    public void restore() {
-        Map<String, Recovered> all = new LinkedHashMap<>();
-        store.replay(
-                new DurableStore.Visitor() {
-                    @Override
-                    public void name(String name, SubscriptionSpec spec) {
-                        StoredMessages persistence = new StoredMessages(shared, store, name);
-                        all.put(name, new Recovered(spec, persistence, new ArrayList<>()));
-                    }
-
-                    @Override
-                    public void message(
-                            String name, UnifiedMessage message, DurableStore.Ticket ticket) {
-                        Recovered known = all.get(name);
-                        if (known == null) {
-                            ticket.release();
-                        } else {
-                            known.persistence.recover(message, ticket);
-                            known.messages.add(message);
-                        }
-                    }
-                });
-        all.forEach((name, one) -> restore(name, one.spec, one.persistence, one.messages));
-    }
-
-    private void restore(
-            String name,
-            SubscriptionSpec spec,
-            @Nullable PersistentMessages persistence,
-            List<UnifiedMessage> messages) {
-        SubscriptionTerms terms = SubscriptionTerms.of(spec, shared.settings);
-        String id = spec.durable().orElse(name);
-        Subscriber subscriber =
-                new Subscriber(shared, id, terms, persistence, slow -> drop(name, slow));
-        synchronized (names) {
-            names.put(name, subscriber);
-        }
-        subscriptions.restore(subscriber, messages);
-        expireLater(name, subscriber);
     }
 
     /**
@@ -107,16 +57,13 @@ public final class DurableNames implements AutoCloseable {
             BacklogReplay replay,
             @Nullable SubscriptionHandle before,
             boolean paused) {
-        Subscriber expected = admit(name, spec, before);
-        if (before != null && expected != null) {
-            expected.lifecycle().bequeath(before.listener(), listener);
-        }
+        Subscriber expected = admit(name, before);
         // Outside the lock, because this may wait for a running listener.
         Subscriber leaving = before == null ? null : detachReplaced(before);
         synchronized (names) {
             Subscriber known = active(name);
             if (known != expected) {
-                changed(name, spec, expected, known);
+                changed(expected, known);
             }
             if (known != null) {
                 if (paused) {
@@ -125,13 +72,8 @@ public final class DurableNames implements AutoCloseable {
                 resume(name, known, spec, terms, leaving);
                 return attached(name, known, listener, known.attach(terms, listener));
             }
-            Subscriber fresh =
-                    new Subscriber(
-                            shared,
-                            terms,
-                            listener,
-                            persistence(name, spec.persistent()),
-                            slow -> drop(name, slow));
+            Subscriber fresh = new Subscriber(shared, terms, listener, slow -> drop(name, slow));
+
             names.put(name, fresh);
             fresh.pause(paused);
             int replayed = subscriptions.open(fresh, spec, replay, leaving);
@@ -165,40 +107,23 @@ public final class DurableNames implements AutoCloseable {
      * Runs all checks that may refuse the request. Returns the subscriber to resume, or reserves
      * a slot and returns null.
      */
-    private @Nullable Subscriber admit(
-            String name, SubscriptionSpec spec, @Nullable SubscriptionHandle before) {
+    private @Nullable Subscriber admit(String name, @Nullable SubscriptionHandle before) {
         synchronized (names) {
             Subscriber known = active(name);
             if (known == null) {
                 subscriptions.reserveSlot(before);
             }
-            try {
-                if (spec.persistent()) {
-                    store.define(name, spec);
-                }
-            } catch (RuntimeException e) {
-                if (known == null) {
-                    subscriptions.releaseSlot();
-                }
-                throw e;
-            }
+
             return known;
         }
     }
 
-    /* Corrects slot and store if the name's subscriber has changed since admit(). */
-    private void changed(
-            String name,
-            SubscriptionSpec spec,
-            @Nullable Subscriber expected,
-            @Nullable Subscriber known) {
+    /* Corrects slot if the name's subscriber has changed since admit(). */
+    private void changed(@Nullable Subscriber expected, @Nullable Subscriber known) {
         if (known == null) {
             subscriptions.forceSlot();
         } else if (expected == null) {
             subscriptions.releaseSlot();
-        }
-        if (spec.persistent()) {
-            store.define(name, spec);
         }
     }
 
@@ -212,21 +137,12 @@ public final class DurableNames implements AutoCloseable {
         ListenerAdapter before = known.listener();
         if (before != null) {
             known.lifecycle().detachAndWait(before);
-            before.end(takenOver(spec.durable().orElse(name), before));
+            before.end(takenOver(shared, spec.durable().orElse(name), before));
         }
         Timers.cancel(expiries.remove(name));
-        if (spec.persistent() != known.isPersistent()) {
-            known.persistIn(persistence(name, spec.persistent()));
-            if (!spec.persistent()) {
-                store.forget(name);
-            }
-        }
+
         subscriptions.reregister(known, known.terms(), terms);
         subscriptions.closeInto(leaving, known, terms);
-    }
-
-    private @Nullable PersistentMessages persistence(String name, boolean persistent) {
-        return persistent ? new StoredMessages(shared, store, name) : null;
     }
 
     private SubscriptionHandle attached(
@@ -245,7 +161,9 @@ public final class DurableNames implements AutoCloseable {
         return true;
     }
 
-    private MpregException takenOver(String name, ListenerAdapter from) {
+    /** Returns the error of a listener whose name another has taken. */
+    public static MpregException takenOver(
+            ExchangeContext shared, String name, ListenerAdapter from) {
         return MpregException.of(
                 ErrorCode.CONFLICT,
                 "subscription '"
@@ -279,14 +197,6 @@ public final class DurableNames implements AutoCloseable {
         }
     }
 
-    /** Ends the messages of a name up to a mark, without blocking. Unknown ones have no effect. */
-    public void acknowledge(String name, long mark) {
-        Subscriber known = active(name);
-        if (known != null) {
-            known.acknowledge(mark);
-        }
-    }
-
     /** Removes a name with its messages, unless it has a listener. */
     public void remove(String name, Subscriber subscriber) {
         synchronized (names) {
@@ -294,26 +204,17 @@ public final class DurableNames implements AutoCloseable {
                 return;
             }
             Timers.cancel(expiries.remove(name));
-            store.forget(name);
+
             watcher.changed(name, NameWatcher.Change.REMOVED);
         }
         subscriptions.close(subscriber);
     }
 
-    /* A persistent name loses only its slow listener; any other name ends with it. */
     private void drop(String name, Subscriber subscriber) {
-        ListenerAdapter slow = subscriber.listener();
-        if (subscriber.isPersistent() && slow != null) {
-            MpregException why = subscriber.lifecycle().tooSlow();
-            if (subscriber.lifecycle().detachAndWait(slow)) {
-                slow.end(why);
-                expireLater(name, subscriber);
-            }
-            return;
-        }
+
         synchronized (names) {
             if (names.remove(name, subscriber)) {
-                store.forget(name);
+
                 watcher.changed(name, NameWatcher.Change.REMOVED);
             }
         }
@@ -342,10 +243,16 @@ public final class DurableNames implements AutoCloseable {
     public void adopt(String name, SubscriptionSpec spec) {
         synchronized (names) {
             if (active(name) == null) {
-                admit(name, spec, null);
-                restore(name, spec, persistence(name, spec.persistent()), List.of());
-                // Both steps have taken a slot.
-                subscriptions.releaseSlot();
+                subscriptions.reserveSlot(null);
+                Subscriber subscriber =
+                        new Subscriber(
+                                shared,
+                                plain(name),
+                                SubscriptionTerms.of(spec, shared.settings),
+                                slow -> drop(name, slow));
+                names.put(name, subscriber);
+                subscriptions.adopt(subscriber);
+                expireLater(name, subscriber);
             }
         }
     }
@@ -354,23 +261,18 @@ public final class DurableNames implements AutoCloseable {
     public void displace(String name, Subscriber subscriber) {
         ListenerAdapter before = subscriber.listener();
         if (before != null && subscriber.lifecycle().detachAndWait(before)) {
-            before.end(takenOver(plain(name), before));
+            before.end(takenOver(shared, plain(name), before));
             expireLater(name, subscriber);
         }
+    }
+
+    /** Returns the name under which the node knows an owner's name. */
+    public static String scoped(String owner, String plain) {
+        return owner + '\n' + plain;
     }
 
     /** Returns a name without its owner. */
     public static String plain(String name) {
         return name.substring(name.indexOf('\n') + 1);
     }
-
-    /** Flushes and closes the store. Call it when no listener is running. */
-    @Override
-    public void close() {
-        store.close();
-    }
-
-    /** A name that was read from the store. */
-    private record Recovered(
-            SubscriptionSpec spec, StoredMessages persistence, List<UnifiedMessage> messages) {}
 }

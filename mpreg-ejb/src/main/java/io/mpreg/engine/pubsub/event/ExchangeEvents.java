@@ -39,7 +39,7 @@ public final class ExchangeEvents {
     public final LongAdder failed = new LongAdder();
     public final LongAdder unreadable = new LongAdder();
 
-    /** Messages that a persistent name holds only in memory, because its store refused them. */
+    /** Messages that a persistent name has missed, because its queue could not store them. */
     public final LongAdder unsaved = new LongAdder();
 
     /** Limits alerts about slow consumers. */

@@ -26,18 +26,18 @@ final class DeduplicationWindow {
     /** Approximate heap of an id with its map entry. */
     private static final long ID_BYTES = 128;
 
-    /** Approximate heap of the outcome of one durable name. */
-    private static final long NAME_BYTES = 128;
+    /** Approximate heap of the outcome of one storing listener. */
+    private static final long LISTENER_BYTES = 128;
 
     /**
      * The result of the first publication with an id.
      *
-     * @param names the outcomes of the latest publication with the id
+     * @param listeners the outcomes of the latest publication with the id
      * @param end the expiry on the monotonic clock
      */
-    record First(int matched, StorageOutcomes.Names names, long end) {
+    record First(int matched, StorageOutcomes.Listeners listeners, long end) {
         long bytes() {
-            return ID_BYTES + NAME_BYTES * names.size();
+            return ID_BYTES + LISTENER_BYTES * listeners.size();
         }
     }
 
@@ -62,23 +62,23 @@ final class DeduplicationWindow {
     }
 
     /** Remembers the first message with an id. */
-    void add(Ulid id, int matched, StorageOutcomes.Names names) {
+    void add(Ulid id, int matched, StorageOutcomes.Listeners listeners) {
         // An expired id that is used again moves to the end of the order.
         First expired = firsts.remove(id);
         if (expired != null) {
             account.release(expired.bytes());
         }
-        First first = new First(matched, names, clock.nanos() + window);
+        First first = new First(matched, listeners, clock.nanos() + window);
         firsts.put(id, first);
         account.add(first.bytes());
         trim();
     }
 
     /** Replaces the outcomes of an id after a duplicate. Its expiry stays. */
-    void update(Ulid id, StorageOutcomes.Names names) {
+    void update(Ulid id, StorageOutcomes.Listeners listeners) {
         First before = firsts.get(id);
         if (before != null) {
-            First after = new First(before.matched, names, before.end);
+            First after = new First(before.matched, listeners, before.end);
             firsts.put(id, after);
             account.release(before.bytes());
             account.add(after.bytes());

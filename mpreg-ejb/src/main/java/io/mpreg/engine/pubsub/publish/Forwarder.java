@@ -2,7 +2,6 @@ package io.mpreg.engine.pubsub.publish;
 
 import io.mpreg.engine.route.Target;
 import io.mpreg.engine.route.UnifiedMessage;
-import io.mpreg.engine.topic.TopicName;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
@@ -26,15 +25,6 @@ public interface Forwarder {
      * never fails.
      */
     @Nullable CompletableFuture<Void> takePause();
-
-    /** Returns whether a member collects for each persistent name that a topic matches. */
-    boolean isCollected(TopicName topic);
-
-    /**
-     * Returns a future that completes when a topic {@link #isCollected}, and fails if that takes
-     * too long.
-     */
-    CompletableFuture<Void> whenCollected(TopicName topic);
 
     /** Waits until a future that depends on other nodes is done. */
     void await(CompletableFuture<?> future);

@@ -22,7 +22,6 @@ import io.mpreg.engine.route.InterestKind;
 import io.mpreg.engine.route.MessageKind;
 import io.mpreg.engine.route.Target;
 import io.mpreg.engine.route.UnifiedMessage;
-import io.mpreg.engine.topic.TopicName;
 import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -45,7 +44,7 @@ public final class GuaranteedPublisher {
 
     private final ExchangeContext shared;
     private final Publisher publisher;
-    private volatile @Nullable ClusterGate cluster;
+    private volatile @Nullable DefinitionGate cluster;
 
     public GuaranteedPublisher(ExchangeContext shared, Publisher publisher) {
         this.shared = shared;
@@ -55,26 +54,8 @@ public final class GuaranteedPublisher {
     /**
      * Makes publications wait at a gate until this node knows all their receivers in its cluster.
      */
-    public void awaitReceiversAt(DefinitionGate gate, Forwarder forwarder) {
-        cluster = new ClusterGate(gate, forwarder);
-    }
-
-    private record ClusterGate(DefinitionGate gate, Forwarder forwarder) {
-        boolean isOpen(TopicName topic) {
-            return gate.isOpen() && forwarder.isCollected(topic);
-        }
-
-        /* The wait for a durable name is outside the gate, so that it delays no other client. */
-        CompletableFuture<Void> pass(
-                UnifiedMessage message, CompletableFuture<?> gone, Runnable turn) {
-            int size = message.payload().size();
-            return gate.pass(
-                    size,
-                    () -> {
-                        gate.count(size, gone);
-                        return forwarder.whenCollected(message.topic()).thenRun(turn);
-                    });
-        }
+    public void awaitReceiversAt(DefinitionGate gate) {
+        cluster = gate;
     }
 
     /** Creates the order of one client's publications. */
@@ -91,11 +72,11 @@ public final class GuaranteedPublisher {
             Publication given,
             HeldPublications order) {
         UnifiedMessage message = publisher.message(context, given);
-        ClusterGate gate = cluster;
-        return gate == null || (!order.holds() && gate.isOpen(message.topic()))
+        DefinitionGate gate = cluster;
+        return gate == null || (!order.holds() && gate.isOpen())
                 ? route(context, queues, given, message, false)
                 : order.hold(
-                        (gone, turn) -> gate.pass(message, gone, turn),
+                        passage(gate, message),
                         () -> route(context, queues, given, message, false));
     }
 
@@ -116,13 +97,24 @@ public final class GuaranteedPublisher {
     }
 
     private void awaitReceivers(UnifiedMessage message, HeldPublications order) {
-        ClusterGate gate = cluster;
-        if (gate != null && (order.delays() || !gate.isOpen(message.topic()))) {
+        DefinitionGate gate = cluster;
+        if (gate != null && (order.delays() || !gate.isOpen())) {
             publisher.result(
                     order.hold(
-                            (gone, turn) -> gate.pass(message, gone, turn),
-                            () -> CompletableFuture.completedFuture(true)));
+                            passage(gate, message), () -> CompletableFuture.completedFuture(true)));
         }
+    }
+
+    private static HeldPublications.Wait passage(DefinitionGate gate, UnifiedMessage message) {
+        int size = message.payload().size();
+        return (gone, turn) ->
+                gate.pass(
+                        size,
+                        () -> {
+                            gate.count(size, gone);
+                            turn.run();
+                            return CompletableFuture.completedFuture(true);
+                        });
     }
 
     private CompletableFuture<PublishReceipt> route(
@@ -143,14 +135,8 @@ public final class GuaranteedPublisher {
         if (shipment != null && message.targetCluster().isPresent()) {
             outcomes.exclude(queue -> true);
         }
-        int matched;
-        try {
-            // Write outside the sequencer lock, because the store may wait for room.
-            publisher.recipients(message).forEach(recipient -> outcomes.save(message, recipient));
-            matched = publisher.publish(context, message, waits, outcomes);
-        } finally {
-            outcomes.discard();
-        }
+        publisher.admit(message);
+        int matched = publisher.publish(context, message, waits, outcomes);
         CompletableFuture<?> quorum = shipment == null ? null : shipment.store(outcomes::sending);
         matched += shipment == null ? 0 : shipment.clusters();
         if (queues.isPresent()) {
@@ -168,20 +154,15 @@ public final class GuaranteedPublisher {
     }
 
     /**
-     * Stores a message of another node for the persistent names. May wait for room in a store.
+     * Delivers a message of another node, and reports the outcomes of the listeners that store it.
      *
      * @param dispatch hands the message to the subscribers, under the sequencer lock
      */
     public CompletableFuture<StorageReport> receive(UnifiedMessage message, IntSupplier dispatch) {
 
         StorageOutcomes outcomes = new StorageOutcomes();
-        try {
-            publisher.recipients(message).forEach(recipient -> outcomes.save(message, recipient));
-            shared.sequencer.exclusively(
-                    () -> publisher.once(message, outcomes, dispatch, () -> {}));
-        } finally {
-            outcomes.discard();
-        }
+        publisher.admit(message);
+        shared.sequencer.exclusively(() -> publisher.once(message, outcomes, dispatch, () -> {}));
 
         return outcomes.settled().thenApply(all -> outcomes.report());
     }

@@ -11,8 +11,7 @@ import java.util.stream.Stream;
 
 /**
  * Frees memory when pending messages exceed the node's budget. The backlog shrinks first, then the
- * largest buffers. Persistent names spill payloads to their store, and other subscribers drop
- * messages by their policy.
+ * largest buffers. Subscribers drop messages by their policy.
  *
  * <p>This happens before a dispatch, so a subscriber loses pending messages rather than the
  * arriving one, and small buffers do not suffer for large ones.

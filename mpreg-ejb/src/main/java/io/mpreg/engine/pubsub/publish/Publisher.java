@@ -23,6 +23,7 @@ import io.mpreg.engine.pubsub.deliver.StorageOutcomes;
 import io.mpreg.engine.pubsub.deliver.Subscriber;
 import io.mpreg.engine.pubsub.deliver.SubscriberGroup;
 import io.mpreg.engine.pubsub.event.PublicationRecorder;
+import io.mpreg.engine.pubsub.persistent.NameReceiver;
 import io.mpreg.engine.pubsub.spi.PublicationExport;
 import io.mpreg.engine.route.Interest;
 import io.mpreg.engine.route.InterestKind;
@@ -301,7 +302,8 @@ public final class Publisher {
     }
 
     /**
-     * Dispatches a guaranteed message. A duplicate goes only to the names that refused it earlier.
+     * Dispatches a guaranteed message. A duplicate goes only to receivers that recognise it, or
+     * have refused it.
      *
      * @param mayWait whether the calling thread may wait for subscribers
      * @param outcomes collects the outcomes
@@ -340,6 +342,11 @@ public final class Publisher {
         if (forwarder != null) {
             forwarder.plan(message, false).repeat();
         }
+        for (Target target : shared.router.route(message).targets()) {
+            if (target.interest() instanceof NameReceiver name) {
+                name.accept(message);
+            }
+        }
     }
 
     /**
@@ -359,42 +366,22 @@ public final class Publisher {
             if (first == null) {
                 int matched = dispatch.getAsInt();
                 if (exact) {
-                    deduplication.add(message.id(), matched, outcomes.ofNames());
+                    deduplication.add(message.id(), matched, outcomes.ofListeners());
                 }
                 return matched;
             }
             onDuplicate.run();
-            outcomes.repeat(first.names(), message);
-            deduplication.update(message.id(), outcomes.ofNames());
+            outcomes.repeat(first.listeners(), message);
+            deduplication.update(message.id(), outcomes.ofListeners());
             return first.matched();
         } finally {
             shared.outcomes(before);
         }
     }
 
-    /**
-     * Returns the subscribers that may have to store a message: the matching ones or, for a
-     * duplicate, those that refused it earlier.
-     */
-    List<Subscriber> recipients(UnifiedMessage message) {
-        List<Subscriber> all = new ArrayList<>();
-        shared.sequencer.exclusively(
-                () -> {
-                    memoryPressure.admit(message);
-                    boolean exact = message.guarantee() == Guarantee.EXACTLY_ONCE;
-                    DeduplicationWindow.First first =
-                            exact ? deduplication.find(message.id()) : null;
-                    if (first != null) {
-                        all.addAll(first.names().refusing());
-                        return;
-                    }
-                    for (Target target : shared.router.route(message).targets()) {
-                        if (target.interest() instanceof Subscriber one && one.wants(message)) {
-                            all.add(one);
-                        }
-                    }
-                });
-        return all;
+    /** Makes room for a guaranteed message, or refuses it. */
+    void admit(UnifiedMessage message) {
+        shared.sequencer.exclusively(() -> memoryPressure.admit(message));
     }
 
     private static long deadline(Publication publication, long now) {
@@ -465,6 +452,9 @@ public final class Publisher {
         }
         if (interest instanceof SubscriberGroup group) {
             return group.wants(message);
+        }
+        if (interest instanceof NameReceiver name) {
+            return name.wants(message);
         }
         return interest.kind() == InterestKind.SUBSCRIPTION
                 || !target.node().equals(shared.node.node());

@@ -40,6 +40,11 @@ public interface BatchedListener extends MessageListener<Payload> {
         return false;
     }
 
+    /** Returns whether the client can still be heard. */
+    default boolean isConnected() {
+        return true;
+    }
+
     /** Returns the name of the listening client; empty if it has none. */
     default String client() {
         return "";

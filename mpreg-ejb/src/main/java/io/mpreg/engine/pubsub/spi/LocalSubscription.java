@@ -12,6 +12,9 @@ import java.util.concurrent.CompletableFuture;
  */
 public interface LocalSubscription extends Subscription {
 
+    /** Returns whether its listener gets no more messages. */
+    boolean isOver();
+
     /** Returns whether its patterns and its filter match a message. */
     boolean covers(UnifiedMessage message);
 

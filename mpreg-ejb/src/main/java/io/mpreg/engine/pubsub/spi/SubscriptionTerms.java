@@ -55,6 +55,11 @@ public record SubscriptionTerms(
             throw MpregRequestException.field(
                     "persistent", "it needs a durable name under which to keep messages");
         }
+        if (spec.shared() && !spec.persistent()) {
+            throw MpregRequestException.field(
+                    "shared",
+                    "only a persistent durable name can be shared; set durable and persistent, or use a group");
+        }
         boolean keyed =
                 spec.onSlow() == SlowConsumerPolicy.COALESCE
                         || (spec.group().isPresent() && spec.choice() == GroupChoice.STICKY);
@@ -62,6 +67,11 @@ public record SubscriptionTerms(
             throw MpregRequestException.field(
                     "keyHeader", "it is needed to coalesce messages or to stick to a member");
         }
+        return stored(spec);
+    }
+
+    /** Returns the terms of a spec that was accepted earlier, perhaps under other limits. */
+    public static SubscriptionTerms stored(SubscriptionSpec spec) {
         List<TopicPattern> patterns = spec.patterns().stream().map(TopicPattern::of).toList();
         return new SubscriptionTerms(
                 new PatternSet(patterns),
@@ -106,6 +116,14 @@ public record SubscriptionTerms(
     public boolean covers(UnifiedMessage message) {
         return patterns.matches(message.topic())
                 && (filter.isEmpty() || message.headers().contains(filter));
+    }
+
+    /** Returns the credit that a subscriber asks for, if it is valid. */
+    public static int checkCredit(int messages) {
+        if (messages < 1) {
+            throw MpregRequestException.field("n", "it must be at least 1, was " + messages);
+        }
+        return messages;
     }
 
     private static void checkId(String field, String id) {

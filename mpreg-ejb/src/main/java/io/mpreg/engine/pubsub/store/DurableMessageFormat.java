@@ -25,7 +25,6 @@ import java.util.Map;
 final class DurableMessageFormat {
 
     private static final byte VERSION = 1;
-    private static final int FIXED = 128;
 
     /**
      * A flag after the headers: the node has set the roles. Earlier versions stored whatever the
@@ -34,37 +33,6 @@ final class DurableMessageFormat {
     private static final long ROLES_VERIFIED = 1;
 
     private DurableMessageFormat() {}
-
-    /** Encodes the record header of a pending message. */
-    static byte[] header(String name, UnifiedMessage message) {
-        Writer out = new Writer();
-        out.text(name);
-        out.number(message.id().high());
-        out.number(message.id().low());
-        out.text(message.topic().value());
-        out.text(message.kind().name());
-        out.text(message.guarantee().name());
-        out.text(message.priority().name());
-        out.number(message.timestamp());
-        out.number(message.deadline());
-        out.text(message.payload().contentType());
-        out.text(message.provenance().system().name());
-        out.text(message.provenance().cluster());
-        out.texts(message.provenance().path());
-        List<String> headers = new ArrayList<>();
-        message.headers()
-                .values()
-                .forEach(
-                        (key, value) -> {
-                            headers.add(key);
-                            headers.add(value);
-                        });
-        out.texts(headers);
-        if (message.headers().values().containsKey(Headers.ROLES)) {
-            out.number(ROLES_VERIFIED);
-        }
-        return out.bytes();
-    }
 
     /**
      * Decodes a record.
@@ -120,39 +88,6 @@ final class DurableMessageFormat {
      * @param message the message
      */
     record Stored(String name, UnifiedMessage message) {}
-
-    private static final class Writer {
-
-        private ByteBuffer buffer = ByteBuffer.allocate(FIXED).put(VERSION);
-
-        void number(long value) {
-            room(Long.BYTES).putLong(value);
-        }
-
-        void text(String value) {
-            byte[] utf8 = value.getBytes(StandardCharsets.UTF_8);
-            room(Integer.BYTES + utf8.length).putInt(utf8.length).put(utf8);
-        }
-
-        void texts(List<String> values) {
-            room(Integer.BYTES).putInt(values.size());
-            values.forEach(this::text);
-        }
-
-        byte[] bytes() {
-            byte[] all = new byte[buffer.position()];
-            buffer.flip().get(all);
-            return all;
-        }
-
-        private ByteBuffer room(int bytes) {
-            if (buffer.remaining() < bytes) {
-                int size = Math.max(2 * buffer.capacity(), buffer.position() + bytes);
-                buffer = ByteBuffer.allocate(size).put(buffer.flip());
-            }
-            return buffer;
-        }
-    }
 
     private static final class Reader {
 

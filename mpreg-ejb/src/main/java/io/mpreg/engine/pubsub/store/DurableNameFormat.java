@@ -25,17 +25,6 @@ record DurableNameFormat(
                     .required("name", "durable", "patterns", "filter")
                     .build();
 
-    static byte[] header(String name, SubscriptionSpec spec) {
-        return FORM.toBytes(
-                new DurableNameFormat(
-                        name,
-                        spec.durable().orElseThrow(),
-                        spec.patterns(),
-                        spec.filter(),
-                        spec.onSlow(),
-                        spec.keyHeader()));
-    }
-
     /**
      * Decodes a record header.
      *

@@ -1,6 +1,6 @@
 /**
- * The journal that stores persistent durable names and their messages. The node opens it and passes
- * it to the exchange. Start at {@link io.mpreg.engine.pubsub.store.JournalDurables}.
+ * The journal in which earlier releases have kept persistent names, and its migration. Start at
+ * {@link io.mpreg.engine.pubsub.store.ReleasedNames}.
  */
 @NullMarked
 package io.mpreg.engine.pubsub.store;

@@ -13,10 +13,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 
 /**
  * Gives new homes to the queues of nodes that stay away. They start empty, and their messages
- * follow if the node returns.
+ * follow if the node returns. A subscription queue gets one at once, so that its subscriber and its
+ * publishers go on.
  *
  * <p><b>Threads.</b> Thread-safe.
  */
@@ -49,30 +51,48 @@ public final class AbsentOwners {
                                 home ->
                                         !home.replicated()
                                                 && context.cluster().member(home.id()).isEmpty()
-                                                && context.cluster().standing().isCurrent())
+                                                && (context.cluster().standing().isCurrent()
+                                                        || context.registry().actsAlone()))
                         .toList();
         since.keySet().retainAll(absent);
         absent.forEach(home -> since.putIfAbsent(home, context.now()));
-        if (patience.isZero()
-                || !moving.isDone()
+        boolean writable = context.registry().isWritable();
+        if (!moving.isDone()
                 || hosts.isLeaving()
-                || !context.registry().isWritable()) {
+                || !(writable || context.registry().actsAlone())) {
             return;
         }
+        Predicate<QueueHome> givenUp =
+                home ->
+                        writable
+                                && !patience.isZero()
+                                && context.now() - since.getOrDefault(home, context.now())
+                                        >= Deadlines.millis(patience);
         List<KnownQueue> overdue =
                 absent.stream()
-                        .filter(
-                                home ->
-                                        context.now() - since.getOrDefault(home, context.now())
-                                                >= Deadlines.millis(patience))
                         .flatMap(context.definitions()::queuesAt)
+                        .filter(queue -> isSubscription(queue) || givenUp.test(queue.home()))
                         .filter(queue -> context.isSelf(hosts.homeFor(queue.name())))
                         .limit(MOVES_PER_ROUND)
                         .toList();
         moving = Futures.forAll(overdue, this::takeOver);
     }
 
-    private CompletableFuture<Void> takeOver(KnownQueue queue) {
+    private static boolean isSubscription(KnownQueue queue) {
+        return queue.definition().subscription().isPresent();
+    }
+
+    private CompletableFuture<?> takeOver(KnownQueue queue) {
+        if (isSubscription(queue)) {
+            // As a client's change, which may be provisional: one of two nodes has no majority.
+            return context.definitions()
+                    .update(
+                            queue,
+                            present ->
+                                    present.home().equals(queue.home())
+                                            ? present.at(context.here())
+                                            : present);
+        }
         return context.definitions()
                 .move(queue, context.here())
                 .thenAccept(

@@ -51,6 +51,10 @@ record DefinitionMerge(QueueSettings defaults) implements DefinitionKind.Merger 
     }
 
     private QueueDefinition join(QueueDefinition winner, QueueDefinition loser, boolean inherit) {
+        if (winner.subscription().isPresent() && loser.subscription().isPresent()) {
+
+            return winner.withSubscription(one -> one.covering(loser.subscription().get()));
+        }
         Map<List<String>, QueueBinding> bindings = new LinkedHashMap<>();
         Stream.concat(winner.bindings().stream(), loser.bindings().stream())
                 .forEach(binding -> bindings.putIfAbsent(binding.patterns(), binding));

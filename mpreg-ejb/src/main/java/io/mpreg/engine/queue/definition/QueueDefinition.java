@@ -4,11 +4,14 @@ import io.mpreg.api.queue.QueueBinding;
 import io.mpreg.api.queue.QueueSettings;
 import io.mpreg.engine.queue.live.QueueArguments;
 import io.mpreg.engine.queue.spi.StoredQueue;
+import io.mpreg.engine.queue.spi.subscription.QueueSubscription;
 import io.mpreg.engine.queue.store.RecordFormats;
 import io.mpreg.wire.bin.BinaryReader;
 import io.mpreg.wire.bin.BinaryWriter;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -20,6 +23,7 @@ import java.util.stream.Stream;
  *     waiting messages yet
  * @param bindings one for each pattern
  * @param maker the user or application that made it; empty for none
+ * @param subscription the durable name that it collects for, if any
  * @param tentative true if only the log of a replica tells of the queue, which may have missed its
  *     deletion. The group's leader decides, and any change confirms it.
  */
@@ -31,6 +35,7 @@ public record QueueDefinition(
         List<String> inheriting,
         List<QueueBinding> bindings,
         String maker,
+        Optional<QueueSubscription> subscription,
         boolean tentative) {
     // The kinds of home, as stored.
     private static final int AT_NODE = 0;
@@ -44,8 +49,9 @@ public record QueueDefinition(
             List<String> groups,
             List<String> inheriting,
             List<QueueBinding> bindings,
-            String maker) {
-        this(name, home, settings, groups, inheriting, bindings, maker, false);
+            String maker,
+            Optional<QueueSubscription> subscription) {
+        this(name, home, settings, groups, inheriting, bindings, maker, subscription, false);
     }
 
     /** Returns the definition of a stored queue. */
@@ -57,7 +63,8 @@ public record QueueDefinition(
                 queue.groupNames(),
                 List.of(),
                 queue.bindings(),
-                queue.owner());
+                queue.owner(),
+                queue.subscription());
     }
 
     /** Returns the queue as an empty store gets it. */
@@ -69,31 +76,53 @@ public record QueueDefinition(
                                         new StoredQueue.StoredGroup(
                                                 bit, groups.stream().skip(bit).findFirst()))
                         .toList();
-        return new StoredQueue(0, name, settings, false, stored, bindings, maker).identified(id);
+        return new StoredQueue(0, name, settings, false, stored, bindings, maker)
+                .identified(id)
+                .withSubscription(subscription);
     }
 
     /** Returns whether a running queue has all that this definition says. */
     public boolean isMetBy(StoredQueue queue) {
         return queue.bindings().equals(bindings)
+                && queue.subscription().equals(subscription)
                 && queue.groupNames().containsAll(groups)
                 && QueueArguments.changed(settings, queue.settings()).equals(queue.settings());
     }
 
     QueueDefinition asTentative(boolean value) {
         return new QueueDefinition(
-                name, home, settings, groups, inheriting, bindings, maker, value);
+                name, home, settings, groups, inheriting, bindings, maker, subscription, value);
     }
 
     public QueueDefinition at(QueueHome next) {
-        return new QueueDefinition(name, next, settings, groups, inheriting, bindings, maker);
+        return new QueueDefinition(
+                name, next, settings, groups, inheriting, bindings, maker, subscription);
     }
 
     public QueueDefinition with(QueueSettings next) {
-        return new QueueDefinition(name, home, next, groups, inheriting, bindings, maker);
+        return new QueueDefinition(
+                name, home, next, groups, inheriting, bindings, maker, subscription);
+    }
+
+    /**
+     * Returns the definition of a subscription queue, with the settings that follow from a change.
+     */
+    public QueueDefinition withSubscription(UnaryOperator<QueueSubscription> change) {
+        QueueSubscription next = change.apply(subscription.orElseThrow());
+        return new QueueDefinition(
+                name,
+                home,
+                next.settings(settings.replicas()),
+                groups,
+                inheriting,
+                bindings,
+                maker,
+                Optional.of(next));
     }
 
     public QueueDefinition withBindings(List<QueueBinding> next) {
-        return new QueueDefinition(name, home, settings, groups, inheriting, next, maker);
+        return new QueueDefinition(
+                name, home, settings, groups, inheriting, next, maker, subscription);
     }
 
     /** Returns the definition with further groups, as far as a queue can have them. */
@@ -110,7 +139,8 @@ public record QueueDefinition(
                                 .toList()
                         : inheriting,
                 bindings,
-                maker);
+                maker,
+                subscription);
     }
 
     /** Returns the definition without some groups, and with others that have inherited. */
@@ -124,7 +154,8 @@ public record QueueDefinition(
                         .filter(group -> !abandoned.contains(group) && !inherited.contains(group))
                         .toList(),
                 bindings,
-                maker);
+                maker,
+                subscription);
     }
 
     public byte[] toBytes() {
@@ -157,6 +188,7 @@ public record QueueDefinition(
                 in.list(BinaryReader::text),
                 queue.bindings(),
                 queue.owner(),
+                queue.subscription(),
                 homeKind == TENTATIVELY_AT_GROUP);
     }
 }

@@ -4,9 +4,10 @@ import io.mpreg.api.queue.QueueBinding;
 import io.mpreg.api.queue.QueueSettings;
 import io.mpreg.api.queue.QueueSpec;
 import io.mpreg.engine.queue.live.LiveQueue;
-import io.mpreg.engine.queue.live.QueueEditor;
+import io.mpreg.engine.queue.spi.subscription.QueueSubscription;
 import io.mpreg.engine.topic.TopicPattern;
 import java.util.List;
+import java.util.function.UnaryOperator;
 
 /** The changes of a queue that only this node knows. */
 public record OwnQueueEditor(OwnQueues queues, LiveQueue queue) implements QueueEditor {
@@ -40,6 +41,11 @@ public record OwnQueueEditor(OwnQueues queues, LiveQueue queue) implements Queue
     @Override
     public QueueSettings configure(QueueSpec spec) {
         return queue.configure(spec);
+    }
+
+    @Override
+    public void resubscribe(UnaryOperator<QueueSubscription> change) {
+        queue.resubscribe(change);
     }
 
     @Override

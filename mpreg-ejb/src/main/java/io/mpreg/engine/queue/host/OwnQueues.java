@@ -14,6 +14,7 @@ import io.mpreg.engine.queue.spi.StoredNote;
 import io.mpreg.engine.queue.spi.StoredQueue;
 import io.mpreg.engine.queue.spi.StreamStore;
 import io.mpreg.engine.queue.spi.client.ConsumerEnd;
+import io.mpreg.engine.queue.spi.subscription.QueueSubscription;
 import io.mpreg.engine.queue.state.QueueContents;
 import io.mpreg.engine.queue.state.QueueState;
 import java.util.ArrayList;
@@ -139,7 +140,10 @@ public final class OwnQueues implements AutoCloseable {
     /** Throws if a client, which is null if it is the node, may not create a further queue. */
     public void admit(String name, @Nullable Permissions by) {
         int limit = shared.settings.maxQueues();
-        if (queues.size() >= limit) {
+        // Subscription queues count as subscriptions instead.
+        if (queues.size() >= limit
+                && isLimited(name)
+                && queues.keySet().stream().filter(OwnQueues::isLimited).count() >= limit) {
             throw MpregLimitException.of(
                     "this node has "
                             + limit
@@ -155,6 +159,10 @@ public final class OwnQueues implements AutoCloseable {
             throw shared.memory.refusal("queue '" + name + "'");
         }
         shared.account.release(LiveQueue.BYTES);
+    }
+
+    private static boolean isLimited(String name) {
+        return !name.startsWith(QueueSubscription.QUEUES);
     }
 
     boolean delete(LiveQueue queue) {

@@ -123,6 +123,7 @@ final class DefinitionWriter {
                 queue.owner(),
                 definition.created(),
                 "",
-                definition.id());
+                definition.id(),
+                queue.subscription().map(LiveSubscription::terms));
     }
 }

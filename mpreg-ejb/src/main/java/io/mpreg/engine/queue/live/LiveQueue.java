@@ -17,6 +17,7 @@ import io.mpreg.engine.queue.spi.QueueStore;
 import io.mpreg.engine.queue.spi.StoredQueue;
 import io.mpreg.engine.queue.spi.StreamStore;
 import io.mpreg.engine.queue.spi.client.DeliverySink;
+import io.mpreg.engine.queue.spi.subscription.QueueSubscription;
 import io.mpreg.engine.queue.state.ConsumerState;
 import io.mpreg.engine.queue.state.Copy;
 import io.mpreg.engine.queue.state.DeliveryState;
@@ -41,6 +42,7 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -74,6 +76,7 @@ public final class LiveQueue implements StreamHost {
     private final AcknowledgeRate rate;
     private final QueueWriter writer;
     private final Settlements settlements;
+    private final Optional<LiveSubscription> subscription;
     private final AtomicInteger pins = new AtomicInteger();
     private final AtomicInteger jobs = new AtomicInteger();
     private volatile @Nullable LiveStream stream;
@@ -105,6 +108,8 @@ public final class LiveQueue implements StreamHost {
         this.timer = new TickTimer(shared.workers, shared.platform.clock(), this::tick);
         this.bindings = new QueueBindings(shared.routes(name) ? shared.router : null, name);
         this.rate = new AcknowledgeRate(shared);
+        this.subscription =
+                stored.subscription().map(terms -> new LiveSubscription(this, capacity, terms));
         this.refusals = new FullQueueRefusals(this, capacity);
         this.writer = new QueueWriter(this, capacity, refusals);
         this.settlements = new Settlements(this);
@@ -148,6 +153,10 @@ public final class LiveQueue implements StreamHost {
     /** Returns the running stream, or refuses an operation on an ordinary queue. */
     public LiveStream stream(String operation) {
         return stream().orElseThrow(() -> QueueArguments.noStream("queue", name, operation));
+    }
+
+    Optional<LiveSubscription> subscription() {
+        return subscription;
     }
 
     @Nullable LiveStream streamOrNull() {
@@ -361,6 +370,9 @@ public final class LiveQueue implements StreamHost {
                 settlements.report(effects.failures().get(i), sequences[i]);
             }
         } finally {
+            if (effects.onSubscription() != null) {
+                subscription.orElseThrow().carryOut(effects.onSubscription());
+            }
             if (effects.nextTick() != Deadlines.NEVER) {
                 timer.fireBy(effects.nextTick());
             }
@@ -449,7 +461,7 @@ public final class LiveQueue implements StreamHost {
                             s.attach(consumer, request.client().seat()).ifPresent(earlier::add);
                             return consumer;
                         });
-        earlier.forEach(stay -> ((LocalConsumer) stay).superseded());
+        earlier.forEach(stay -> local(stay).superseded());
         return attached;
     }
 
@@ -502,6 +514,18 @@ public final class LiveQueue implements StreamHost {
                                 bindings.clear();
                                 bound.forEach(bindings::bind);
                             });
+                    return true;
+                });
+    }
+
+    /** Changes the durable name that a subscription queue collects for, and stores it. */
+    public void resubscribe(UnaryOperator<QueueSubscription> change) {
+        LiveSubscription live = subscription.orElseThrow();
+        definition.inTurn(
+                () -> {
+                    checkOpen();
+                    QueueSubscription next = change.apply(live.terms());
+                    change(next.settings(settings.replicas()), () -> live.configure(next));
                     return true;
                 });
     }
@@ -564,7 +588,7 @@ public final class LiveQueue implements StreamHost {
     }
 
     public List<LocalConsumer> consumers() {
-        return call(s -> s.groups().consumers()).stream().map(LocalConsumer.class::cast).toList();
+        return call(s -> s.groups().consumers()).stream().map(LiveQueue::local).toList();
     }
 
     /** Reports the deliveries that listeners have and have not settled. */
@@ -576,6 +600,10 @@ public final class LiveQueue implements StreamHost {
     /* The state machine holds no other consumers and deliveries than those that this class gave it. */
     static LocalDelivery local(DeliveryState delivery) {
         return (LocalDelivery) delivery;
+    }
+
+    static LocalConsumer local(ConsumerState consumer) {
+        return (LocalConsumer) consumer;
     }
 
     /** Returns the number of messages that wait or are in flight. */

@@ -220,7 +220,7 @@ public final class LocalConsumer extends ConsumerState implements NodeConsumer, 
         return context.caller();
     }
 
-    private void reportEnd(MpregException why) {
+    void reportEnd(MpregException why) {
         Runnable fail = () -> ended.completeExceptionally(why);
         try {
             context.callbacks().execute(fail);

@@ -44,6 +44,9 @@ final class PendingSend implements QueueStore.Progress {
     /** True if the message goes to a stream's log. */
     final boolean appended;
 
+    /** False if the message takes its capacity only when it is stored. */
+    boolean reserved = true;
+
     // Set when the store confirms the message. The reference of an appended one is its offset.
     long ref;
     Durability durability = Durability.MEMORY;
@@ -91,6 +94,9 @@ final class PendingSend implements QueueStore.Progress {
             capacity.release(size);
             state.streamFeeds().appended(ref);
         } else {
+            if (!reserved) {
+                capacity.force(size);
+            }
             state.intake().accept(ref, message, size, since, addressees);
         }
     }

@@ -8,6 +8,7 @@ import io.mpreg.engine.queue.capacity.BoundedCounter;
 import io.mpreg.engine.queue.capacity.QueueMemory;
 import io.mpreg.engine.queue.spi.QueueEngineSettings;
 import io.mpreg.engine.queue.spi.QueueStore;
+import io.mpreg.engine.queue.spi.subscription.DroppedMessage;
 import io.mpreg.engine.route.Router;
 import io.mpreg.engine.time.Platform;
 import io.mpreg.engine.time.Scheduler;
@@ -17,6 +18,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
@@ -66,6 +68,7 @@ public final class QueueContext {
     private final Predicate<String> routing;
 
     private final List<Consumer<LiveQueue>> takeOverWatchers;
+    private final List<BiConsumer<String, DroppedMessage>> dropWatchers;
 
     /**
      * Creates the context of the node's own store.
@@ -97,6 +100,7 @@ public final class QueueContext {
         this.workers = new Scheduler(platform.workers(), platform, stopping::get);
         this.watchers = new CopyOnWriteArrayList<>();
         this.takeOverWatchers = new CopyOnWriteArrayList<>();
+        this.dropWatchers = new CopyOnWriteArrayList<>();
         this.account = memory.account("queues");
         this.contentMemory = new QueueMemory(account, settings.cacheBytes());
         this.readAhead =
@@ -126,6 +130,7 @@ public final class QueueContext {
         this.watchers = own.watchers;
         this.routing = name -> false;
         this.takeOverWatchers = own.takeOverWatchers;
+        this.dropWatchers = own.dropWatchers;
     }
 
     /** Returns the monotonic time in milliseconds. */
@@ -159,5 +164,14 @@ public final class QueueContext {
 
     public void definitionChanged(String queue) {
         watchers.forEach(watcher -> watcher.accept(queue));
+    }
+
+    /** Adds a listener for the messages that subscription queues give up. */
+    public void watchDrops(BiConsumer<String, DroppedMessage> watcher) {
+        dropWatchers.add(watcher);
+    }
+
+    void dropped(String queue, DroppedMessage message) {
+        dropWatchers.forEach(watcher -> watcher.accept(queue, message));
     }
 }

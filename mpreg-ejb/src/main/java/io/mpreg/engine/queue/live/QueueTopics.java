@@ -1,12 +1,14 @@
 package io.mpreg.engine.queue.live;
 
 import io.mpreg.engine.queue.spi.OwnerSettings;
+import io.mpreg.engine.queue.spi.subscription.QueueSubscription;
 import io.mpreg.engine.route.MessageKind;
 import io.mpreg.engine.route.Router;
 import io.mpreg.engine.topic.Taxonomy;
 import io.mpreg.engine.topic.TopicName;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 
 /** The control topics of one queue. */
 final class QueueTopics {
@@ -27,11 +29,16 @@ final class QueueTopics {
         this.parking = queue.startsWith(OwnerSettings.PARKED);
         this.details = Map.of("queue", queue);
         this.forwardedDetails = Map.of("queue", queue, "forwarded", "true");
-        this.enqueued = Topic.of(Taxonomy.QUEUE_ENQUEUED.topic(queue), router);
-        this.processing = Topic.of(Taxonomy.QUEUE_PROCESSING.topic(queue), router);
-        this.completed = Topic.of(Taxonomy.QUEUE_COMPLETED.topic(queue), router);
-        this.failed = Topic.of(Taxonomy.QUEUE_FAILED.topic(queue), router);
-        this.dlq = Topic.of(Taxonomy.QUEUE_DLQ.topic(queue), router);
+        // A durable name may listen to these events, and would feed on those of its own queue.
+        Function<TopicName, Topic> events =
+                queue.startsWith(QueueSubscription.QUEUES)
+                        ? name -> new Topic(name, () -> false)
+                        : name -> Topic.of(name, router);
+        this.enqueued = events.apply(Taxonomy.QUEUE_ENQUEUED.topic(queue));
+        this.processing = events.apply(Taxonomy.QUEUE_PROCESSING.topic(queue));
+        this.completed = events.apply(Taxonomy.QUEUE_COMPLETED.topic(queue));
+        this.failed = events.apply(Taxonomy.QUEUE_FAILED.topic(queue));
+        this.dlq = events.apply(Taxonomy.QUEUE_DLQ.topic(queue));
     }
 
     /** Returns the details of an event about a message from this node or from another. */

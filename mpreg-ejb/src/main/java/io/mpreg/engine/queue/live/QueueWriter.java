@@ -119,9 +119,10 @@ public final class QueueWriter {
         StoredHead head = message.head();
         // A dead letter that returns to its own group gets no new offset.
         LiveStream stream = message.replaced().isPresent() ? null : queue.streamOrNull();
+        LiveSubscription subscription = queue.subscription().orElse(null);
         if (stream != null) {
             checkGuarantee(head.terms().guarantee());
-        } else if (head.terms().guarantee() == Guarantee.FIRE_AND_FORGET) {
+        } else if (head.terms().guarantee() == Guarantee.FIRE_AND_FORGET && subscription == null) {
             return sendUrgent(message, keys);
         }
         PendingSend pending = new PendingSend(queue, message, stream != null, keys, onStored);
@@ -132,7 +133,9 @@ public final class QueueWriter {
             }
         }
         try {
-            if (message.origin().repeat() && queue.settings().replicas() > 1) {
+            if (subscription != null) {
+                subscription.admit(pending);
+            } else if (message.origin().repeat() && queue.settings().replicas() > 1) {
                 // The queue may be full because it has this message already.
                 forceCapacity(pending.size);
             } else {
@@ -149,6 +152,8 @@ public final class QueueWriter {
         try {
             if (stream != null) {
                 stream.store().append(message, marks(pending), durability, pending, drive);
+            } else if (subscription != null) {
+                shared.store.put(message, subscription.level(pending), pending);
             } else if (drive) {
                 shared.store.putAndDrive(pending.message, durability, pending);
             } else {
@@ -190,7 +195,9 @@ public final class QueueWriter {
 
     /** Undoes a send that the store has refused or failed. */
     void abandon(PendingSend pending) {
-        capacity.release(pending.size);
+        if (pending.reserved) {
+            capacity.release(pending.size);
+        }
         withdraw(pending);
     }
 

@@ -73,6 +73,20 @@ public record DeliveryTerms(
                 requiredAcks);
     }
 
+    /** Returns these terms with a priority that is higher by some steps. */
+    public DeliveryTerms raised(int steps) {
+        return steps == 0
+                ? this
+                : new DeliveryTerms(
+                        guarantee,
+                        priority + steps,
+                        notBefore,
+                        expiresAt,
+                        orderingKey,
+                        dedupeId,
+                        requiredAcks);
+    }
+
     /** Returns whether each consumer gets its own copy. */
     public boolean isDirected() {
         return guarantee == Guarantee.BROADCAST || guarantee == Guarantee.QUORUM;

@@ -2,6 +2,7 @@ package io.mpreg.engine.queue.spi;
 
 import io.mpreg.api.queue.QueueBinding;
 import io.mpreg.api.queue.QueueSettings;
+import io.mpreg.engine.queue.spi.subscription.QueueSubscription;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -16,6 +17,7 @@ import java.util.Optional;
  *     cluster; else 0
  * @param movedTo in such data, the node that has the queue; empty if it is here
  * @param id its id in the registry, which a name that is made again does not share; 0 in such data
+ * @param subscription the durable name that it collects for, if any
  */
 public record StoredQueue(
         int number,
@@ -27,7 +29,34 @@ public record StoredQueue(
         String owner,
         long created,
         String movedTo,
-        long id) {
+        long id,
+        Optional<QueueSubscription> subscription) {
+
+    /** Creates a queue that collects for no durable name. */
+    public StoredQueue(
+            int number,
+            String name,
+            QueueSettings settings,
+            boolean paused,
+            List<StoredGroup> groups,
+            List<QueueBinding> bindings,
+            String owner,
+            long created,
+            String movedTo,
+            long id) {
+        this(
+                number,
+                name,
+                settings,
+                paused,
+                groups,
+                bindings,
+                owner,
+                created,
+                movedTo,
+                id,
+                Optional.empty());
+    }
 
     /** Creates a queue that is here and has no id. */
     public StoredQueue(
@@ -60,16 +89,49 @@ public record StoredQueue(
                 owner);
     }
 
+    /** Returns the definition of a new subscription queue, with its one group. */
+    public static StoredQueue fresh(String name, QueueSubscription subscription, int replicas) {
+        return new StoredQueue(
+                        0,
+                        name,
+                        subscription.settings(replicas),
+                        false,
+                        List.of(new StoredGroup(0, Optional.of(""))),
+                        List.of(),
+                        "")
+                .withSubscription(Optional.of(subscription));
+    }
+
     /** Returns this definition for a store in which it has a number. */
     public StoredQueue numbered(int newNumber) {
         return new StoredQueue(
-                newNumber, name, settings, paused, groups, bindings, owner, created, "", id);
+                newNumber,
+                name,
+                settings,
+                paused,
+                groups,
+                bindings,
+                owner,
+                created,
+                "",
+                id,
+                subscription);
     }
 
     /** Returns this definition with an id. */
     public StoredQueue identified(long newId) {
         return new StoredQueue(
-                number, name, settings, paused, groups, bindings, owner, created, movedTo, newId);
+                number,
+                name,
+                settings,
+                paused,
+                groups,
+                bindings,
+                owner,
+                created,
+                movedTo,
+                newId,
+                subscription);
     }
 
     public StoredQueue withReplicas(int replicas) {
@@ -78,7 +140,23 @@ public record StoredQueue(
 
     public StoredQueue withSettings(QueueSettings changed) {
         return new StoredQueue(
-                number, name, changed, paused, groups, bindings, owner, created, movedTo, id);
+                number,
+                name,
+                changed,
+                paused,
+                groups,
+                bindings,
+                owner,
+                created,
+                movedTo,
+                id,
+                subscription);
+    }
+
+    public StoredQueue withSubscription(Optional<QueueSubscription> changed) {
+        return new StoredQueue(
+                number, name, settings, paused, groups, bindings, owner, created, movedTo, id,
+                changed);
     }
 
     /** Returns the names of the consumer groups. */

@@ -40,10 +40,11 @@ public final class ConsumerGroup {
 
     private int turn;
 
-    ConsumerGroup(int bit, boolean byPriority, @Nullable String name, long now) {
+    ConsumerGroup(
+            int bit, boolean byPriority, boolean ordersByKey, @Nullable String name, long now) {
         this.bit = bit;
         this.byPriority = byPriority;
-        this.ready = new ReadyCopies(byPriority);
+        this.ready = new ReadyCopies(byPriority, ordersByKey);
         this.name = name;
         this.emptySince = now;
     }

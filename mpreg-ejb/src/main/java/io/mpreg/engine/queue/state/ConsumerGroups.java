@@ -31,6 +31,7 @@ public final class ConsumerGroups {
     private final QueueStep step;
     final boolean byPriority;
     private final boolean singleActive;
+    private final boolean ordersByKey;
     private final @Nullable ConsumerGroup[] byBit = new @Nullable ConsumerGroup[MAX_GROUPS];
     private final List<ConsumerGroup> all = new ArrayList<>(1);
     private volatile long mask;
@@ -51,6 +52,7 @@ public final class ConsumerGroups {
         this.step = step;
         this.byPriority = queue.settings().type() == QueueType.PRIORITY;
         this.singleActive = queue.settings().singleActive();
+        this.ordersByKey = queue.subscription().isEmpty();
         this.paused = queue.paused();
         for (StoredQueue.StoredGroup group : queue.groups()) {
             add(group.bit(), group.name().orElse(null), now);
@@ -75,7 +77,7 @@ public final class ConsumerGroups {
     }
 
     void add(int bit, @Nullable String name, long now) {
-        ConsumerGroup group = new ConsumerGroup(bit, byPriority, name, now);
+        ConsumerGroup group = new ConsumerGroup(bit, byPriority, ordersByKey, name, now);
         byBit[bit] = group;
         all.add(group);
         mask |= 1L << bit;

@@ -4,6 +4,7 @@ import io.mpreg.engine.queue.spi.ConsumerGauges;
 import io.mpreg.engine.queue.spi.ConsumerIdKind;
 import io.mpreg.engine.queue.spi.ConsumerName;
 import io.mpreg.engine.queue.spi.StoredMessage;
+import io.mpreg.engine.queue.spi.subscription.Tenancy;
 import io.mpreg.engine.queue.state.QueueCounters.EventRate;
 import java.util.ArrayDeque;
 import java.util.LinkedHashSet;
@@ -35,12 +36,20 @@ public abstract class ConsumerState {
      * @param rank its seniority at the last owner, the lowest first; 0 if none has accepted it yet
      * @param heldMillis the time since an owner first accepted it
      */
-    public record Seat(String key, long rank, long heldMillis) {
+    public record Seat(String key, long rank, long heldMillis, Tenancy tenancy) {
         /** The seat of a consumer that cannot follow its queue. */
         public static final Seat NONE = new Seat("", 0, 0);
+
+        /** Creates a seat at an ordinary queue. */
+        public Seat(String key, long rank, long heldMillis) {
+            this(key, rank, heldMillis, Tenancy.ORDINARY);
+        }
     }
 
     private static final int MAX_CREDIT = 1 << 20;
+
+    /** A subscriber keeps its unsettled messages on the heap. */
+    private static final long MAX_SUBSCRIBER_BYTES = 8 << 20;
 
     final ConsumerGroup group;
     final ConsumerName name;
@@ -69,6 +78,7 @@ public abstract class ConsumerState {
 
     // Set when the consumer attaches; see Seat.
     String key = "";
+    Tenancy tenancy = Tenancy.ORDINARY;
     long rank;
 
     /** The monotonic time since which the consumer is attached, here or at earlier owners. */
@@ -93,7 +103,7 @@ public abstract class ConsumerState {
         this.idKind = idKind;
         this.exclusive = exclusive;
         this.limit = prefetch;
-        this.ready = new ReadyCopies(group.byPriority);
+        this.ready = new ReadyCopies(group.byPriority, true);
     }
 
     /** Creates a delivery of a copy. Called under the lock, so it must do nothing else. */
@@ -114,6 +124,27 @@ public abstract class ConsumerState {
     /** Returns the consumer's seniority, which does not change once it is attached. */
     public final long rank() {
         return rank;
+    }
+
+    final void take(Seat seat) {
+        key = seat.key();
+        tenancy = seat.tenancy();
+        if (tenancy != Tenancy.ORDINARY) {
+            limit = 0;
+            bytesLeft = Math.min(bytesLeft, MAX_SUBSCRIBER_BYTES);
+        }
+    }
+
+    /** Returns the part of the key that the consumers of one node share. */
+    final String node() {
+        return key.substring(0, key.lastIndexOf('/') + 1);
+    }
+
+    /** Keeps the acknowledgement of a subscriber's delivery from renewing its credit. */
+    final void useCredit() {
+        if (tenancy != Tenancy.ORDINARY) {
+            limit--;
+        }
     }
 
     /** Takes the seat of this consumer's own earlier stay. */

@@ -185,6 +185,9 @@ final class CopyLifecycle {
     final DeadLetters dead;
     final Deduplication deduplication;
 
+    /** Null unless the queue is that of a persistent name. */
+    @Nullable SubscriptionRules subscription;
+
     private final int queue;
     private boolean keepsDead;
     private final QueueStep step;
@@ -367,6 +370,9 @@ final class CopyLifecycle {
     }
 
     private void count(Copy copy, int change) {
+        if (subscription != null) {
+            subscription.count(copy, change);
+        }
         waitingCopies += copy.isWaiting() ? change : 0;
         Copy.Siblings all = copy.siblings;
         if (all == null) {

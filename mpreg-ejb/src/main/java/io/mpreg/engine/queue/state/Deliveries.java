@@ -3,8 +3,10 @@ package io.mpreg.engine.queue.state;
 import io.mpreg.api.queue.QueueSettings;
 import io.mpreg.engine.queue.capacity.QueueMemory;
 import io.mpreg.engine.queue.cursor.GroupFeed;
+import io.mpreg.engine.queue.retry.RedeliveryPolicy;
 import io.mpreg.engine.queue.spi.DeadLetterCause;
 import io.mpreg.engine.queue.spi.StoredMessage;
+import io.mpreg.engine.queue.spi.subscription.DroppedMessage;
 import io.mpreg.engine.queue.state.Copy.Event;
 import io.mpreg.engine.time.Deadlines;
 import java.time.Duration;
@@ -165,6 +167,9 @@ public final class Deliveries {
      * @param nanos the monotonic time in nanoseconds, for the statistics
      */
     public boolean acknowledge(DeliveryState delivery, long nanos) {
+        if (delivery.hasCopy() && !delivery.settled) {
+            delivery.consumer().useCredit();
+        }
         if (!settle(delivery)) {
             return false;
         }
@@ -353,6 +358,9 @@ public final class Deliveries {
 
     void expire(Copy copy, Event event) {
         counters.expired++;
+        if (copies.subscription != null) {
+            copies.subscription.report(copy, DroppedMessage.Cause.EXPIRED);
+        }
         fanOut.discard(copy, event);
     }
 

@@ -136,6 +136,9 @@ public final class MessageIntake {
             DeadLetterCause cause = stored.dead().get(group);
             if (cause == null) {
                 start(copy, content, stored.failed().getOrDefault(group, Failures.NONE));
+                if (copies.subscription != null) {
+                    copies.subscription.added(copy, content);
+                }
             } else {
                 copies.fire(copy, Event.FOUND_DEAD, cause);
             }

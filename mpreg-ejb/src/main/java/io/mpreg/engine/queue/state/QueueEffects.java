@@ -1,5 +1,6 @@
 package io.mpreg.engine.queue.state;
 
+import io.mpreg.api.MpregException;
 import io.mpreg.api.queue.Durability;
 import io.mpreg.engine.queue.spi.ConsumerName;
 import io.mpreg.engine.queue.spi.DeadLetterCause;
@@ -7,9 +8,12 @@ import io.mpreg.engine.queue.spi.Failures;
 import io.mpreg.engine.queue.spi.QueueStore;
 import io.mpreg.engine.queue.spi.StoredCopies;
 import io.mpreg.engine.queue.spi.StoredMark;
+import io.mpreg.engine.queue.spi.subscription.DroppedMessage;
 import io.mpreg.engine.time.Deadlines;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -32,6 +36,7 @@ public final class QueueEffects {
     private @Nullable List<FailedDelivery> failures;
 
     private @Nullable StreamEffects stream;
+    private @Nullable SubscriptionEffects subscription;
     private boolean savesQueue;
     private long nextTick = Deadlines.NEVER;
 
@@ -62,6 +67,22 @@ public final class QueueEffects {
     public @Nullable StreamEffects onStream() {
         return stream;
     }
+
+    SubscriptionEffects subscription() {
+        if (subscription == null) {
+            subscription = new SubscriptionEffects(new ArrayList<>(1), new LinkedHashMap<>(0));
+        }
+        return subscription;
+    }
+
+    /** Returns the effects of a subscription queue's rules; null if there are none. */
+    public @Nullable SubscriptionEffects onSubscription() {
+        return subscription;
+    }
+
+    /** The messages that a subscription queue has given up, and the consumers that it has ended. */
+    public record SubscriptionEffects(
+            List<DroppedMessage> dropped, Map<ConsumerState, MpregException> ended) {}
 
     void tickAt(long due) {
         nextTick = due;

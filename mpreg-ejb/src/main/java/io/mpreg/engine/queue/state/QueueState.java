@@ -3,6 +3,7 @@ package io.mpreg.engine.queue.state;
 import io.mpreg.api.queue.QueueSettings;
 import io.mpreg.engine.queue.capacity.QueueCapacity;
 import io.mpreg.engine.queue.dedupe.Deduplication;
+import io.mpreg.engine.queue.retry.RedeliveryPolicy;
 import io.mpreg.engine.queue.spi.ConsumerName;
 import io.mpreg.engine.queue.spi.DeadLetterCause;
 import io.mpreg.engine.queue.spi.QueueEngineSettings;
@@ -92,6 +93,10 @@ public final class QueueState {
                         capacity.memory(),
                         new RedeliveryPolicy(settings, limits.maxBackoff()),
                         seed);
+        copies.subscription =
+                queue.subscription()
+                        .map(terms -> new SubscriptionRules(name, terms, this, capacity))
+                        .orElse(null);
         step.begin(now, 0);
     }
 
@@ -143,6 +148,10 @@ public final class QueueState {
         capacity.liftLimits();
     }
 
+    public SubscriptionRules subscription() {
+        return Objects.requireNonNull(copies.subscription, "the queue has no durable name");
+    }
+
     public StreamFeeds streamFeeds() {
         return Objects.requireNonNull(feeds, "the queue is no stream");
     }
@@ -165,12 +174,15 @@ public final class QueueState {
                         : consumer.group.consumers.stream()
                                 .filter(other -> other.key.equals(seat.key()))
                                 .findAny();
-        consumer.key = seat.key();
+        consumer.take(seat);
         if (earlier.isPresent()) {
             consumer.succeed(earlier.get());
             detach(earlier.get(), ConsumerEnd.LOST);
         } else {
             groups.seat(consumer, seat);
+            if (copies.subscription != null) {
+                copies.subscription.seat(consumer, seat.rank() > 0);
+            }
         }
         groups.attach(consumer);
         fanOut.attached(consumer);

@@ -33,7 +33,11 @@ final class ReadyCopies {
 
     private int behind;
 
-    ReadyCopies(boolean byPriority) {
+    /** False in a subscription queue, where a key replaces messages instead. */
+    private final boolean ordersByKey;
+
+    ReadyCopies(boolean byPriority, boolean ordersByKey) {
+        this.ordersByKey = ordersByKey;
         ready = DeliveryOrder.of(byPriority);
     }
 
@@ -66,7 +70,7 @@ final class ReadyCopies {
 
     /** Gives a copy its ordering key; returns false if it has to wait for its turn. */
     boolean claimKey(Copy copy) {
-        if (copy.terms.orderingKey().isEmpty()) {
+        if (copy.terms.orderingKey().isEmpty() || !ordersByKey) {
             return true;
         }
         String key = copy.terms.orderingKey().get();
@@ -111,7 +115,7 @@ final class ReadyCopies {
      * @param waited true if the copy was still queued here
      */
     void leave(Copy copy, boolean waited) {
-        if (copy.terms.orderingKey().isEmpty()) {
+        if (copy.terms.orderingKey().isEmpty() || !ordersByKey) {
             deliverable -= waited ? 1 : 0;
             return;
         }

@@ -6,16 +6,25 @@ import io.mpreg.api.queue.Durability;
 import io.mpreg.api.queue.QueueBinding;
 import io.mpreg.api.queue.QueueSettings;
 import io.mpreg.api.queue.QueueType;
+import io.mpreg.api.topic.SlowConsumerPolicy;
 import io.mpreg.engine.queue.spi.StoredQueue;
+import io.mpreg.engine.queue.spi.subscription.QueueSubscription;
+import io.mpreg.engine.queue.spi.subscription.SubscriptionLimits;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.TreeMap;
 
 /** The record format of a queue definition. */
 final class QueueRecord {
+
+    /** The version with a durable name. Only its queue has it, so that an older node refuses it. */
+    private static final int SUBSCRIPTION = 4;
 
     /** The version with a retention. Only streams have it, so that an older node refuses them. */
     private static final int STREAM = 3;
@@ -31,7 +40,7 @@ final class QueueRecord {
         QueueSettings s = queue.settings();
         FieldWriter out =
                 new FieldWriter()
-                        .bits8(s.isStream() ? STREAM : VERSION)
+                        .bits8(version(queue))
                         .number(queue.number())
                         .text(queue.name())
                         .bits8(queue.paused() ? 1 : 0)
@@ -51,6 +60,7 @@ final class QueueRecord {
             out.number(s.retainTime().map(Duration::toMillis).orElse(-1L))
                     .number(s.retainBytes().orElse(-1));
         }
+        queue.subscription().ifPresent(subscription -> write(out, subscription));
         out.number(queue.groups().size());
         for (StoredQueue.StoredGroup group : queue.groups()) {
             out.bits8(group.bit()).text(group.name());
@@ -87,8 +97,8 @@ final class QueueRecord {
     static StoredQueue read(ByteBuffer record) {
         FieldReader in = new FieldReader(record);
         int version = in.bits8();
-        if (version != EARLIER && version != VERSION) {
-            FieldReader.checkVersion("queue", version, STREAM);
+        if (version < EARLIER || version > SUBSCRIPTION) {
+            FieldReader.checkVersion("queue", version, SUBSCRIPTION);
         }
         int number = (int) in.number();
         String name = in.text();
@@ -120,6 +130,10 @@ final class QueueRecord {
                             time < 0 ? Optional.empty() : Optional.of(Duration.ofMillis(time)),
                             bytes < 0 ? OptionalLong.empty() : OptionalLong.of(bytes));
         }
+        Optional<QueueSubscription> subscription =
+                version == SUBSCRIPTION
+                        ? Optional.of(subscription(in, settings))
+                        : Optional.empty();
         List<StoredQueue.StoredGroup> groups = new ArrayList<>();
         for (long i = in.number(); i > 0; i--) {
             groups.add(new StoredQueue.StoredGroup(in.bits8(), in.optionalText()));
@@ -133,7 +147,8 @@ final class QueueRecord {
         }
         String owner = in.hasMore() ? in.text() : "";
         if (!in.hasMore()) {
-            return new StoredQueue(number, name, settings, paused, groups, bindings, owner);
+            return new StoredQueue(number, name, settings, paused, groups, bindings, owner)
+                    .withSubscription(subscription);
         }
         bindings.replaceAll(
                 binding ->
@@ -147,6 +162,69 @@ final class QueueRecord {
             bindings.replaceAll(binding -> binding.all(in.bits8() != 0));
         }
         return new StoredQueue(
-                number, name, settings, paused, groups, bindings, owner, created, movedTo, id);
+                number,
+                name,
+                settings,
+                paused,
+                groups,
+                bindings,
+                owner,
+                created,
+                movedTo,
+                id,
+                subscription);
+    }
+
+    private static int version(StoredQueue queue) {
+        if (queue.subscription().isPresent()) {
+            return SUBSCRIPTION;
+        }
+        return queue.settings().isStream() ? STREAM : VERSION;
+    }
+
+    private static void write(FieldWriter out, QueueSubscription subscription) {
+        out.text(subscription.owner())
+                .text(subscription.name())
+                .number(subscription.patterns().size());
+        subscription.patterns().forEach(out::text);
+        out.number(subscription.filter().size());
+        // Sorted, because the registry compares definitions by their bytes.
+        new TreeMap<>(subscription.filter()).forEach((name, value) -> out.text(name).text(value));
+        SubscriptionLimits limits = subscription.limits();
+        out.text(subscription.onSlow().name())
+                .text(subscription.keyHeader())
+                .text(subscription.node())
+                .number(limits.bytes())
+                .number(limits.buffer())
+                .number(limits.bufferBytes())
+                .text(limits.durability().name());
+    }
+
+    private static QueueSubscription subscription(FieldReader in, QueueSettings settings) {
+        String owner = in.text();
+        String name = in.text();
+        List<String> patterns = new ArrayList<>();
+        for (long i = in.number(); i > 0; i--) {
+            patterns.add(in.text());
+        }
+        Map<String, String> filter = new HashMap<>();
+        for (long i = in.number(); i > 0; i--) {
+            filter.put(in.text(), in.text());
+        }
+        return new QueueSubscription(
+                owner,
+                name,
+                patterns,
+                filter,
+                SlowConsumerPolicy.valueOf(in.text()),
+                in.optionalText(),
+                in.text(),
+                new SubscriptionLimits(
+                        settings.maxDepth(),
+                        in.number(),
+                        (int) in.number(),
+                        in.number(),
+                        Durability.valueOf(in.text()),
+                        settings.dedupeWindow()));
     }
 }

@@ -206,6 +206,11 @@ final class SubscriptionFeed extends Recipient implements BatchedListener {
     }
 
     @Override
+    public boolean isConnected() {
+        return !session.isClosed();
+    }
+
+    @Override
     public boolean continues() {
         return continues;
     }

@@ -54,7 +54,12 @@ public final class TopicOperations {
 
     public static void operations(OperationRows<TopicOperations> rows) {
         rows.addByHand("publish", PUBLISH, READER, TopicOperations::publish);
-        rows.addByHand(TopicForms.SUBSCRIBE, SUBSCRIBE, READER, TopicOperations::subscribe);
+        // A durable name may be a queue, whose changes block.
+        rows.addByHand(
+                TopicForms.SUBSCRIBE,
+                SUBSCRIBE,
+                (context, request) -> request.has("durable"),
+                TopicOperations::subscribe);
         rows.breaker(UNLESS_FORCED)
                 .add(TopicForms.UNSUBSCRIBE, SUBSCRIBE, READER, TopicOperations::unsubscribe);
         rows.breaker(UNLESS_FORCED)

@@ -118,7 +118,7 @@ class ClusterGuaranteeTest extends ThreeNodes {
         assertThat(on("a").publish(KEPT).durables()).containsExactly("billing");
         nodes.kill("b");
         assertThatThrownBy(() -> on("a").publish(KEPT))
-                .hasMessageContaining("node 'b'")
+                .hasMessageContaining("durable name 'billing'")
                 .isInstanceOfSatisfying(
                         MpregException.class,
                         e -> assertThat(e.code()).isEqualTo(ErrorCode.UNAVAILABLE));
@@ -145,7 +145,7 @@ class ClusterGuaranteeTest extends ThreeNodes {
     }
 
     @Test
-    void namesAndBindingsOnDiskAreAdvertisedAfterARestart() {
+    void namesAndBindingsOnDiskAreKnownAfterARestart() {
         nodes.close();
         nodes = new SimulatedNodes(2, data).start("a", "b");
         listen("b", STORED);
@@ -157,6 +157,5 @@ class ClusterGuaranteeTest extends ThreeNodes {
         assertThat(nodes.client("a").explain("q").receivers())
                 .extracting(Explanation.Receiver::id)
                 .containsExactlyInAnyOrder("billing", "far");
-        assertThat(metric("a", "cluster.interests")).isEqualTo(2);
     }
 }

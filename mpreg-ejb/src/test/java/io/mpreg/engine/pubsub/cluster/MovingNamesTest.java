@@ -10,13 +10,11 @@ import io.mpreg.api.topic.Publication;
 import io.mpreg.api.topic.Subscription;
 import io.mpreg.api.topic.SubscriptionSpec;
 import io.mpreg.api.topic.TopicClient;
-import io.mpreg.engine.node.SimulatedNodes;
 import io.mpreg.engine.pubsub.spi.BatchedListener;
 import io.mpreg.engine.pubsub.spi.MessageBatch;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -133,37 +131,5 @@ class MovingNamesTest extends ThreeNodes {
         publish("a", "q", 5, 6);
         settle();
         assertThat(heard.numbers()).containsExactly(3, 4, 0, 1, 2, 5);
-    }
-
-    @Test
-    void aPersistentNameMovesFromDiskToDisk() {
-        nodes.close();
-        nodes = new SimulatedNodes(2, data).start("a", "b");
-        SubscriptionSpec spec = NAME.persistent(true);
-        new Heard(nodes.remoteClient("a").topics(), spec).subscription.close();
-        List<String> texts = numbers(0, 20).stream().map(n -> n + "x".repeat(20_000)).toList();
-        texts.forEach(text -> on("a").publish("q", text));
-        for (String node : List.of("b", "a", "b")) {
-            // A listener of batches does not block, so that virtual time cannot outrun the disks.
-            BatchedListener idle = batch -> {};
-            nodes.remoteClient(node).topics().subscribe(spec.credit(0), Payload.class, idle);
-            Awaitility.await()
-                    .pollInSameThread()
-                    .atMost(Duration.ofMinutes(1))
-                    .until(
-                            () -> {
-                                settle();
-                                return nodes.client(node).explain("q").receivers().size() == 1;
-                            });
-        }
-        nodes.kill("a");
-        nodes.kill("b");
-        nodes.start("b");
-        List<String> heard = new ArrayList<>();
-        nodes.remoteClient("b")
-                .topics()
-                .<String>subscribe(spec, String.class, message -> heard.add(message.body()));
-        settle();
-        assertThat(heard).isEqualTo(texts);
     }
 }

@@ -25,7 +25,7 @@ class SubscriberLifecycleTest {
     private final ListenerAdapter first = listener("first");
     private final ListenerAdapter second = listener("second");
     private final SubscriberLifecycle lifecycle =
-            new Subscriber(shared, terms, first, null, slow -> {}).lifecycle();
+            new Subscriber(shared, terms, first, slow -> {}).lifecycle();
 
     private static ExchangeContext exchange() {
         NodeInfo node = new NodeInfo("n1", "c1", "test");

@@ -4,6 +4,7 @@ import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.queue.Durability;
 import io.mpreg.api.queue.QueueSettings;
+import io.mpreg.engine.journal.recovery.Recovery;
 import io.mpreg.engine.queue.HeapStreams;
 import io.mpreg.engine.queue.spi.MessageContent;
 import io.mpreg.engine.queue.spi.QueueStore;
@@ -37,9 +38,9 @@ public final class HeapQueueDisk {
     private long refs;
 
     /** The number of messages at which the disk refuses more. */
-    int capacity = Integer.MAX_VALUE;
+    public int capacity = Integer.MAX_VALUE;
 
-    int size() {
+    public int size() {
         return messages.size();
     }
 
@@ -62,6 +63,15 @@ public final class HeapQueueDisk {
 
     public QueueStore open(Timers timers) {
         return new Store(timers);
+    }
+
+    /** Opens a store whose writes take no time. */
+    public QueueStore open() {
+        return new Store(
+                (delay, write) -> {
+                    write.run();
+                    return () -> false;
+                });
     }
 
     private final class Store implements QueueStore {

@@ -21,7 +21,6 @@ import io.mpreg.engine.consensus.HeapDisk;
 import io.mpreg.engine.node.SimulatedNodes;
 import io.mpreg.engine.system.NodeSettings;
 import io.mpreg.engine.system.NodeStores;
-import io.mpreg.test.UnsavedDurables;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -84,7 +83,6 @@ public class OwnerLab implements AutoCloseable {
         nodes.on(
                         new NodeStores(
                                 disk(id).open(group.platform().timers()),
-                                new UnsavedDurables(),
                                 Optional.of(
                                         replicas.computeIfAbsent(
                                                 id, key -> new HeapDisk(1 << 20)))))

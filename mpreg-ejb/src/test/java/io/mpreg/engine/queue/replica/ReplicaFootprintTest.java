@@ -18,7 +18,6 @@ import io.mpreg.engine.queue.MemoryStore;
 import io.mpreg.engine.system.NodeIdentity;
 import io.mpreg.engine.system.NodeSettings;
 import io.mpreg.engine.system.NodeStores;
-import io.mpreg.test.UnsavedDurables;
 import java.lang.ref.WeakReference;
 import java.net.URL;
 import java.net.URLClassLoader;
@@ -56,7 +55,7 @@ class ReplicaFootprintTest {
                                 NodeSettings.defaults(
                                         new NodeIdentity("a", "lab"), Path.of("unused")),
                                 new SimulatedNetwork(1).group("a").platform(),
-                                new NodeStores(new MemoryStore(), new UnsavedDurables()))) {
+                                new NodeStores(new MemoryStore()))) {
                     alone.client("test", Codecs.plain()).queues().create(QueueSpec.named(QUEUE));
                 }
                 return;

@@ -59,7 +59,7 @@ class DeliveryOrderTest {
 
     @Test
     void aQueueThatNobodyTakesFromLetsGoOfItsEndedCopies() {
-        ReadyCopies ready = new ReadyCopies(false);
+        ReadyCopies ready = new ReadyCopies(false, true);
         ready.add(copy(0));
         WeakReference<Copy> first = null;
         for (int i = 1; i <= DEPTH; i++) {

@@ -8,9 +8,7 @@ public enum Demand {
     /** Subscribers outside groups, and cache rules. */
     PLAIN("interest"),
     /** Subscribers with the policy BLOCK, for which a publisher may have to wait. */
-    BLOCKING("blocking-interest"),
-    /** Persistent durable names, whose node must confirm guaranteed messages. */
-    PERSISTENT("persistent-interest");
+    BLOCKING("blocking-interest");
 
     private final String kind;
 

@@ -12,12 +12,11 @@ public final class NameDefinition {
     private NameDefinition() {}
 
     /** Returns the body of a request for adoption, which begins with the name. */
-    public static byte[] write(String name, SubscriptionTerms terms, boolean persistent) {
+    public static byte[] write(String name, SubscriptionTerms terms) {
         return TopicCodec.body(
                 out -> {
                     TopicCodec.writePatterns(out.text(name), terms.patterns().patterns());
                     out.headers(new Headers(terms.filter()))
-                            .flag(persistent)
                             .text(terms.onSlow().name())
                             .text(Objects.requireNonNullElse(terms.coalesceBy(), ""));
                 });
@@ -28,7 +27,6 @@ public final class NameDefinition {
         return SubscriptionSpec.of(in.list(BinaryReader::name).toArray(String[]::new))
                 .durable(durable)
                 .filter(in.headers().values())
-                .persistent(in.flag())
                 .onSlow(TopicCodec.readConstant(in, SlowConsumerPolicy.DROP_OLDEST))
                 .keyHeader(in.text());
     }

@@ -89,6 +89,11 @@ final class AttachmentLifecycle {
         }
     }
 
+    /** Takes one delivery from the credit of later attachments. */
+    synchronized void spend() {
+        credit = Math.max(0, credit - 1);
+    }
+
     void attach(OwnerAttachment made) {
         fire(Event.ATTACH, made);
     }

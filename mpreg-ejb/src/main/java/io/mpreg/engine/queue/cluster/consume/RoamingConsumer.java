@@ -15,6 +15,7 @@ import io.mpreg.engine.queue.live.QueueArguments;
 import io.mpreg.engine.queue.spi.client.ConsumerEnd;
 import io.mpreg.engine.queue.spi.client.NodeConsumer;
 import io.mpreg.engine.queue.spi.client.NodeDelivery;
+import io.mpreg.engine.queue.spi.subscription.Tenancy;
 import io.mpreg.engine.queue.state.ConsumerState.Seat;
 import io.mpreg.engine.time.Deadlines;
 import io.mpreg.engine.time.SerialLoop;
@@ -68,10 +69,24 @@ public final class RoamingConsumer implements NodeConsumer {
         this.key = key;
         this.all = all;
         this.context = context;
-        this.request = request;
+        this.request =
+                request.client().seat().tenancy() == Tenancy.ORDINARY ? request : spending(request);
         this.loop = context.workers().loop().step(this::step);
         this.since = context.now();
         this.existedAt = since;
+    }
+
+    /* The next owner gets only the credit that a subscriber has left. */
+    private ConsumerRequest spending(ConsumerRequest given) {
+        return new ConsumerRequest(
+                given.spec(),
+                given.id(),
+                given.client(),
+                given.type(),
+                delivery -> {
+                    life.spend();
+                    given.listener().onDelivery(delivery);
+                });
     }
 
     /**
@@ -243,7 +258,7 @@ public final class RoamingConsumer implements NodeConsumer {
         if (rank == 0) {
             seatedAt = context.now();
         }
-        return new Seat(key, rank, context.now() - seatedAt);
+        return new Seat(key, rank, context.now() - seatedAt, request.client().seat().tenancy());
     }
 
     private synchronized void note(OwnerAttachment at) {

@@ -51,11 +51,17 @@ public final class QueueCreation {
      * the name exists.
      */
     public boolean create(String name, QueueSettings settings, @Nullable Permissions by) {
+        return create(fresh(name, settings, by), by);
+    }
+
+    /** Creates a queue with a definition that has no number and no id yet. */
+    public boolean create(StoredQueue fresh, @Nullable Permissions by) {
+        String name = fresh.name();
         if (awaitKnown(name).isPresent()) {
             awaitBarrier();
             return false;
         }
-        return context.await(definitions.create(define(name, settings, by))) && store(name);
+        return context.await(definitions.create(define(fresh, by))) && store(name);
     }
 
     /** Creates a missing queue for a sender, which is null if it is the node, without blocking. */
@@ -67,11 +73,7 @@ public final class QueueCreation {
                                 definitions.find(name) != null
                                         ? CompletableFuture.completedFuture(false)
                                         : definitions.create(
-                                                define(
-                                                        name,
-                                                        context.host()
-                                                                .implicitSettings(name, sender),
-                                                        sender)),
+                                                define(implicit(name, sender), sender)),
                         creator)
                 .thenApplyAsync(created -> created && store(name), creator);
     }
@@ -150,10 +152,23 @@ public final class QueueCreation {
         }
     }
 
-    private QueueDefinition define(String name, QueueSettings settings, @Nullable Permissions by) {
+    private StoredQueue implicit(String name, @Nullable Permissions sender) {
+        return fresh(name, context.host().implicitSettings(name, sender), sender);
+    }
+
+    private static StoredQueue fresh(
+            String name, QueueSettings settings, @Nullable Permissions by) {
+        return StoredQueue.fresh(name, settings, by == null ? "" : by.caller().owner());
+    }
+
+    private QueueDefinition define(StoredQueue fresh, @Nullable Permissions by) {
+        String name = fresh.name();
+        QueueSettings settings = fresh.settings();
         QueueHome home;
         if (settings.replicas() > 1) {
-            admitReplicated(name, by);
+            if (fresh.subscription().isEmpty()) {
+                admitReplicated(name, by);
+            }
             home =
                     QueueHome.group(
                             context.host().replication().chooseGroup(name, settings.replicas()));
@@ -164,14 +179,18 @@ public final class QueueCreation {
                             ? QueueHome.node(directory.hosts().homeFor(name).node())
                             : context.here();
         }
-        return QueueDefinition.of(
-                home, StoredQueue.fresh(name, settings, by == null ? "" : by.caller().owner()));
+        return QueueDefinition.of(home, fresh);
     }
 
     private void admitReplicated(String name, @Nullable Permissions by) {
         int limit = context.shared().settings.maxQueues();
         List<KnownQueue> replicated =
-                definitions.all().stream().filter(queue -> queue.home().replicated()).toList();
+                definitions.all().stream()
+                        .filter(
+                                queue ->
+                                        queue.home().replicated()
+                                                && queue.definition().subscription().isEmpty())
+                        .toList();
         if (by != null) {
             by.authorizeUnlessDenied(Action.ADMINISTER, name);
             by.limits()

@@ -8,9 +8,9 @@ import io.mpreg.engine.queue.definition.QueueHome;
 import io.mpreg.engine.queue.host.HeldQueue;
 import io.mpreg.engine.queue.host.ServedQueues;
 import io.mpreg.engine.queue.live.LiveQueue;
+import io.mpreg.engine.queue.spi.subscription.QueueSubscription;
 import io.mpreg.engine.registry.spi.SharedRegistry;
 import io.mpreg.engine.route.Reach;
-import io.mpreg.engine.topic.TopicName;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -81,7 +81,7 @@ public final class QueueDirectory {
      * they are replicated.
      */
     public boolean isShared(String name) {
-        return !name.startsWith(TopicName.CONTROL_PREFIX) || definitions.find(name) != null;
+        return !QueueSubscription.isNodeLocal(name) || definitions.find(name) != null;
     }
 
     public Set<String> names() {
@@ -150,7 +150,7 @@ public final class QueueDirectory {
      */
     public List<HeldQueue> held(String name) {
         List<HeldQueue> all = new ArrayList<>(1);
-        LiveQueue own = name.startsWith(TopicName.CONTROL_PREFIX) ? null : host.own().find(name);
+        LiveQueue own = QueueSubscription.isNodeLocal(name) ? null : host.own().find(name);
         if (own != null) {
             all.add(new HeldQueue(context.here(), own));
         }
@@ -233,11 +233,7 @@ public final class QueueDirectory {
                                 : hosts.member(home.id()))
                         .orElse(null);
         QueueLocation.State state =
-                owner != null
-                        ? QueueLocation.State.SERVED
-                        : home.replicated()
-                                ? QueueLocation.State.ELECTING
-                                : QueueLocation.State.AWAY;
+                owner != null ? QueueLocation.State.SERVED : withoutOwner(known);
         String node = owner != null ? owner.node() : home.replicated() ? "" : home.id();
         LiveQueue queue =
                 held(known.name()).stream()
@@ -262,5 +258,14 @@ public final class QueueDirectory {
                 conformed,
                 known.equals(conformed),
                 QueuePlace.interests(known.definition(), reach));
+    }
+
+    private static QueueLocation.State withoutOwner(KnownQueue known) {
+        if (known.home().replicated()) {
+            return QueueLocation.State.ELECTING;
+        }
+        return known.definition().subscription().isPresent()
+                ? QueueLocation.State.REHOMING
+                : QueueLocation.State.AWAY;
     }
 }

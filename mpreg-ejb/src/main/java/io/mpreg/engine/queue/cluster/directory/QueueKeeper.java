@@ -8,10 +8,10 @@ import io.mpreg.engine.queue.definition.QueueDefinitions;
 import io.mpreg.engine.queue.host.HeldQueue;
 import io.mpreg.engine.queue.live.LiveQueue;
 import io.mpreg.engine.queue.spi.StoredQueue;
+import io.mpreg.engine.queue.spi.subscription.QueueSubscription;
 import io.mpreg.engine.queue.state.QueueContents;
 import io.mpreg.engine.registry.spi.SharedRegistry;
 import io.mpreg.engine.time.SerialLoop;
-import io.mpreg.engine.topic.TopicName;
 import io.mpreg.wire.text.LogText;
 import java.lang.System.Logger;
 import java.util.List;
@@ -102,7 +102,7 @@ public final class QueueKeeper {
         definitions.introduce(
                 context.here(),
                 context.host().own().all().stream()
-                        .filter(queue -> !queue.name().startsWith(TopicName.CONTROL_PREFIX))
+                        .filter(queue -> !QueueSubscription.isNodeLocal(queue.name()))
                         .filter(queue -> fresh || !isKnown(new HeldQueue(context.here(), queue)))
                         .map(LiveQueue::definition)
                         .toList());
@@ -347,7 +347,10 @@ public final class QueueKeeper {
         inherited.compute(name, (same, earlier) -> heirs.isEmpty() ? null : heirs);
         if (!before.equals(Optional.of(known))) {
             if (!wanted.without(abandoned, List.of()).isMetBy(queue.definition())) {
-                queue.conform(wanted.settings(), wanted.bindings());
+                wanted.subscription()
+                        .ifPresentOrElse(
+                                agreed -> queue.resubscribe(any -> agreed),
+                                () -> queue.conform(wanted.settings(), wanted.bindings()));
             }
             directory.conformed(queue, known);
         }

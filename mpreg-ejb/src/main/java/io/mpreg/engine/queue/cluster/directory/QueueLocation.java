@@ -28,6 +28,10 @@ public record QueueLocation(
         ELECTING,
         /** Its only owner has left the cluster. */
         AWAY,
+        /**
+         * The only owner of a subscription queue has left, and another is about to begin it anew.
+         */
+        REHOMING,
         /** The registry has no such queue. */
         ABSENT,
         /** This node is not current, and cannot tell. */
@@ -75,6 +79,10 @@ public record QueueLocation(
                             "its owner, node '"
                                     + node
                                     + "', is away; try again when that node is back, send with park, or use a queue with replicas";
+                    case REHOMING ->
+                            "its owner, node '"
+                                    + node
+                                    + "', is away, and no other node has taken its place yet; try again";
                     case ABSENT -> "it is being created or deleted; try again";
                     case UNKNOWN -> "this node is not current: " + obstacle;
                 };

@@ -5,9 +5,10 @@ import io.mpreg.api.queue.QueueSettings;
 import io.mpreg.api.queue.QueueSpec;
 import io.mpreg.engine.queue.definition.KnownQueue;
 import io.mpreg.engine.queue.definition.QueueDefinition;
+import io.mpreg.engine.queue.host.QueueEditor;
 import io.mpreg.engine.queue.live.QueueArguments;
 import io.mpreg.engine.queue.live.QueueBindings;
-import io.mpreg.engine.queue.live.QueueEditor;
+import io.mpreg.engine.queue.spi.subscription.QueueSubscription;
 import io.mpreg.engine.topic.TopicPattern;
 import java.util.List;
 import java.util.function.UnaryOperator;
@@ -57,6 +58,11 @@ public record SharedQueueEditor(OwnerContext context, KnownQueue queue) implemen
                 spec,
                 change(present -> present.with(QueueArguments.changed(spec, present.settings())))
                         .settings());
+    }
+
+    @Override
+    public void resubscribe(UnaryOperator<QueueSubscription> edit) {
+        change(present -> present.withSubscription(edit));
     }
 
     @Override

@@ -27,6 +27,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
+import java.util.function.LongToIntFunction;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -47,6 +48,9 @@ final class BatchImport {
 
     /** The groups here that the sender lacks; none in a hand-over. */
     private long others;
+
+    /** The priority that a message gains, by its send time. */
+    private LongToIntFunction ahead = sentAt -> 0;
 
     /** The messages of the batch that are in the queue already; null until it is needed. */
     private @Nullable Map<Ulid, Long> waitingHere;
@@ -73,6 +77,9 @@ final class BatchImport {
             queue.shared().tookOver(queue);
         }
         matchGroups();
+        if (isMergeOfSubscription()) {
+            ahead = queue.call(state -> state.subscription().priorityByAge());
+        }
         Map<Ulid, Long> present = present();
         List<StoredMark> marks =
                 batch.marks().stream()
@@ -111,6 +118,10 @@ final class BatchImport {
                         workers);
     }
 
+    private boolean isMergeOfSubscription() {
+        return !batch.handOver() && queue.definition().subscription().isPresent();
+    }
+
     private void matchGroups() {
         for (StoredQueue.StoredGroup group : batch.definition().groups()) {
             groups.put(group.bit(), group.name().map(this::join).orElseGet(queue::receivers));
@@ -135,7 +146,8 @@ final class BatchImport {
      */
     private Map<Ulid, Long> present() {
         boolean atAnEnd = batch.first() || (batch.last() && !batch.handOver());
-        if (!atAnEnd || Long.bitCount(queue.receivers()) != 1) {
+        // Each part of a durable name may have collected any of the messages.
+        if (!(atAnEnd || isMergeOfSubscription()) || Long.bitCount(queue.receivers()) != 1) {
             return Map.of();
         }
         Set<Ulid> ids = batch.ids();
@@ -220,7 +232,7 @@ final class BatchImport {
                                 queue.number(),
                                 head.id(),
                                 head.sentAt(),
-                                head.terms(),
+                                head.terms().raised(ahead.applyAsInt(head.sentAt())),
                                 receivers,
                                 head.addressees()),
                         from.content());

@@ -7,8 +7,8 @@ import io.mpreg.engine.queue.cluster.directory.QueueDirectory;
 import io.mpreg.engine.queue.cluster.directory.QueueKeeper;
 import io.mpreg.engine.queue.host.HeldQueue;
 import io.mpreg.engine.queue.live.LiveQueue;
+import io.mpreg.engine.queue.spi.subscription.QueueSubscription;
 import io.mpreg.engine.time.SerialLoop;
-import io.mpreg.engine.topic.TopicName;
 import io.mpreg.wire.text.LogText;
 import java.lang.System.Logger;
 import java.time.Duration;
@@ -82,7 +82,7 @@ public final class QueueMoves {
         List<String> names =
                 context.host().own().all().stream()
                         .map(LiveQueue::name)
-                        .filter(name -> !name.startsWith(TopicName.CONTROL_PREFIX))
+                        .filter(name -> !QueueSubscription.isNodeLocal(name))
                         .toList();
         if (limit.isZero() || names.isEmpty() || directory.hosts().successors().isEmpty()) {
             return;

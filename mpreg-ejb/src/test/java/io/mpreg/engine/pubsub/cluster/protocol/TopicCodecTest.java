@@ -153,7 +153,7 @@ class TopicCodecTest {
                 .containsExactly(16, 17, 18, 19, 20, 21, 22, 23);
         assertThat(Demand.values())
                 .extracting(Demand::kind)
-                .startsWith("interest", "blocking-interest", "persistent-interest");
+                .startsWith("interest", "blocking-interest");
     }
 
     @Test

@@ -1,10 +1,12 @@
-package io.mpreg.engine.queue.live;
+package io.mpreg.engine.queue.host;
 
 import io.mpreg.api.queue.QueueBinding;
 import io.mpreg.api.queue.QueueSettings;
 import io.mpreg.api.queue.QueueSpec;
+import io.mpreg.engine.queue.spi.subscription.QueueSubscription;
 import io.mpreg.engine.topic.TopicPattern;
 import java.util.List;
+import java.util.function.UnaryOperator;
 
 /**
  * The changes of one queue's definition. Each blocks until it is stored, and in a cluster until it
@@ -28,6 +30,9 @@ public interface QueueEditor {
 
     /** Changes the settings that a specification names, and returns all settings. */
     QueueSettings configure(QueueSpec spec);
+
+    /** Changes the durable name that a subscription queue collects for. */
+    void resubscribe(UnaryOperator<QueueSubscription> change);
 
     /** Deletes the queue with its messages; returns false if it is gone already. */
     boolean delete();

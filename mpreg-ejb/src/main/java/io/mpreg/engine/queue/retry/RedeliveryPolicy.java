@@ -1,34 +1,34 @@
-package io.mpreg.engine.queue.state;
+package io.mpreg.engine.queue.retry;
 
 import io.mpreg.api.queue.QueueSettings;
 import io.mpreg.engine.time.Deadlines;
 import java.time.Duration;
 
 /** The time for an attempt, the limit of attempts and the backoff between them. Immutable. */
-final class RedeliveryPolicy {
+public final class RedeliveryPolicy {
 
     private static final double JITTER = 0.2;
 
     /** Enough doublings to exceed any permitted pause. */
     private static final int MAX_DOUBLINGS = 40;
 
-    final long ackTimeoutMs;
+    public final long ackTimeoutMs;
 
     private final long maxBackoff;
     private final QueueSettings settings;
 
-    RedeliveryPolicy(QueueSettings settings, Duration maxBackoff) {
+    public RedeliveryPolicy(QueueSettings settings, Duration maxBackoff) {
         this.settings = settings;
         this.maxBackoff = Deadlines.millis(maxBackoff);
         this.ackTimeoutMs = Deadlines.millis(settings.ackTimeout());
     }
 
-    Duration ackTimeout() {
+    public Duration ackTimeout() {
         return settings.ackTimeout();
     }
 
     /** Returns whether this number of failures uses up the attempts. */
-    boolean isExhausted(int failed) {
+    public boolean isExhausted(int failed) {
         return failed > settings.maxRetries();
     }
 
@@ -36,7 +36,7 @@ final class RedeliveryPolicy {
      * Returns the pause in milliseconds. It doubles with each failure, and jitter from the delivery
      * number separates copies that failed together.
      */
-    long pause(int failed, long delivery) {
+    public long pause(int failed, long delivery) {
         long first = settings.backoff().toMillis();
         if (first <= 0) {
             return 0;
@@ -47,7 +47,7 @@ final class RedeliveryPolicy {
     }
 
     /** Returns the dead-letter reason for a copy whose last attempt has failed. */
-    String exhausted(String error) {
+    public String exhausted(String error) {
         return "not processed in " + (settings.maxRetries() + 1L) + " deliveries: " + error;
     }
 

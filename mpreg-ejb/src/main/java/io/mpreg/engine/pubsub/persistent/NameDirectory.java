@@ -1,0 +1,192 @@
+package io.mpreg.engine.pubsub.persistent;
+
+import io.mpreg.engine.pubsub.deliver.ExchangeContext;
+import io.mpreg.engine.pubsub.deliver.ListenerAdapter;
+import io.mpreg.engine.pubsub.deliver.Subscriptions;
+import io.mpreg.engine.queue.spi.client.SubscriptionQueues;
+import io.mpreg.engine.queue.spi.subscription.DroppedMessage;
+import io.mpreg.engine.queue.spi.subscription.QueueSubscription;
+import io.mpreg.engine.queue.spi.subscription.Tenancy;
+import io.mpreg.engine.topic.TopicPattern;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The persistent names that this node knows: their queues, each with a receiver in the router, and
+ * the feeds of this node's subscribers. A name has several queues if an application listens under
+ * it in the JVMs of several nodes.
+ *
+ * <p><b>Threads.</b> Thread-safe. Lookups take no lock.
+ */
+final class NameDirectory implements SubscriptionQueues.Watcher {
+
+    private final ExchangeContext shared;
+    private final Subscriptions subscriptions;
+    private final SubscriptionQueues queues;
+
+    // Changed under the lock of this.
+    private final Map<String, NameReceiver> byQueue = new ConcurrentHashMap<>();
+    private final Map<PersistentName, List<NameReceiver>> byName = new ConcurrentHashMap<>();
+    private final Set<String> served = ConcurrentHashMap.newKeySet();
+
+    private final Map<String, List<NameFeed>> feeds = new ConcurrentHashMap<>();
+
+    NameDirectory(ExchangeContext shared, Subscriptions subscriptions, SubscriptionQueues queues) {
+        this.shared = shared;
+        this.subscriptions = subscriptions;
+        this.queues = queues;
+    }
+
+    @Override
+    public synchronized void changed(String queue) {
+        QueueSubscription now = queues.find(queue).orElse(null);
+        NameReceiver known = byQueue.get(queue);
+        if (now == null && known != null) {
+            remove(known);
+        } else if (now != null && known == null) {
+            add(new NameReceiver(shared, queues, this, queue, now));
+        } else if (now != null && known != null && !now.equals(known.definition())) {
+            redefine(known, now);
+        }
+        if (now != null && queues.isServed(queue)) {
+            served.add(queue);
+        } else {
+            served.remove(queue);
+        }
+    }
+
+    private void add(NameReceiver receiver) {
+        subscriptions.forceSlot();
+        byQueue.put(receiver.queue(), receiver);
+        byName.put(
+                receiver.name,
+                Stream.concat(of(receiver.name).stream(), Stream.of(receiver))
+                        .sorted(Comparator.comparing(NameReceiver::queue))
+                        .toList());
+        patterns(receiver).forEach(pattern -> shared.router.add(pattern, receiver));
+    }
+
+    private void redefine(NameReceiver receiver, QueueSubscription now) {
+        Set<TopicPattern> before = patterns(receiver);
+        receiver.define(now);
+        Set<TopicPattern> after = patterns(receiver);
+        after.forEach(pattern -> shared.router.add(pattern, receiver));
+        before.stream()
+                .filter(pattern -> !after.contains(pattern))
+                .forEach(pattern -> shared.router.remove(pattern, receiver));
+    }
+
+    private void remove(NameReceiver receiver) {
+        patterns(receiver).forEach(pattern -> shared.router.remove(pattern, receiver));
+        byName.computeIfPresent(receiver.name, (same, all) -> without(all, receiver));
+        byQueue.remove(receiver.queue());
+        subscriptions.releaseSlot();
+    }
+
+    private static Set<TopicPattern> patterns(NameReceiver receiver) {
+        return receiver.terms().patterns().patterns();
+    }
+
+    private static <T> @Nullable List<T> without(List<T> all, T gone) {
+        List<T> rest = all.stream().filter(one -> !one.equals(gone)).toList();
+        return rest.isEmpty() ? null : rest;
+    }
+
+    @Override
+    public void dropped(String queue, DroppedMessage message) {
+        find(queue).ifPresent(receiver -> receiver.dropped(message));
+    }
+
+    Optional<NameReceiver> find(String queue) {
+        return Optional.ofNullable(byQueue.get(queue));
+    }
+
+    /** Returns the queues of a name, sorted; its first queue, if there is one, leads. */
+    List<NameReceiver> of(PersistentName name) {
+        return byName.getOrDefault(name, List.of());
+    }
+
+    Collection<NameReceiver> all() {
+        return byQueue.values();
+    }
+
+    /** Returns the queues that this node owns or leads. */
+    Stream<NameReceiver> served() {
+        return served.stream().flatMap(queue -> find(queue).stream());
+    }
+
+    int servedCount() {
+        return served.size();
+    }
+
+    /**
+     * Returns whether a queue belongs to one of an application's instances, whose node is away. It
+     * may never return, so the queue must not hold up publishers.
+     */
+    boolean isOrphaned(NameReceiver receiver) {
+        String node = receiver.definition().node();
+        return of(receiver.name).size() > 1 && !node.isEmpty() && !queues.isPresent(node);
+    }
+
+    /** Returns the queue that a subscriber on this node tries first; it may have to be created. */
+    String choose(PersistentName name, Tenancy tenancy) {
+        List<NameReceiver> all = of(name);
+        if (tenancy != Tenancy.IN_PROCESS || all.size() < 2) {
+            return all.isEmpty() ? name.queue() : all.get(0).queue();
+        }
+        return ofThisNode(name)
+                .or(() -> all.stream().filter(this::isOrphaned).findFirst())
+                .or(() -> all.stream().filter(one -> one.definition().node().isEmpty()).findFirst())
+                .map(NameReceiver::queue)
+                .orElseGet(() -> further(name));
+    }
+
+    /** Returns the queue of the instance that has listened in this node's JVM. */
+    Optional<NameReceiver> ofThisNode(PersistentName name) {
+        return of(name).stream()
+                .filter(one -> one.definition().node().equals(shared.node.node()))
+                .findFirst();
+    }
+
+    /** Returns a free name for a further queue. */
+    String further(PersistentName name) {
+        return IntStream.iterate(1, attempt -> attempt + 1)
+                .mapToObj(attempt -> name.queue(shared.node.node(), attempt))
+                .filter(queue -> !byQueue.containsKey(queue))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    void add(NameFeed feed) {
+        feeds.merge(
+                feed.queue,
+                List.of(feed),
+                (some, one) -> Stream.concat(some.stream(), one.stream()).toList());
+    }
+
+    void remove(NameFeed feed) {
+        feeds.computeIfPresent(feed.queue, (same, all) -> without(all, feed));
+    }
+
+    /** Returns this node's feeds from a queue, the oldest first. */
+    List<NameFeed> feeds(String queue) {
+        return feeds.getOrDefault(queue, List.of());
+    }
+
+    List<NameFeed> feeds() {
+        return feeds.values().stream().flatMap(List::stream).toList();
+    }
+
+    Optional<ListenerAdapter> listener(String queue) {
+        return feeds(queue).stream().map(NameFeed::listener).filter(Objects::nonNull).findFirst();
+    }
+}

@@ -1,0 +1,45 @@
+package io.mpreg.engine.pubsub.persistent;
+
+import io.mpreg.api.ErrorCode;
+import io.mpreg.api.MpregException;
+import io.mpreg.engine.cluster.spi.ErrorCodec;
+import io.mpreg.engine.pubsub.deliver.Disconnection;
+import io.mpreg.engine.pubsub.deliver.ExchangeContext;
+import io.mpreg.engine.pubsub.deliver.ListenerAdapter;
+import io.mpreg.engine.pubsub.durable.DurableNames;
+
+/** The errors of a name's queue, in the words of a subscription. */
+final class NameErrors {
+
+    private NameErrors() {}
+
+    /** Returns the failure of a consumer whose place another one has taken. */
+    static MpregException taken(PersistentName name) {
+        return MpregException.of(ErrorCode.CONFLICT, "another subscriber has " + mention(name));
+    }
+
+    /** Returns the error that a listener gets for the end of its consumer. */
+    static MpregException ofEnd(
+            ExchangeContext shared,
+            PersistentName name,
+            ListenerAdapter listener,
+            Throwable cause) {
+        MpregException why = ErrorCodec.typed(cause);
+        if (why.code() == ErrorCode.LIMIT_REACHED) {
+            return Disconnection.failure(
+                    shared,
+                    listener.id(),
+                    String.valueOf(why.details().get("topic")),
+                    String.valueOf(why.details().get("messageId")));
+        }
+        // An operator's disconnection has the same code.
+        return why.code() == ErrorCode.CONFLICT
+                        && String.valueOf(why.getMessage()).contains(mention(name))
+                ? DurableNames.takenOver(shared, name.name(), listener)
+                : why;
+    }
+
+    private static String mention(PersistentName name) {
+        return "durable name '" + name.name() + "'";
+    }
+}

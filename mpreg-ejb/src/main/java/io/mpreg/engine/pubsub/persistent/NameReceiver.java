@@ -1,0 +1,275 @@
+package io.mpreg.engine.pubsub.persistent;
+
+import io.mpreg.api.ErrorCode;
+import io.mpreg.api.Guarantee;
+import io.mpreg.api.Headers;
+import io.mpreg.api.MpregException;
+import io.mpreg.api.MpregSystem;
+import io.mpreg.api.Payload;
+import io.mpreg.api.Priority;
+import io.mpreg.api.topic.SlowConsumerPolicy;
+import io.mpreg.concurrent.Futures;
+import io.mpreg.engine.pubsub.deliver.ExchangeContext;
+import io.mpreg.engine.pubsub.deliver.ListenerAdapter;
+import io.mpreg.engine.pubsub.deliver.OtherNodes;
+import io.mpreg.engine.pubsub.deliver.StorageOutcomes;
+import io.mpreg.engine.pubsub.event.DropChunk;
+import io.mpreg.engine.pubsub.event.PendingDrops;
+import io.mpreg.engine.pubsub.event.SubscriptionOwner;
+import io.mpreg.engine.pubsub.spi.DropReason;
+import io.mpreg.engine.pubsub.spi.PatternSet;
+import io.mpreg.engine.pubsub.spi.SubscriptionTerms;
+import io.mpreg.engine.queue.spi.client.SubscriptionQueues;
+import io.mpreg.engine.queue.spi.subscription.DroppedMessage;
+import io.mpreg.engine.queue.spi.subscription.QueueSubscription;
+import io.mpreg.engine.route.InterestKind;
+import io.mpreg.engine.route.MessageKind;
+import io.mpreg.engine.route.Provenance;
+import io.mpreg.engine.route.RouteReceiver;
+import io.mpreg.engine.route.UnifiedMessage;
+import io.mpreg.engine.time.Timers;
+import io.mpreg.engine.topic.TopicName;
+import io.mpreg.engine.topic.TopicPattern;
+import io.mpreg.wire.text.LogText;
+import java.lang.System.Logger;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A persistent name's queue in the router of this node. It sends the node's own publications and
+ * events there, and reports those that are lost.
+ *
+ * <p><b>Threads.</b> Thread-safe.
+ */
+public final class NameReceiver implements RouteReceiver {
+
+    /** The words by which an explanation marks a persistent name. */
+    public static final String REMARK = "kept on disk for durable name";
+
+    private static final Logger LOG = System.getLogger(NameReceiver.class.getName());
+    private static final Duration BLOCKED_PAUSE = Duration.ofMillis(2);
+    private static final Payload NOTHING = new Payload("", new byte[0]);
+
+    final PersistentName name;
+    final NameLine line;
+
+    private final ExchangeContext shared;
+    private final SubscriptionQueues queues;
+    private final NameDirectory directory;
+    private final String queue;
+    private final PendingDrops drops;
+    private volatile QueueSubscription definition;
+    private volatile SubscriptionTerms terms;
+
+    NameReceiver(
+            ExchangeContext shared,
+            SubscriptionQueues queues,
+            NameDirectory directory,
+            String queue,
+            QueueSubscription definition) {
+        this.shared = shared;
+        this.queues = queues;
+        this.directory = directory;
+        this.queue = queue;
+        this.name = PersistentName.of(definition);
+        this.line = new NameLine(shared, queues, queue);
+        this.drops = new PendingDrops(shared.events, new DropSource(), line);
+        this.definition = definition;
+        this.terms = terms(definition);
+    }
+
+    private static SubscriptionTerms terms(QueueSubscription of) {
+        return new SubscriptionTerms(
+                new PatternSet(of.patterns().stream().map(TopicPattern::of).toList()),
+                of.filter(),
+                Optional.empty(),
+                of.onSlow(),
+                of.keyHeader().orElse(null),
+                SubscriptionTerms.UNLIMITED);
+    }
+
+    void define(QueueSubscription changed) {
+        definition = changed;
+        terms = terms(changed);
+    }
+
+    QueueSubscription definition() {
+        return definition;
+    }
+
+    SubscriptionTerms terms() {
+        return terms;
+    }
+
+    @Override
+    public InterestKind kind() {
+        return InterestKind.SUBSCRIPTION;
+    }
+
+    String queue() {
+        return queue;
+    }
+
+    /** Returns the id of the subscription on this node, or else the name. */
+    @Override
+    public String id() {
+        return directory.listener(queue).map(ListenerAdapter::id).orElse(name.name());
+    }
+
+    @Override
+    public boolean isOnEveryNode() {
+        return true;
+    }
+
+    @Override
+    public Optional<String> remark() {
+        String filter =
+                terms.filter().isEmpty() ? "" : "if its headers have " + terms.filter() + ", ";
+        return Optional.of(filter + REMARK + " '" + name.name() + "'");
+    }
+
+    public boolean wants(UnifiedMessage message) {
+        return terms.wants(message)
+                && (OtherNodes.travels(message.topic()) || queues.isServed(queue));
+    }
+
+    @Override
+    public void accept(UnifiedMessage message) {
+        if (!wants(message)) {
+            return;
+        }
+        CompletableFuture<Void> sent = send(message);
+        boolean guaranteed = message.guarantee() != Guarantee.FIRE_AND_FORGET;
+        StorageOutcomes outcomes = guaranteed ? shared.outcomes() : null;
+        if (outcomes != null && !directory.isOrphaned(this)) {
+            outcomes.keeping(name.name(), sent);
+        } else if (guaranteed
+                || terms.onSlow() != SlowConsumerPolicy.BLOCK
+                || !shared.blockedOffers.add(() -> awaitRoom(message, sent))) {
+            reportLoss(message, sent);
+        }
+    }
+
+    private CompletableFuture<Void> send(UnifiedMessage message) {
+        return line.add(
+                QueuedPublication.entry(
+                        message, shared.node.node(), terms.coalesceBy(), QueueSubscription.LIVE));
+    }
+
+    /* Only the queue's owner knows whether there is room, so the publisher waits for each answer. */
+    private void awaitRoom(UnifiedMessage message, CompletableFuture<Void> first) {
+        CompletableFuture<Boolean> over = new CompletableFuture<>();
+        Timers.Timer limit =
+                shared.platform
+                        .timers()
+                        .schedule(shared.settings.blockTime(), () -> over.complete(true));
+        CompletableFuture<Void> sent = first;
+        while (true) {
+            CompletableFuture<Boolean> refused =
+                    sent.handle((stored, failure) -> code(failure) == ErrorCode.LIMIT_REACHED);
+            queues.await(CompletableFuture.anyOf(refused, over));
+            if (over.isDone() || !refused.join()) {
+                break;
+            }
+            CompletableFuture<Boolean> pause = new CompletableFuture<>();
+            shared.platform.timers().schedule(BLOCKED_PAUSE, () -> pause.complete(true));
+            queues.await(pause);
+            sent = send(message);
+        }
+        limit.cancel();
+        reportLoss(message, sent);
+    }
+
+    private static @Nullable ErrorCode code(@Nullable Throwable failure) {
+        return failure != null && Futures.unwrap(failure) instanceof MpregException known
+                ? known.code()
+                : null;
+    }
+
+    private void reportLoss(UnifiedMessage message, CompletableFuture<Void> sent) {
+        sent.whenComplete(
+                (stored, failure) -> {
+                    if (code(failure) == ErrorCode.LIMIT_REACHED) {
+                        dropped(
+                                message,
+                                terms.onSlow() == SlowConsumerPolicy.BLOCK
+                                        ? DropReason.BLOCKED
+                                        : DropReason.NEWEST);
+                    } else if (failure != null && code(failure) != ErrorCode.NOT_FOUND) {
+                        unsaved(message, failure);
+                    }
+                });
+    }
+
+    private void unsaved(UnifiedMessage message, Throwable failure) {
+        shared.events.unsaved.increment();
+        if (shared.events.warnings.allows()) {
+            LOG.log(
+                    Logger.Level.WARNING,
+                    "durable name ''{0}'' misses a message on ''{1}'', whose publisher does not wait for it: {2}",
+                    LogText.of(name.name()),
+                    message.topic(),
+                    LogText.of(Futures.unwrap(failure).getMessage()));
+        }
+    }
+
+    /** Reports a message that the queue has given up. */
+    void dropped(DroppedMessage lost) {
+        dropped(
+                new UnifiedMessage(
+                        lost.id(),
+                        TopicName.of(lost.topic().orElse(QueueSubscription.QUEUES + "unknown")),
+                        MessageKind.PUBSUB,
+                        Guarantee.FIRE_AND_FORGET,
+                        Priority.NORMAL,
+                        NOTHING,
+                        lost.correlationId()
+                                .map(id -> Headers.of(Headers.CORRELATION_ID, id))
+                                .orElse(Headers.NONE),
+                        Provenance.local(MpregSystem.PUBSUB, shared.node.cluster()),
+                        0,
+                        UnifiedMessage.NO_DEADLINE),
+                switch (lost.cause()) {
+                    case OLDEST -> DropReason.OLDEST;
+                    case NEWEST -> DropReason.NEWEST;
+                    case COALESCED -> DropReason.COALESCED;
+                    case EXPIRED -> DropReason.EXPIRED;
+                });
+    }
+
+    void dropped(UnifiedMessage message, DropReason reason) {
+        boolean report;
+        synchronized (line) {
+            report = drops.add(message, reason);
+        }
+        if (report) {
+            shared.sequencer.defer(drops);
+        }
+    }
+
+    /** The subscription that the reports name: the listener on this node, or else the name. */
+    private final class DropSource implements PendingDrops.Source {
+        @Override
+        public String id() {
+            return NameReceiver.this.id();
+        }
+
+        @Override
+        public SubscriptionOwner owner() {
+            return directory
+                    .listener(queue)
+                    .map(ListenerAdapter::owner)
+                    .orElse(SubscriptionOwner.NOBODY);
+        }
+
+        @Override
+        public PendingDrops drops() {
+            return drops;
+        }
+
+        @Override
+        public void onDropped(DropChunk chunk) {}
+    }
+}

@@ -1,0 +1,151 @@
+package io.mpreg.engine.pubsub.persistent;
+
+import io.mpreg.api.ErrorCode;
+import io.mpreg.api.MpregException;
+import io.mpreg.api.queue.Durability;
+import io.mpreg.engine.pubsub.deliver.ExchangeContext;
+import io.mpreg.engine.pubsub.deliver.SubscriptionHandle;
+import io.mpreg.engine.pubsub.deliver.Subscriptions;
+import io.mpreg.engine.pubsub.spi.LocalSubscription;
+import io.mpreg.engine.pubsub.spi.PubSubSettings;
+import io.mpreg.engine.pubsub.spi.SubscriptionTerms;
+import io.mpreg.engine.queue.spi.client.SubscriptionQueues;
+import io.mpreg.engine.queue.spi.subscription.QueueSubscription;
+import io.mpreg.engine.queue.spi.subscription.SubscriptionLimits;
+import io.mpreg.engine.queue.spi.subscription.Tenancy;
+import io.mpreg.engine.topic.TopicPattern;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds or creates the queue of a subscriber, and attaches to it.
+ *
+ * <p><b>Threads.</b> Thread-safe. Its methods block.
+ */
+final class NameSeats {
+
+    /** Another subscriber, or the expiry, may get in between the choice and the attachment. */
+    private static final int ATTEMPTS = 4;
+
+    private final ExchangeContext shared;
+    private final Subscriptions subscriptions;
+    private final SubscriptionQueues queues;
+    private final NameDirectory directory;
+
+    /** A feed, and whether its queue was created for it. */
+    record Seated(NameFeed feed, boolean created) {}
+
+    NameSeats(
+            ExchangeContext shared,
+            Subscriptions subscriptions,
+            SubscriptionQueues queues,
+            NameDirectory directory) {
+        this.shared = shared;
+        this.subscriptions = subscriptions;
+        this.queues = queues;
+        this.directory = directory;
+    }
+
+    /** Returns the limits that this node's configuration gives a name. */
+    static SubscriptionLimits limits(PubSubSettings settings) {
+        return new SubscriptionLimits(
+                settings.durableMessages(),
+                settings.durableBytes(),
+                settings.buffer(),
+                settings.bufferBytes(),
+                settings.durability() == Durability.DISK ? Durability.DISK : Durability.OS,
+                settings.dedupeWindow());
+    }
+
+    /** Returns the definition by which a queue collects for some terms. */
+    QueueSubscription definition(PersistentName name, SubscriptionTerms terms, boolean inProcess) {
+        return new QueueSubscription(
+                name.owner(),
+                name.name(),
+                terms.patterns().patterns().stream().map(TopicPattern::value).toList(),
+                terms.filter(),
+                terms.onSlow(),
+                Optional.ofNullable(terms.coalesceBy()),
+                inProcess ? shared.node.node() : "",
+                limits(shared.settings));
+    }
+
+    /** Makes a queue collect for a subscriber. The limits are those of the queue's node. */
+    void define(String queue, SubscribeRequest request) {
+        QueueSubscription wanted =
+                definition(
+                        request.name(), request.terms(), request.tenancy() == Tenancy.IN_PROCESS);
+        queues.change(queue, present -> wanted.with(present.limits()));
+    }
+
+    /**
+     * Attaches a subscriber, whose queue then collects for it.
+     *
+     * @param before the subscription that it replaces; null for none
+     */
+    Seated take(SubscribeRequest request, @Nullable LocalSubscription before) {
+        queues.awaitDefinition(request.name().queue());
+        // What this node has published meets the limits of a name without a subscriber.
+        directory.of(request.name()).forEach(receiver -> receiver.line.flush());
+        String queue = directory.choose(request.name(), request.tenancy());
+        for (int attempt = 1; ; attempt++) {
+            boolean created = directory.find(queue).isEmpty() && create(queue, request, before);
+            try {
+                return new Seated(attach(queue, request), created);
+            } catch (MpregException e) {
+                boolean occupied =
+                        e.code() == ErrorCode.CONFLICT && request.tenancy() == Tenancy.IN_PROCESS;
+                if (attempt == ATTEMPTS || !(occupied || e.code() == ErrorCode.NOT_FOUND)) {
+                    throw e;
+                }
+                queue =
+                        occupied
+                                ? directory.further(request.name())
+                                : directory.choose(request.name(), request.tenancy());
+            }
+        }
+    }
+
+    private boolean create(
+            String queue, SubscribeRequest request, @Nullable LocalSubscription before) {
+        subscriptions.reserveSlot(before instanceof SubscriptionHandle ordinary ? ordinary : null);
+        try {
+            return queues.create(
+                    queue,
+                    definition(
+                            request.name(),
+                            request.terms(),
+                            request.tenancy() == Tenancy.IN_PROCESS));
+        } finally {
+            subscriptions.releaseSlot();
+        }
+    }
+
+    /* A refused change must end no subscriber, but a queue that may be another instance's must not change. */
+    private NameFeed attach(String queue, SubscribeRequest request) {
+        if (request.tenancy() != Tenancy.IN_PROCESS || !directory.feeds(queue).isEmpty()) {
+            define(queue, request);
+        }
+        NameFeed feed = displace(queue, request);
+        try {
+            define(queue, request);
+        } catch (MpregException e) {
+            feed.end(null);
+            throw e;
+        }
+        return feed;
+    }
+
+    /**
+     * Attaches to a queue as it is. Listeners on this node finish their calls first, so that none
+     * is repeated.
+     */
+    NameFeed displace(String queue, SubscribeRequest request) {
+        for (NameFeed present : directory.feeds(queue)) {
+            if (present.tenancy != Tenancy.SHARED || request.tenancy() != Tenancy.SHARED) {
+                present.end(NameErrors.taken(request.name()));
+            }
+        }
+        return new NameFeed(shared, queues, directory, queue, request);
+    }
+}

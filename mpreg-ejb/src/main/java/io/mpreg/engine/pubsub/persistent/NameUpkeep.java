@@ -1,0 +1,78 @@
+package io.mpreg.engine.pubsub.persistent;
+
+import io.mpreg.api.MpregException;
+import io.mpreg.engine.pubsub.deliver.ExchangeContext;
+import io.mpreg.engine.queue.spi.client.SubscriptionQueues;
+import io.mpreg.engine.queue.spi.subscription.SubscriptionLimits;
+import io.mpreg.engine.time.Deadlines;
+import io.mpreg.engine.time.Scheduler;
+import java.lang.System.Logger;
+import java.time.Duration;
+import java.util.Comparator;
+
+/**
+ * Deletes this node's queues whose names have had no subscriber for the configured time, and gives
+ * the others the configured limits. The time begins anew when a queue moves or its node starts.
+ *
+ * <p><b>Threads.</b> One round runs at a time, on a worker.
+ */
+final class NameUpkeep {
+
+    private static final Logger LOG = System.getLogger(NameUpkeep.class.getName());
+    private static final long MAX_PAUSE_MS = 30_000;
+
+    /** Also the time that the creator of a queue has for attaching to it. */
+    private static final long MIN_PAUSE_MS = 1_000;
+
+    private final ExchangeContext shared;
+    private final SubscriptionQueues queues;
+    private final NameDirectory directory;
+    private final Scheduler workers;
+    private final long lifetime;
+
+    NameUpkeep(ExchangeContext shared, SubscriptionQueues queues, NameDirectory directory) {
+        this.shared = shared;
+        this.queues = queues;
+        this.directory = directory;
+        this.workers = new Scheduler(shared.platform.workers(), shared.platform, shared::isClosed);
+        this.lifetime = Math.max(MIN_PAUSE_MS, Deadlines.millis(shared.settings.durableTime()));
+    }
+
+    /** Runs a round now, and further ones until the exchange closes. */
+    void round() {
+        if (shared.isClosed()) {
+            return;
+        }
+        long pause = Math.min(MAX_PAUSE_MS, lifetime);
+        for (NameReceiver receiver :
+                directory.served().sorted(Comparator.comparing(NameReceiver::queue)).toList()) {
+            pause = Math.min(pause, keep(receiver));
+        }
+        workers.after(Duration.ofMillis(Math.max(MIN_PAUSE_MS, pause)), this::round);
+    }
+
+    /** Returns the milliseconds after which the queue has to be looked at again. */
+    private long keep(NameReceiver receiver) {
+        // A node that is cut off does not see the subscriber at the queue's next home.
+        if (!queues.isCurrent()) {
+            return MIN_PAUSE_MS;
+        }
+        long idle =
+                queues.gauges(receiver.queue())
+                        .map(gauges -> gauges.idleMillis().orElse(0))
+                        .orElse(0L);
+        try {
+            if (idle >= lifetime) {
+                queues.delete(receiver.queue());
+                shared.events.controlEvents.deleted(receiver.name.name(), receiver.terms(), "");
+                return MAX_PAUSE_MS;
+            }
+            SubscriptionLimits limits = NameSeats.limits(shared.settings);
+            queues.change(receiver.queue(), present -> present.with(limits));
+            return lifetime - idle;
+        } catch (MpregException e) {
+            LOG.log(Logger.Level.DEBUG, "the upkeep of a durable name is put off", e);
+            return MAX_PAUSE_MS;
+        }
+    }
+}

@@ -1,0 +1,136 @@
+package io.mpreg.engine.pubsub.persistent;
+
+import io.mpreg.api.Ulid;
+import io.mpreg.engine.queue.spi.client.NodeDelivery;
+import io.mpreg.engine.route.UnifiedMessage;
+import java.util.ArrayDeque;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The deliveries that one subscriber has from its queue: those that wait for the listener, and
+ * those that its client has to acknowledge by their marks. It asks for no more than the listener
+ * may get, so that the rest waits on disk and under the queue's rules.
+ *
+ * <p><b>Threads.</b> Guarded by the lock of its feed.
+ */
+final class NameWindow {
+
+    private static final int SIZE = 256;
+
+    /**
+     * A delivery with its message. A repeated one has come before, with the messages of the past.
+     */
+    record Item(NodeDelivery delivery, UnifiedMessage message, boolean replayed, boolean repeated) {
+        Item asReplayed() {
+            return new Item(delivery, message, true, repeated);
+        }
+    }
+
+    private record Marked(long mark, Item item) {}
+
+    private final ArrayDeque<Item> waiting = new ArrayDeque<>();
+    private final ArrayDeque<Marked> marked = new ArrayDeque<>();
+
+    /** The credit that the queue has. */
+    private int asked;
+
+    private NameStart start = NameStart.EMPTY;
+
+    /** The deliveries since the start. */
+    private long received;
+
+    private final Set<Ulid> seen = new HashSet<>(0);
+
+    /** Begins the deliveries to a new listener, for which all present ones are replayed. */
+    void begin(NameStart next) {
+        start = next;
+        received = 0;
+        seen.clear();
+        for (int left = waiting.size(); left > 0; left--) {
+            waiting.add(waiting.remove().asReplayed());
+        }
+    }
+
+    void add(NodeDelivery delivery, UnifiedMessage message) {
+        asked = Math.max(0, asked - 1);
+        boolean repeated =
+                received < start.depth()
+                        && start.past().contains(message.id())
+                        && !seen.add(message.id());
+        boolean replayed = received < start.replays() && message.timestamp() <= start.until();
+        waiting.add(new Item(delivery, message, replayed, repeated));
+        received++;
+    }
+
+    /**
+     * Returns the further credit that the queue has to get for a listener's credit, and counts it
+     * as given.
+     */
+    int ask(long credit) {
+        int wanted = (int) Math.min(credit, SIZE);
+        int present = asked + waiting.size();
+        int more = present <= wanted / 2 ? wanted - present : 0;
+        asked += more;
+        return more;
+    }
+
+    int waiting() {
+        return waiting.size();
+    }
+
+    /** Removes the next delivery that its queue has not taken back; null if there is none. */
+    @Nullable Item poll() {
+        Item next = waiting.poll();
+        while (next != null && next.delivery.isSettled()) {
+            next = waiting.poll();
+        }
+        return next;
+    }
+
+    /** Puts deliveries back at the front. */
+    void putBack(List<Item> items) {
+        for (int i = items.size() - 1; i >= 0; i--) {
+            waiting.addFirst(items.get(i));
+        }
+    }
+
+    /** Keeps a delivery until a mark, which is higher than all before it, is acknowledged. */
+    void mark(long mark, Item item) {
+        // Those of a former owner come again, and their client may never acknowledge.
+        while (!marked.isEmpty() && marked.element().item.delivery.isSettled()) {
+            marked.remove();
+        }
+        marked.add(new Marked(mark, item));
+    }
+
+    int marked() {
+        return marked.size();
+    }
+
+    /**
+     * Removes and returns the delivery with a mark and all before it. A mark that is not here
+     * removes none, because it says nothing about messages that were sent again under new marks.
+     */
+    List<NodeDelivery> removeThrough(long mark) {
+        List<Marked> before = marked.stream().takeWhile(one -> one.mark <= mark).toList();
+        if (before.isEmpty() || before.get(before.size() - 1).mark != mark) {
+            return List.of();
+        }
+        before.forEach(one -> marked.remove());
+        return before.stream().map(one -> one.item.delivery).toList();
+    }
+
+    /** Makes the deliveries with marks wait again. */
+    void recall() {
+        putBack(marked.stream().map(Marked::item).toList());
+        marked.clear();
+    }
+
+    void clear() {
+        waiting.clear();
+        marked.clear();
+    }
+}

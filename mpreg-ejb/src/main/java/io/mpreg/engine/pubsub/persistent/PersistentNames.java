@@ -1,0 +1,311 @@
+package io.mpreg.engine.pubsub.persistent;
+
+import io.mpreg.api.ErrorCode;
+import io.mpreg.api.MpregException;
+import io.mpreg.api.topic.SubscriptionSpec;
+import io.mpreg.concurrent.Futures;
+import io.mpreg.engine.gate.Caller;
+import io.mpreg.engine.pubsub.deliver.ExchangeContext;
+import io.mpreg.engine.pubsub.deliver.Subscriptions;
+import io.mpreg.engine.pubsub.event.SubscriptionOwner;
+import io.mpreg.engine.pubsub.spi.LocalSubscription;
+import io.mpreg.engine.pubsub.spi.SubscriptionTerms;
+import io.mpreg.engine.pubsub.spi.SubscriptionView;
+import io.mpreg.engine.queue.spi.client.SubscriptionQueues;
+import io.mpreg.engine.queue.spi.subscription.QueueSubscription;
+import io.mpreg.engine.queue.spi.subscription.SubscriptionGauges;
+import io.mpreg.engine.queue.spi.subscription.Tenancy;
+import io.mpreg.engine.route.UnifiedMessage;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The subscriptions under persistent names, and the change of a name to and from one in memory.
+ *
+ * <p><b>Threads.</b> Thread-safe. Subscribing blocks for the store and for other nodes.
+ */
+public final class PersistentNames implements AutoCloseable {
+
+    private static final int WRITES_AT_ONCE = 256;
+
+    /** The priority of messages from before the queue collected. */
+    private static final int PAST = QueueSubscription.LIVE + 1;
+
+    private final ExchangeContext shared;
+    private final SubscriptionQueues queues;
+    private final NameDirectory directory;
+    private final NameSeats seats;
+
+    /** Registers the names of the present queues, and follows their changes. */
+    public PersistentNames(
+            ExchangeContext shared, Subscriptions subscriptions, SubscriptionQueues queues) {
+        this.shared = shared;
+        this.queues = queues;
+        this.directory = new NameDirectory(shared, subscriptions, queues);
+        this.seats = new NameSeats(shared, subscriptions, queues, directory);
+        queues.watch(directory);
+        new NameUpkeep(shared, queues, directory).round();
+    }
+
+    /**
+     * Subscribes under a persistent name, which is created if necessary.
+     *
+     * @param before the subscription to replace unless the request is refused; null for none
+     */
+    public LocalSubscription subscribe(
+            SubscribeRequest request, @Nullable LocalSubscription before, MessagesInMemory memory) {
+        boolean redefined =
+                directory.of(request.name()).stream()
+                        .anyMatch(one -> !coversAlike(one.terms(), request.terms()));
+        NameSeats.Seated seated =
+                kept(request, before).orElseGet(() -> seats.take(request, before));
+        NameFeed feed = seated.feed();
+        try {
+            MessagesInMemory.Collected past = memory.collect(seated.created());
+            store(feed.queue, request, past.messages());
+            past.discard().run();
+            NameStart start = start(seated, past.messages());
+            long replayed =
+                    redefined && start.depth() > 0
+                            ? covered(feed.queue, request.terms())
+                            : start.replays();
+            if (before != null) {
+                before.unsubscribe();
+            }
+            if (seated.created()) {
+                shared.events.controlEvents.created(
+                        request.listener().id(), request.terms(), request.caller().principal());
+            }
+            dropOwnQueueIfShared(feed);
+            return new NameHandle(feed, request, replayed + feed.open(start), past.truncated());
+        } catch (RuntimeException e) {
+            feed.end(null);
+            throw e;
+        }
+    }
+
+    private static boolean coversAlike(SubscriptionTerms one, SubscriptionTerms other) {
+        return one.patterns().patterns().equals(other.patterns().patterns())
+                && one.filter().equals(other.filter());
+    }
+
+    /* A replacement under the same name keeps the consumer, so nothing is repeated. */
+    private Optional<NameSeats.Seated> kept(
+            SubscribeRequest request, @Nullable LocalSubscription before) {
+        if (!(before instanceof NameHandle handle)
+                || handle.isOver()
+                || !handle.feed.name.equals(request.name())
+                || handle.feed.tenancy != request.tenancy()) {
+            return Optional.empty();
+        }
+        seats.define(handle.feed.queue, request);
+        return handle.feed.replace(handle.listener, request)
+                ? Optional.of(new NameSeats.Seated(handle.feed, false))
+                : Optional.empty();
+    }
+
+    private void store(String queue, SubscribeRequest request, List<UnifiedMessage> past) {
+        for (int from = 0; from < past.size(); from += WRITES_AT_ONCE) {
+            List<UnifiedMessage> part =
+                    past.subList(from, Math.min(past.size(), from + WRITES_AT_ONCE));
+            queues.await(
+                    Futures.forAll(
+                            part, message -> queues.send(queue, entry(message, request.terms()))));
+        }
+    }
+
+    private SubscriptionQueues.Entry entry(UnifiedMessage message, SubscriptionTerms terms) {
+        return QueuedPublication.entry(message, shared.node.node(), terms.coalesceBy(), PAST);
+    }
+
+    private NameStart start(NameSeats.Seated seated, List<UnifiedMessage> past) {
+        if (seated.created() && past.isEmpty()) {
+            return NameStart.EMPTY;
+        }
+        NameFeed feed = seated.feed();
+        directory.find(feed.queue).ifPresent(receiver -> receiver.line.flush());
+        long depth = queues.depth(feed.queue);
+        // A subscriber in reserve gets its first message much later.
+        long until =
+                feed.tenancy == Tenancy.SHARED ? shared.platform.clock().millis() : Long.MAX_VALUE;
+        return new NameStart(
+                depth,
+                seated.created() ? past.size() : depth,
+                until,
+                past.stream().map(UnifiedMessage::id).collect(Collectors.toUnmodifiableSet()));
+    }
+
+    private long covered(String queue, SubscriptionTerms terms) {
+        AtomicLong count = new AtomicLong();
+        queues.browse(
+                queue,
+                waiting ->
+                        count.addAndGet(
+                                terms.covers(QueuedPublication.message(shared, waiting)) ? 1 : 0));
+        return count.get();
+    }
+
+    /* The messages of an instance's own queue are in the shared one too, or another instance has had them. */
+    private void dropOwnQueueIfShared(NameFeed feed) {
+        if (feed.tenancy == Tenancy.SHARED) {
+            directory
+                    .ofThisNode(feed.name)
+                    .map(NameReceiver::queue)
+                    .filter(own -> !own.equals(feed.queue))
+                    .ifPresent(queues::delete);
+        }
+    }
+
+    /**
+     * Takes a name from its subscriber, if it is persistent, for one that keeps it in memory.
+     *
+     * @return the step that passes its messages to a sink and deletes it; empty if there is no such
+     *     name
+     */
+    public Optional<Consumer<Consumer<List<UnifiedMessage>>>> release(SubscribeRequest request) {
+        String queue = directory.choose(request.name(), request.tenancy());
+        NameReceiver receiver = directory.find(queue).orElse(null);
+        if (receiver == null) {
+            return Optional.empty();
+        }
+        try {
+            seats.displace(queue, request).release();
+        } catch (MpregException e) {
+            // It is gone, or belongs to another instance of the application.
+            if (e.code() == ErrorCode.NOT_FOUND || e.code() == ErrorCode.CONFLICT) {
+                return Optional.empty();
+            }
+            throw e;
+        }
+        return Optional.of(
+                sink -> {
+                    receiver.line.flush();
+                    List<UnifiedMessage> all = new ArrayList<>();
+                    queues.browse(
+                            queue, waiting -> all.add(QueuedPublication.message(shared, waiting)));
+                    sink.accept(all);
+                    queues.delete(queue);
+                });
+    }
+
+    /**
+     * Creates a name with the messages that an earlier release has stored for it. In a cluster it
+     * is merged with the parts of other nodes.
+     *
+     * @param scoped the name with its owner
+     */
+    public void restore(String scoped, SubscriptionSpec spec, Iterator<UnifiedMessage> messages) {
+        String plain = spec.durable().orElseThrow();
+        PersistentName name =
+                new PersistentName(
+                        scoped.substring(0, scoped.length() - plain.length() - 1), plain);
+        SubscriptionTerms terms = SubscriptionTerms.stored(spec);
+
+        Iterator<SubscriptionQueues.Entry> entries =
+                new Iterator<>() {
+                    @Override
+                    public boolean hasNext() {
+                        return messages.hasNext();
+                    }
+
+                    @Override
+                    public SubscriptionQueues.Entry next() {
+                        return entry(messages.next(), terms);
+                    }
+                };
+        queues.restore(name.queue(), seats.definition(name, terms, false), entries);
+    }
+
+    /**
+     * Ends the messages of a caller's name up to a mark, without blocking. Unknown ones have no
+     * effect.
+     */
+    public void acknowledge(Caller caller, String durable, long mark) {
+        for (NameReceiver receiver : directory.of(new PersistentName(caller.owner(), durable))) {
+            directory.feeds(receiver.queue()).forEach(feed -> feed.acknowledge(mark));
+        }
+    }
+
+    /** Returns whether a caller's name is known to this node alone. */
+    public boolean isProvisional(Caller caller, String durable) {
+        return directory.of(new PersistentName(caller.owner(), durable)).stream()
+                .map(NameReceiver::queue)
+                .anyMatch(queues::isProvisional);
+    }
+
+    /** Returns the number of names whose queues this node serves. */
+    public int size() {
+        return directory.servedCount();
+    }
+
+    /** Describes the subscribers on this node, and the names without one whose queues it serves. */
+    public Stream<SubscriptionView> views() {
+        Stream<SubscriptionView> attached =
+                directory.feeds().stream()
+                        .flatMap(
+                                feed ->
+                                        Stream.ofNullable(feed.listener())
+                                                .map(
+                                                        to ->
+                                                                view(
+                                                                        feed.queue,
+                                                                        to.id(),
+                                                                        feed.terms(),
+                                                                        Optional.of(to.owner()),
+                                                                        feed.held())));
+        Stream<SubscriptionView> away =
+                directory
+                        .served()
+                        .filter(
+                                one ->
+                                        queues.gauges(one.queue())
+                                                .filter(gauges -> gauges.idleMillis().isPresent())
+                                                .isPresent())
+                        .map(
+                                one ->
+                                        view(
+                                                one.queue(),
+                                                one.name.name(),
+                                                one.terms(),
+                                                Optional.empty(),
+                                                0));
+        return Stream.concat(attached, away);
+    }
+
+    /* Only the queue's node knows all that waits. */
+    private SubscriptionView view(
+            String queue,
+            String id,
+            SubscriptionTerms terms,
+            Optional<SubscriptionOwner> listener,
+            int held) {
+        SubscriptionGauges gauges =
+                queues.gauges(queue).orElse(new SubscriptionGauges(held, 0, OptionalLong.empty()));
+        SubscriptionOwner owner = listener.orElse(SubscriptionOwner.NOBODY);
+        return new SubscriptionView(
+                id,
+                terms,
+                listener.isPresent(),
+                true,
+                owner.client(),
+                owner.address(),
+                owner.user(),
+                (int) gauges.messages(),
+                gauges.bytes());
+    }
+
+    /** Ends the subscribers, and waits for the messages on their way to the queues. */
+    @Override
+    public void close() {
+        directory.feeds().forEach(feed -> feed.end(null));
+        directory.all().forEach(receiver -> receiver.line.awaitSent());
+    }
+}

@@ -1,0 +1,95 @@
+package io.mpreg.engine.pubsub.persistent;
+
+import io.mpreg.api.Guarantee;
+import io.mpreg.api.Headers;
+import io.mpreg.api.MpregSystem;
+import io.mpreg.api.Priority;
+import io.mpreg.api.Ulid;
+import io.mpreg.api.queue.WaitingMessage;
+import io.mpreg.engine.pubsub.deliver.ExchangeContext;
+import io.mpreg.engine.pubsub.deliver.OtherNodes;
+import io.mpreg.engine.queue.spi.DeliveryTerms;
+import io.mpreg.engine.queue.spi.MessageContent;
+import io.mpreg.engine.queue.spi.client.SubscriptionQueues;
+import io.mpreg.engine.route.MessageKind;
+import io.mpreg.engine.route.Provenance;
+import io.mpreg.engine.route.UnifiedMessage;
+import io.mpreg.engine.time.Deadlines;
+import io.mpreg.engine.topic.TopicName;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The format of a publication in a subscription queue. One further header has what a queue does not
+ * deliver: the timestamp, the guarantee, the time to live in milliseconds (0 for none) and the
+ * publisher's node, separated by blanks.
+ */
+final class QueuedPublication {
+
+    private static final String HEADER = "mpreg.publication";
+    private static final int FIELDS = 4;
+
+    private QueuedPublication() {}
+
+    /**
+     * Returns a message as its queue gets it.
+     *
+     * @param keyHeader the header by which the queue coalesces; null for none
+     */
+    static SubscriptionQueues.Entry entry(
+            UnifiedMessage message, String node, @Nullable String keyHeader, int priority) {
+        boolean expires = message.deadline() != UnifiedMessage.NO_DEADLINE;
+        long life = expires ? Math.max(1, message.deadline() - message.timestamp()) : 0;
+        String fields = message.timestamp() + " " + message.guarantee() + " " + life + " " + node;
+        Optional<String> key =
+                keyHeader == null ? Optional.empty() : message.headers().get(keyHeader);
+        return new SubscriptionQueues.Entry(
+                message.id(),
+                new MessageContent(
+                        Optional.of(message.topic().value()),
+                        message.headers().with(HEADER, fields),
+                        message.payload()),
+                new DeliveryTerms(
+                                message.guarantee(),
+                                priority,
+                                0,
+                                expires ? message.deadline() : DeliveryTerms.NEVER,
+                                key,
+                                Optional.empty(),
+                                1)
+                        .undirected()
+                        .canonical());
+    }
+
+    /** Returns the publication that a message of a subscription queue stands for. */
+    static UnifiedMessage message(ExchangeContext shared, Ulid id, MessageContent content) {
+        String[] fields = content.headers().get(HEADER).orElseThrow().split(" ", FIELDS);
+        long timestamp = Long.parseLong(fields[0]);
+        long life = Long.parseLong(fields[2]);
+        boolean here = fields[3].equals(shared.node.node());
+        TopicName topic = TopicName.of(content.topic().orElseThrow());
+        Headers headers = content.headers().without(HEADER);
+        // The queue has let it pass, and another node's clock cannot tell more.
+        long since = here ? timestamp : shared.platform.clock().millis();
+        return new UnifiedMessage(
+                id,
+                topic,
+                topic.isControl() ? MessageKind.CONTROL : MessageKind.PUBSUB,
+                Guarantee.valueOf(fields[1]),
+                Priority.NORMAL,
+                content.payload(),
+                topic.isControl() && !here
+                        ? headers.with(OtherNodes.NODE_HEADER, fields[3])
+                        : headers,
+                Provenance.local(MpregSystem.PUBSUB, shared.node.cluster()),
+                timestamp,
+                life == 0 ? UnifiedMessage.NO_DEADLINE : Deadlines.after(since, life));
+    }
+
+    static UnifiedMessage message(ExchangeContext shared, WaitingMessage waiting) {
+        return message(
+                shared,
+                waiting.messageId(),
+                new MessageContent(waiting.topic(), waiting.headers(), waiting.payload()));
+    }
+}

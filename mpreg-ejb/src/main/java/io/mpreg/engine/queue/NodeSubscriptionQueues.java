@@ -1,0 +1,205 @@
+package io.mpreg.engine.queue;
+
+import io.mpreg.api.MpregException;
+import io.mpreg.api.MpregRequestException;
+import io.mpreg.api.Payload;
+import io.mpreg.api.Ulid;
+import io.mpreg.api.queue.ConsumerSpec;
+import io.mpreg.api.queue.SendReceipt;
+import io.mpreg.api.queue.WaitingMessage;
+import io.mpreg.concurrent.Futures;
+import io.mpreg.engine.gate.ClientContext;
+import io.mpreg.engine.queue.cluster.consume.ConsumerRequest;
+import io.mpreg.engine.queue.cluster.send.SendOptions;
+import io.mpreg.engine.queue.host.QueueEditor;
+import io.mpreg.engine.queue.live.Completions;
+import io.mpreg.engine.queue.live.LiveQueue;
+import io.mpreg.engine.queue.live.LocalConsumer;
+import io.mpreg.engine.queue.live.QueueContext;
+import io.mpreg.engine.queue.live.QueueSend;
+import io.mpreg.engine.queue.spi.SendOrigin;
+import io.mpreg.engine.queue.spi.client.DeliverySink;
+import io.mpreg.engine.queue.spi.client.NodeConsumer;
+import io.mpreg.engine.queue.spi.client.NodeDelivery;
+import io.mpreg.engine.queue.spi.client.NodeQueueClient;
+import io.mpreg.engine.queue.spi.client.QueuePage;
+import io.mpreg.engine.queue.spi.client.SubscriptionQueues;
+import io.mpreg.engine.queue.spi.subscription.QueueSubscription;
+import io.mpreg.engine.queue.spi.subscription.SubscriptionGauges;
+import io.mpreg.engine.queue.spi.subscription.Tenancy;
+import io.mpreg.engine.queue.state.ConsumerState.Seat;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
+
+/**
+ * The subscription queues of this node and its cluster. It acts as the node, and leaves the checks
+ * of subscribers to pub/sub.
+ *
+ * <p><b>Threads.</b> Thread-safe.
+ */
+final class NodeSubscriptionQueues implements SubscriptionQueues {
+
+    private static final int PAGE = 256;
+
+    private final QueuePlacement placement;
+    private final QueueContext shared;
+    private final ClientContext context;
+    private final NodeQueueClient client;
+
+    NodeSubscriptionQueues(QueuePlacement placement, ClientContext node, NodeQueueClient client) {
+        this.placement = placement;
+        this.shared = placement.served().shared();
+        this.context = node;
+        this.client = client;
+    }
+
+    @Override
+    public void watch(Watcher watcher) {
+        Consumer<String> changed =
+                queue -> {
+                    if (queue.startsWith(QueueSubscription.QUEUES)) {
+                        watcher.changed(queue);
+                    }
+                };
+        shared.watchDrops(watcher::dropped);
+        placement.watch(changed);
+        placement.names().sorted().forEach(changed);
+    }
+
+    @Override
+    public Optional<QueueSubscription> find(String queue) {
+        return placement.subscription(queue);
+    }
+
+    @Override
+    public void awaitDefinition(String queue) {
+        placement.awaitKnown(queue);
+    }
+
+    @Override
+    public boolean create(String queue, QueueSubscription subscription) {
+        return placement.create(queue, subscription);
+    }
+
+    @Override
+    public void change(String queue, UnaryOperator<QueueSubscription> change) {
+        if (find(queue).filter(known -> change.apply(known).equals(known)).isEmpty()) {
+            placement
+                    .editor(queue)
+                    .orElseThrow(() -> MpregRequestException.notFound("queue", queue))
+                    .resubscribe(change);
+        }
+    }
+
+    @Override
+    public void delete(String queue) {
+        placement.editor(queue).ifPresent(QueueEditor::delete);
+    }
+
+    @Override
+    public void restore(String name, QueueSubscription subscription, Iterator<Entry> messages) {
+        LiveQueue queue = placement.restore(name, subscription);
+        Map<Ulid, Integer> stored = queue.call(state -> state.subscription().waitingIds());
+        List<CompletableFuture<SendReceipt>> writes = new ArrayList<>();
+        while (messages.hasNext()) {
+            Entry next = messages.next();
+            if (stored.merge(next.id(), -1, Integer::sum) < 0) {
+                writes.add(send(next).writeTo(queue, SendOrigin.HERE, false));
+            }
+            if (writes.size() == PAGE || !messages.hasNext()) {
+                shared.store.drive();
+                StoreWait.await(Futures.allOf(writes));
+                writes.clear();
+            }
+        }
+    }
+
+    @Override
+    public CompletableFuture<SendReceipt> send(String queue, Entry message) {
+        try {
+            return placement.send(queue, send(message), SendOptions.PLAIN, false);
+        } catch (MpregException e) {
+            return CompletableFuture.failedFuture(e);
+        }
+    }
+
+    private static QueueSend send(Entry message) {
+        return new QueueSend(message.id(), message.content(), message.terms(), true);
+    }
+
+    @Override
+    public void await(CompletableFuture<?> sent) {
+        if (!sent.isDone()) {
+            shared.store.drive();
+        }
+        placement.awaitSend(sent);
+    }
+
+    @Override
+    public NodeConsumer attach(
+            String queue, String id, Tenancy tenancy, DeliverySink<NodeDelivery> sink) {
+        LocalConsumer.Client seated =
+                new LocalConsumer.Client(
+                                context, new Completions(context.callbacks(), shared.batches))
+                        .at(new Seat("", 0, 0, tenancy));
+        // Only an exclusive consumer waits for the decision of an owner.
+        ConsumerSpec spec = ConsumerSpec.of(queue).exclusive(tenancy != Tenancy.SHARED);
+        return placement
+                .newConsumerScope()
+                .attach(new ConsumerRequest(spec, id, seated, Payload.class, sink));
+    }
+
+    @Override
+    public long depth(String queue) {
+        return client.info(queue)
+                .orElseThrow(() -> MpregRequestException.notFound("queue", queue))
+                .stats()
+                .depth();
+    }
+
+    @Override
+    public void browse(String queue, Consumer<WaitingMessage> sink) {
+        Optional<String> after = Optional.empty();
+        do {
+            after =
+                    client.browse(
+                            new QueuePage(queue, PAGE, after),
+                            message -> {
+                                sink.accept(message);
+                                return true;
+                            });
+        } while (after.isPresent());
+    }
+
+    @Override
+    public boolean isServed(String queue) {
+        return placement.servedHere(queue) != null;
+    }
+
+    @Override
+    public Optional<SubscriptionGauges> gauges(String queue) {
+        return Optional.ofNullable(placement.servedHere(queue))
+                .map(live -> live.call(state -> state.subscription().gauges()));
+    }
+
+    @Override
+    public boolean isCurrent() {
+        return placement.knowsAll();
+    }
+
+    @Override
+    public boolean isPresent(String node) {
+        return placement.isPresent(node);
+    }
+
+    @Override
+    public boolean isProvisional(String queue) {
+        return placement.isProvisional(queue);
+    }
+}

@@ -1,0 +1,88 @@
+package io.mpreg.engine.queue.live;
+
+import io.mpreg.api.Guarantee;
+import io.mpreg.api.queue.Durability;
+import io.mpreg.api.topic.SlowConsumerPolicy;
+import io.mpreg.engine.queue.capacity.QueueCapacity;
+import io.mpreg.engine.queue.spi.DeliveryTerms;
+import io.mpreg.engine.queue.spi.subscription.QueueSubscription;
+import io.mpreg.engine.queue.state.QueueEffects;
+import java.util.concurrent.atomic.AtomicInteger;
+
+/**
+ * Runs the {@link SubscriptionRules} of a persistent name's queue: admits its sends, and reports
+ * what the rules have given up.
+ *
+ * <p><b>Threads.</b> Thread-safe.
+ */
+final class LiveSubscription {
+
+    private final LiveQueue queue;
+    private final QueueCapacity capacity;
+    private volatile QueueSubscription terms;
+
+    /** The sends that wait for a force, which an unforced one would overtake. */
+    private final AtomicInteger forcing = new AtomicInteger();
+
+    LiveSubscription(LiveQueue queue, QueueCapacity capacity, QueueSubscription terms) {
+        this.queue = queue;
+        this.capacity = capacity;
+        this.terms = terms;
+    }
+
+    QueueSubscription terms() {
+        return terms;
+    }
+
+    void configure(QueueSubscription changed) {
+        terms = changed;
+        queue.run(state -> state.subscription().configure(changed));
+    }
+
+    /**
+     * Takes the capacity of a send, or throws. A message without a guarantee takes it only when it
+     * is stored, so that it refuses no other.
+     */
+    void admit(PendingSend send) {
+        DeliveryTerms message = send.message.head().terms();
+        // Older messages were admitted elsewhere, and the queue may have a repeat already.
+        boolean checked =
+                message.priority() == QueueSubscription.LIVE
+                        && !(send.message.origin().repeat() && queue.settings().replicas() > 1);
+        if (checked && !capacity.hasMemory()) {
+            throw queue.shared().memory.refusal("the message");
+        }
+        send.reserved = message.guarantee() != Guarantee.FIRE_AND_FORGET;
+        if (send.reserved || terms.onSlow() == SlowConsumerPolicy.BLOCK) {
+            queue.run(
+                    state -> {
+                        if (checked) {
+                            state.subscription().admit(message);
+                        }
+                        if (send.reserved) {
+                            capacity.force(send.size);
+                        }
+                    });
+        }
+    }
+
+    /** Returns the level at which an admitted send has to be stored. */
+    Durability level(PendingSend send) {
+        // The source of an older message is deleted once this write is confirmed.
+        boolean live = send.message.head().terms().priority() == QueueSubscription.LIVE;
+        if (live
+                && !send.reserved
+                && terms.limits().durability() == Durability.OS
+                && forcing.get() == 0) {
+            return Durability.OS;
+        }
+        forcing.incrementAndGet();
+        send.outcome.whenComplete((receipt, failure) -> forcing.decrementAndGet());
+        return Durability.DISK;
+    }
+
+    void carryOut(QueueEffects.SubscriptionEffects effects) {
+        effects.dropped().forEach(message -> queue.shared().dropped(queue.name(), message));
+        effects.ended().forEach((consumer, why) -> LiveQueue.local(consumer).reportEnd(why));
+    }
+}

@@ -1,0 +1,337 @@
+package io.mpreg.engine.queue.state;
+
+import io.mpreg.api.ErrorCode;
+import io.mpreg.api.Guarantee;
+import io.mpreg.api.MpregException;
+import io.mpreg.api.MpregLimitException;
+import io.mpreg.api.Ulid;
+import io.mpreg.api.topic.SlowConsumerPolicy;
+import io.mpreg.engine.queue.capacity.QueueCapacity;
+import io.mpreg.engine.queue.spi.DeliveryTerms;
+import io.mpreg.engine.queue.spi.MessageContent;
+import io.mpreg.engine.queue.spi.client.ConsumerEnd;
+import io.mpreg.engine.queue.spi.subscription.DroppedMessage;
+import io.mpreg.engine.queue.spi.subscription.QueueSubscription;
+import io.mpreg.engine.queue.spi.subscription.SubscriptionGauges;
+import io.mpreg.engine.queue.spi.subscription.SubscriptionLimits;
+import io.mpreg.engine.queue.spi.subscription.Tenancy;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.NavigableSet;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.LongToIntFunction;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The rules by which the queue of a persistent name makes room and seats its consumers. Guarded by
+ * the queue's lock.
+ *
+ * <pre>
+ * the queue is full         a message without a guarantee     a guaranteed message
+ * no consumer               displaces the oldest such one     displaces the oldest without a
+ * DROP_OLDEST, COALESCE     the same                          guarantee; it is refused when the
+ * DROP_NEWEST, DISCONNECT   is dropped                        guaranteed ones alone fill the queue
+ * BLOCK                     is refused, so its sender waits
+ * </pre>
+ *
+ * <p>A consumer adds its buffer to the limits. With DISCONNECT it ends as soon as it has fallen
+ * behind by that buffer.
+ */
+public final class SubscriptionRules {
+
+    private static final long RETRY_AFTER_MS = 1_000;
+
+    private final String queue;
+    private final QueueState state;
+    private final QueueCapacity capacity;
+    private QueueSubscription terms;
+
+    /** The waiting copies without a guarantee, the oldest first. */
+    private final NavigableSet<Copy> droppable =
+            new TreeSet<>(
+                    Comparator.<Copy>comparingInt(copy -> -copy.terms.priority())
+                            .thenComparingLong(copy -> copy.order));
+
+    /** The waiting copies that a later one with their key replaces. */
+    private final Map<String, Copy> byKey = new HashMap<>(0);
+
+    /** The facts for the report of a copy that is given up, whose content may be on disk. */
+    private final IdentityHashMap<Copy, Label> labels = new IdentityHashMap<>(0);
+
+    // The copies without a guarantee that wait or are in flight.
+    private long unguaranteed;
+    private long unguaranteedBytes;
+
+    // The least that the queue has held since its consumer, or older messages, came.
+    private long backlog;
+    private long backlogBytes;
+
+    private record Label(Optional<String> topic, Optional<String> correlationId) {
+        static final Label UNKNOWN = new Label(Optional.empty(), Optional.empty());
+    }
+
+    SubscriptionRules(
+            String queue, QueueSubscription terms, QueueState state, QueueCapacity capacity) {
+        this.queue = queue;
+        this.terms = terms;
+        this.state = state;
+        this.capacity = capacity;
+    }
+
+    public void configure(QueueSubscription changed) {
+        terms = changed;
+    }
+
+    /**
+     * Throws if there is no room for a publication. A guaranteed one must take its room in this
+     * step.
+     */
+    public void admit(DeliveryTerms message) {
+        SubscriptionLimits limits = terms.limits();
+        boolean full =
+                isDroppable(message)
+                        ? terms.onSlow() == SlowConsumerPolicy.BLOCK
+                                && hasConsumer()
+                                && isBeyondLimits(messages() + 1, bytes())
+                        : messages() - unguaranteed >= limits.messages()
+                                || bytes() - unguaranteedBytes >= limits.bytes();
+        if (full) {
+            throw MpregLimitException.refusal(
+                    "durable name '"
+                            + terms.name()
+                            + "' is at its capacity of "
+                            + limits.messages()
+                            + " messages or "
+                            + limits.bytes()
+                            + " bytes",
+                    limits.messages(),
+                    RETRY_AFTER_MS);
+        }
+    }
+
+    /** Follows a copy out of its state (-1) and into the next one (1). */
+    void count(Copy copy, int change) {
+        if (isDroppable(copy.terms) && (copy.isWaiting() || copy.state == Copy.State.DELIVERED)) {
+            unguaranteed += change;
+            unguaranteedBytes += (long) change * copy.size;
+        }
+        if (copy.isWaiting() && change < 0) {
+            droppable.remove(copy);
+            copy.terms.orderingKey().ifPresent(key -> byKey.remove(key, copy));
+        } else if (copy.isWaiting() && isDroppable(copy.terms)) {
+            droppable.add(copy);
+        } else if (copy.state.hasEnded()) {
+            labels.remove(copy);
+        }
+    }
+
+    /**
+     * Makes room for a copy that has begun to wait.
+     *
+     * @param content null if the copy was recovered or moved here
+     */
+    void added(Copy copy, @Nullable MessageContent content) {
+        Optional<String> key = copy.terms.orderingKey();
+        if (content != null && (isDroppable(copy.terms) || key.isPresent() || copy.expires())) {
+            labels.put(copy, new Label(content.topic(), content.headers().correlationId()));
+        }
+        if (content == null || copy.terms.priority() != QueueSubscription.LIVE) {
+            if (!hasConsumer()) {
+                key.ifPresent(present -> byKey.put(present, copy));
+            }
+            beginBacklog();
+            return;
+        }
+        key.map(present -> byKey.put(present, copy))
+                .ifPresent(replaced -> drop(replaced, DroppedMessage.Cause.COALESCED));
+        backlog = Math.min(backlog, messages() - 1);
+        backlogBytes = Math.min(backlogBytes, bytes() - copy.size);
+        makeRoom(copy);
+        if (terms.onSlow() == SlowConsumerPolicy.DISCONNECT && isBeyondBuffer(copy)) {
+            disconnect(copy, content);
+        }
+    }
+
+    private void makeRoom(Copy arriving) {
+        boolean keepsOldest =
+                hasConsumer()
+                        && terms.onSlow() != SlowConsumerPolicy.DROP_OLDEST
+                        && terms.onSlow() != SlowConsumerPolicy.COALESCE
+                        && isDroppable(arriving.terms);
+        while (arriving.isWaiting()
+                && !droppable.isEmpty()
+                && isBeyondLimits(messages(), bytes() - arriving.size)) {
+            Copy victim = keepsOldest ? arriving : droppable.first();
+            drop(
+                    victim,
+                    victim == arriving ? DroppedMessage.Cause.NEWEST : DroppedMessage.Cause.OLDEST);
+        }
+    }
+
+    /* The counts are those with a new message, and the bytes those without it. */
+    private boolean isBeyondLimits(long messages, long bytes) {
+        SubscriptionLimits limits = terms.limits();
+        if (!hasConsumer()) {
+            return messages > limits.messages() || bytes >= limits.bytes();
+        }
+        return messages - Math.max(limits.messages(), backlog) > limits.buffer()
+                || bytes - Math.max(limits.bytes(), backlogBytes) >= limits.bufferBytes();
+    }
+
+    private boolean isBeyondBuffer(Copy arriving) {
+        return isDroppable(arriving.terms)
+                && hasConsumer()
+                && consumers().get(0).credit() <= 0
+                && (group().ready.size() - backlog > terms.limits().buffer()
+                        || bytes() - arriving.size - backlogBytes >= terms.limits().bufferBytes());
+    }
+
+    private void disconnect(Copy arriving, MessageContent content) {
+        ConsumerState slow = consumers().get(0);
+        SubscriptionLimits limits = terms.limits();
+        end(
+                slow,
+                MpregException.of(
+                        ErrorCode.LIMIT_REACHED,
+                        "the consumer of queue '" + queue + "' is too slow",
+                        Map.of(
+                                "limit",
+                                limits.buffer(),
+                                "limitBytes",
+                                limits.bufferBytes(),
+                                "topic",
+                                content.topic().orElse(""),
+                                "messageId",
+                                arriving.id().toString())));
+        beginBacklog();
+    }
+
+    private void drop(Copy copy, DroppedMessage.Cause cause) {
+        report(copy, cause);
+        state.copies.fire(copy, Copy.Event.DISCARD);
+    }
+
+    /** Reports a copy that is about to be given up. */
+    void report(Copy copy, DroppedMessage.Cause cause) {
+        Label label = labels.getOrDefault(copy, Label.UNKNOWN);
+        state.step
+                .effects()
+                .subscription()
+                .dropped()
+                .add(new DroppedMessage(copy.id(), label.topic, label.correlationId, cause));
+    }
+
+    /**
+     * Ends the consumers whose place a ranked consumer takes, or throws if it has to give way.
+     *
+     * @param returning true if an owner has accepted the consumer before, so that others are newer
+     */
+    void seat(ConsumerState consumer, boolean returning) {
+        List<ConsumerState> rivals =
+                consumers().stream()
+                        .filter(
+                                other ->
+                                        consumer.tenancy != Tenancy.SHARED
+                                                || other.tenancy != Tenancy.SHARED)
+                        .toList();
+        for (ConsumerState rival : rivals) {
+            boolean newer = returning && !(rival.provisional && rival.rank < consumer.rank);
+            boolean beside =
+                    !returning
+                            && consumer.tenancy == Tenancy.IN_PROCESS
+                            && rival.tenancy == Tenancy.IN_PROCESS
+                            && !rival.node().equals(consumer.node());
+            if (newer || beside) {
+                throw taken();
+            }
+        }
+        rivals.forEach(rival -> end(rival, taken()));
+        if (!hasConsumer()) {
+            // What a consumer is told to be its backlog must not be replaced.
+            byKey.clear();
+            beginBacklog();
+        }
+    }
+
+    private MpregException taken() {
+        return MpregException.of(
+                ErrorCode.CONFLICT,
+                "another subscriber has durable name '" + terms.name() + "'",
+                Map.of("queue", queue));
+    }
+
+    private void end(ConsumerState consumer, MpregException why) {
+        state.detach(consumer, ConsumerEnd.LOST);
+        state.step.effects().subscription().ended().put(consumer, why);
+    }
+
+    private void beginBacklog() {
+        backlog = messages();
+        backlogBytes = bytes();
+    }
+
+    /**
+     * Returns the function from the send time of a message in another part of this queue to the
+     * priority that puts it behind the older messages here, and ahead of those that began later.
+     */
+    public LongToIntFunction priorityByAge() {
+        NavigableMap<Integer, Long> oldest = new TreeMap<>();
+        state.copies
+                .waiting()
+                .forEach(copy -> oldest.merge(copy.terms.priority(), copy.sentAt, Math::min));
+        int first = (oldest.isEmpty() ? QueueSubscription.LIVE : oldest.lastKey()) + 1;
+        return sentAt ->
+                oldest.entrySet().stream()
+                        .filter(run -> run.getValue() <= sentAt)
+                        .mapToInt(Map.Entry::getKey)
+                        .findFirst()
+                        .orElse(first);
+    }
+
+    /** Returns the number of waiting messages with each id. */
+    public Map<Ulid, Integer> waitingIds() {
+        Map<Ulid, Integer> counts = new HashMap<>();
+        state.copies.waiting().forEach(copy -> counts.merge(copy.id(), 1, Integer::sum));
+        return counts;
+    }
+
+    public SubscriptionGauges gauges() {
+        return new SubscriptionGauges(
+                messages(),
+                bytes(),
+                hasConsumer() || state.groups.isCallingRoll()
+                        ? OptionalLong.empty()
+                        : OptionalLong.of(state.now() - group().emptySince));
+    }
+
+    private static boolean isDroppable(DeliveryTerms message) {
+        return message.guarantee() == Guarantee.FIRE_AND_FORGET;
+    }
+
+    private long messages() {
+        return capacity.messages().taken();
+    }
+
+    private long bytes() {
+        return capacity.bytes().taken();
+    }
+
+    private boolean hasConsumer() {
+        return !consumers().isEmpty();
+    }
+
+    private List<ConsumerState> consumers() {
+        return group().consumers;
+    }
+
+    private ConsumerGroup group() {
+        return state.groups.all().get(0);
+    }
+}
