@@ -42,14 +42,15 @@ public final class RetiredJournal {
      */
     public void drain(Runnable copy) {
         try {
-            parent.deleteFolder(name + DRAINED);
             if (parent.folders().contains(name)) {
                 copy.run();
-                parent.renameFolder(name, name + DRAINED);
-                // A journal that returned after a loss of power would repeat its messages.
-                parent.forceNames();
                 parent.deleteFolder(name + DRAINED);
+                parent.renameFolder(name, name + DRAINED);
             }
+            // A journal that returned after a loss of power would repeat its messages. The rename
+            // of a process that was killed may not be durable either.
+            parent.forceNames();
+            parent.deleteFolder(name + DRAINED);
         } catch (IOException e) {
             throw JournalErrors.failed(parent, "removing its folder '" + name + "'", e);
         }

@@ -18,6 +18,7 @@ import io.mpreg.engine.queue.live.LocalConsumer;
 import io.mpreg.engine.queue.live.QueueContext;
 import io.mpreg.engine.queue.live.QueueSend;
 import io.mpreg.engine.queue.spi.SendOrigin;
+import io.mpreg.engine.queue.spi.StoredMessage;
 import io.mpreg.engine.queue.spi.client.DeliverySink;
 import io.mpreg.engine.queue.spi.client.NodeConsumer;
 import io.mpreg.engine.queue.spi.client.NodeDelivery;
@@ -105,12 +106,16 @@ final class NodeSubscriptionQueues implements SubscriptionQueues {
     @Override
     public void restore(String name, QueueSubscription subscription, Iterator<Entry> messages) {
         LiveQueue queue = placement.restore(name, subscription);
-        Map<Ulid, Integer> stored = queue.call(state -> state.subscription().waitingIds());
+        // Expired messages count on neither side, since the queue may have had and dropped them.
+        long now = shared.millis();
+        Map<Ulid, Integer> stored = queue.call(state -> state.subscription().waitingIds(now));
         List<CompletableFuture<SendReceipt>> writes = new ArrayList<>();
         while (messages.hasNext()) {
             Entry next = messages.next();
-            if (stored.merge(next.id(), -1, Integer::sum) < 0) {
-                writes.add(send(next).writeTo(queue, SendOrigin.HERE, false));
+            if (next.terms().expiresAt() > now && stored.merge(next.id(), -1, Integer::sum) < 0) {
+                // An id that was published again after its window is no duplicate.
+                StoredMessage message = send(next).stamped(queue, SendOrigin.HERE);
+                writes.add(queue.writer().resend(message, () -> {}));
             }
             if (writes.size() == PAGE || !messages.hasNext()) {
                 shared.store.drive();

@@ -55,8 +55,19 @@ public final class SimJournal {
         return journal;
     }
 
+    /** Opens a further journal in a folder of the disk. */
+    public Journal open(String folder, ReplayListener replay, Relocation relocation) {
+        JournalSettings settings = TestSettings.compacting(SEGMENT, 0.6);
+        return Journal.open(disk.folder(folder), settings, platform, replay, relocation);
+    }
+
     /** Does the work of the journal's threads. */
     public void work() {
+        work(journal);
+    }
+
+    /** Does the work of a further journal's threads. */
+    public static void work(Journal journal) {
         while (journal.drive()) {
             // Listeners may have appended more.
         }

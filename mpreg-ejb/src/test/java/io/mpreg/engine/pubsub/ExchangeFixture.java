@@ -4,6 +4,7 @@ import io.mpreg.api.Message;
 import io.mpreg.api.NodeInfo;
 import io.mpreg.api.Payload;
 import io.mpreg.api.codec.ValueCodec;
+import io.mpreg.api.queue.QueueClient;
 import io.mpreg.api.topic.MessageListener;
 import io.mpreg.api.topic.Subscription;
 import io.mpreg.api.topic.SubscriptionSpec;
@@ -17,9 +18,10 @@ import io.mpreg.engine.monitor.MonitorSettings;
 import io.mpreg.engine.monitor.NodeMonitor;
 import io.mpreg.engine.pubsub.spi.PubSubSettings;
 import io.mpreg.engine.queue.QueueEngine;
+import io.mpreg.engine.queue.QueueTestSettings;
 import io.mpreg.engine.queue.cluster.HeapQueueDisk;
-import io.mpreg.engine.queue.spi.QueueEngineSettings;
 import io.mpreg.engine.queue.spi.QueueStore;
+import io.mpreg.engine.queue.spi.client.SubscriptionQueues;
 import io.mpreg.engine.route.UnifiedRouter;
 import io.mpreg.engine.time.Platform;
 import io.mpreg.engine.time.UlidSource;
@@ -27,6 +29,7 @@ import io.mpreg.engine.time.VirtualTime;
 import io.mpreg.wire.json.Json;
 import java.lang.reflect.Type;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -38,29 +41,42 @@ public final class ExchangeFixture {
 
     static final NodeInfo NODE = new NodeInfo("n1", "c1", "test");
 
-    final VirtualTime time = new VirtualTime();
+    /** The limit of ordinary queues, which persistent names pass. */
+    static final int MAX_QUEUES = 2;
+
+    final VirtualTime time;
     final Random random;
-    final List<Runnable> tasks = new ArrayList<>();
+    final List<Runnable> tasks = Collections.synchronizedList(new ArrayList<>());
     final UnifiedRouter router = new UnifiedRouter(NODE);
     final NodeMonitor monitor;
     public final Exchange exchange;
     private final Optional<QueueEngine> queues;
+    private final ClientContext self;
 
     ExchangeFixture(PubSubSettings settings, long seed) {
         this(settings, seed, MemoryBudget.unlimited());
     }
 
     ExchangeFixture(PubSubSettings settings, long seed, MemoryBudget memory) {
-        this(settings, seed, Optional.empty(), memory);
+        this(settings, seed, Optional.empty(), memory, new VirtualTime());
     }
 
     /** Creates an exchange whose persistent names are queues in a store. */
     ExchangeFixture(PubSubSettings settings, long seed, HeapQueueDisk disk) {
-        this(settings, seed, Optional.of(disk.open()), MemoryBudget.unlimited());
+        this(settings, seed, disk.open(), new VirtualTime());
     }
 
-    private ExchangeFixture(
-            PubSubSettings settings, long seed, Optional<QueueStore> store, MemoryBudget memory) {
+    ExchangeFixture(PubSubSettings settings, long seed, QueueStore store, VirtualTime time) {
+        this(settings, seed, Optional.of(store), MemoryBudget.unlimited(), time);
+    }
+
+    ExchangeFixture(
+            PubSubSettings settings,
+            long seed,
+            Optional<QueueStore> store,
+            MemoryBudget memory,
+            VirtualTime time) {
+        this.time = time;
         random = new Random(seed);
         Platform platform = new Platform(time, time, tasks::add, Thread::new);
         UlidSource ulids = new UlidSource(time, new Random(seed + 1));
@@ -69,7 +85,7 @@ public final class ExchangeFixture {
                 store.map(
                         kept ->
                                 new QueueEngine(
-                                        QueueEngineSettings.defaults(),
+                                        QueueTestSettings.limits(MAX_QUEUES, 1 << 30, 100),
                                         NODE,
                                         platform,
                                         ulids,
@@ -78,7 +94,7 @@ public final class ExchangeFixture {
                                         kept,
                                         memory,
                                         Optional.empty()));
-        ClientContext self =
+        self =
                 new ClientContext(
                         Caller.NODE, new Texts(), new Gate(GateSettings.defaults()), tasks::add);
         exchange =
@@ -101,6 +117,14 @@ public final class ExchangeFixture {
     void close() {
         exchange.close();
         queues.ifPresent(QueueEngine::close);
+    }
+
+    SubscriptionQueues subscriptionQueues() {
+        return queues.orElseThrow().subscriptions(self);
+    }
+
+    QueueClient queueClient() {
+        return queues.orElseThrow().client(context(tasks::add));
     }
 
     /** Returns the names of the queues. */

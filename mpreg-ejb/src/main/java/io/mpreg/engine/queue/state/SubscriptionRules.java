@@ -295,10 +295,12 @@ public final class SubscriptionRules {
                         .orElse(first);
     }
 
-    /** Returns the number of waiting messages with each id. */
-    public Map<Ulid, Integer> waitingIds() {
+    /** Returns the number of waiting messages with each id that outlive a wall-clock time. */
+    public Map<Ulid, Integer> waitingIds(long millis) {
         Map<Ulid, Integer> counts = new HashMap<>();
-        state.copies.waiting().forEach(copy -> counts.merge(copy.id(), 1, Integer::sum));
+        state.copies.waiting().stream()
+                .filter(copy -> copy.terms.expiresAt() > millis)
+                .forEach(copy -> counts.merge(copy.id(), 1, Integer::sum));
         return counts;
     }
 
