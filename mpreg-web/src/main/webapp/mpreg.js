@@ -33,6 +33,8 @@ const CORRELATED = /^(publish|queue\.send|queue\.sendVia|rpc\.call|rpc\.submit|c
 const BOUND = /^(queue\.(ack|nack|extend)|subscription\.ack|rpc\.(return|progress|cancel))$/;
 const DRAIN_POLL_MS = 20;
 const ACK_RETRY_MS = 1000;
+/** The features of a node without which it would ignore an option. */
+const FEATURES = ["streams", "shared"];
 
 /** The correlation id of the running code; see {@link correlated}. */
 let correlation;
@@ -225,6 +227,18 @@ export class MpregError extends Error {
   }
 }
 
+/* Returns the option of a request that needs a feature of the node, if there is one. */
+function demandOf(op, fields) {
+  if (op === "subscribe" && fields.shared) {
+    return { field: "shared", feature: "shared", what: "shared names" };
+  }
+  const retains = op === "queue.create" || op === "queue.configure";
+  const field = retains
+    ? ["retainMs", "retainBytes"].find((name) => fields[name] != null)
+    : op === "queue.consume" && (fields.from ?? "NEXT") !== "NEXT" && "from";
+  return field ? { field, feature: "streams", what: "streams" } : undefined;
+}
+
 /* An unset variable must not move or delete the default group. */
 function named(group) {
   if (typeof group !== "string") {
@@ -338,6 +352,8 @@ export class Mpreg {
   #lastFailure = "it has not answered yet";
   /** The node's frame limit, in bytes. */
   #frameBytes = Infinity;
+  /** Those of {@link FEATURES} that the node of this connection has. */
+  #features = [];
   /** Encoded requests, sent when the current task ends. */
   #outgoing = [];
   /** Requests by id; those that were sent have `sent`. */
@@ -459,12 +475,14 @@ export class Mpreg {
 
   /**
    * Subscribes to patterns. `ended` resolves when the subscription ends: with null if you ended or replaced it, with an
-   * {@link MpregError} if the node did: its policy is DISCONNECT and its callback too slow (`MPREG-1429`), or another one
-   * has taken its durable name (`MPREG-1409`). It is not restored then. `truncated` says that the replay of `backlogSeconds`
-   * or `sinceMessageId`, or the one after a reconnection, may lack messages.
+   * {@link MpregError} if the node did: its policy is DISCONNECT and its callback too slow (`MPREG-1429`), another one has
+   * taken its durable name or an operator has disconnected it (`MPREG-1409`), or the queue of its persistent name was deleted
+   * (`MPREG-1404`). It is not restored then. `truncated` says that the replay of `backlogSeconds` or `sinceMessageId`, or the
+   * one after a reconnection, may lack messages.
    *
    * A guaranteed message of a persistent name is done when the callback has returned and its promise, if any, has settled.
-   * Otherwise the name's next subscriber gets it again.
+   * Otherwise the name's next subscriber gets it again. With `shared`, the subscribers under the name get each message once
+   * among them; that is refused if the node is too old for it.
    *
    * @param {string|string[]} patterns
    * @param {(message: Message) => void} callback
@@ -497,6 +515,10 @@ export class Mpreg {
       reply = await this.#request("subscribe", subscription.fields, {}, placed);
     } catch (failure) {
       this.#putBack(this.#subscriptions, id, subscription, before?.over ? undefined : before);
+      if (failure.code === TIMED_OUT && !this.#subscriptions.has(id)) {
+        // The node may yet make the subscription, which would hold its name without a callback.
+        this.#unregister("unsubscribe", { subscription: id }).catch(() => {});
+      }
       throw failure;
     }
     this.#endSubscription(before, null);
@@ -1170,9 +1192,10 @@ export class Mpreg {
   async #opened(socket) {
     try {
       this.#frameBytes = Infinity;
-      const greeting = { client: this.#options.client, features: ["leaving"] };
+      const greeting = { client: this.#options.client, features: ["leaving", ...FEATURES] };
       const hello = await this.#ask("hello", greeting, this.#options.timeoutMs, true);
       this.#frameBytes = hello.limits?.frameBytes ?? Infinity;
+      this.#features = hello.features ?? [];
       await this.#restore();
     } catch (failure) {
       if (this.#socket === socket) {
@@ -1394,6 +1417,7 @@ export class Mpreg {
     request.sent = true;
     let text;
     try {
+      this.#checkFeatures(request);
       text = this.#text(request);
     } catch (failure) {
       this.#settle(request);
@@ -1405,6 +1429,14 @@ export class Mpreg {
     this.#outgoing.push(text);
     if (this.#outgoing.length === 1) {
       queueMicrotask(() => this.#flush());
+    }
+  }
+
+  #checkFeatures({ op, fields }) {
+    const demand = demandOf(op, fields);
+    if (demand && !this.#features.includes(demand.feature)) {
+      const { field, what } = demand;
+      throw new MpregError("MPREG-1400", `${field}: the node is too old for ${what}, so nothing was done; upgrade the node`, { field });
     }
   }
 

@@ -332,7 +332,10 @@ test("settles deliveries", async () => {
 });
 
 test("a consumer of a stream knows its start, and where each delivery stands", async () => {
-  const it = node({ "queue.consume": ({ queue }) => (queue === "stream" ? { offset: 0, adjusted: true } : {}) });
+  const it = node({
+    hello: ({ features }) => ({ features }),
+    "queue.consume": ({ queue }) => (queue === "stream" ? { offset: 0, adjusted: true } : {}),
+  });
   const mpreg = await it.connect();
   const places = [];
   const note = ({ offset, epoch, missed }) => places.push([offset, epoch, missed]);
@@ -344,6 +347,43 @@ test("a consumer of a stream knows its start, and where each delivery stands", a
   it.last().push({ op: "delivery", consumer: "k", offset: 8, epoch: 1, missed: 7 });
   await mpreg.request("ping");
   assert.deepEqual(places, [[0, 1, 0], [8, 1, 7]]);
+});
+
+test("options that an older node would ignore are not sent to it", async () => {
+  const it = node();
+  const mpreg = await it.connect();
+  const refusal = (field) => ({ code: "MPREG-1400", details: { field } });
+  await assert.rejects(mpreg.subscribe("t", () => {}, { durable: "d", persistent: true, shared: true }), refusal("shared"));
+  await assert.rejects(mpreg.createQueue("s", { retainMs: 5 }), refusal("retainMs"));
+  await assert.rejects(mpreg.request("queue.configure", { queue: "s", retainBytes: 5 }), refusal("retainBytes"));
+  await assert.rejects(mpreg.consume("s", () => {}, { from: "FIRST" }), refusal("from"));
+  assert.deepEqual(it.ops(), ["hello", "ping"]);
+  await mpreg.subscribe("t", () => {}, { durable: "d", persistent: true, shared: false });
+  await mpreg.createQueue("q", { retainMs: undefined });
+  await mpreg.consume("q", () => {}, { from: "NEXT" });
+});
+
+test("a shared name is restored only at a node that shares", async (t) => {
+  t.mock.method(console, "warn", () => {});
+  const it = node({ hello: ({ features }) => (it.sockets.length === 2 ? {} : { features }) });
+  const mpreg = await it.connect();
+  await mpreg.subscribe("t", () => {}, { durable: "d", persistent: true, shared: true });
+  for (const sent of [1, 2]) {
+    it.last().end(1006);
+    await mpreg.request("ping");
+    assert.equal(it.of("subscribe").length, sent);
+  }
+});
+
+test("a subscription whose reply is late is taken back", async () => {
+  const it = node({ subscribe: () => null });
+  const mpreg = await it.connect();
+  const late = mpreg.subscribe("t", () => {}, { subscription: "s", durable: "d", persistent: true });
+  await tick();
+  it.last().push({ op: "error", id: it.of("subscribe")[0].id, code: "MPREG-1408", message: "late" });
+  await assert.rejects(late, { code: "MPREG-1408" });
+  await mpreg.request("ping");
+  assert.deepEqual(it.of("unsubscribe").map((frame) => frame.subscription), ["s"]);
 });
 
 test("reads a stream, and moves and deletes its groups", async () => {
@@ -747,7 +787,7 @@ test("reads and changes the federation", async () => {
 test("leaves a stopping node without a failed request", async () => {
   const it = node({ "queue.send": (frame, socket) => frame.payload > 1 && { via: it.sockets.indexOf(socket) } });
   const mpreg = await it.connect();
-  assert.deepEqual(it.seen[0].features, ["leaving"]);
+  assert.deepEqual(it.seen[0].features, ["leaving", "streams", "shared"]);
   const first = mpreg.send("q", 1);
   it.last().push({ op: "node.leaving" });
   await new Promise((resolve) => mpreg.onState(resolve));

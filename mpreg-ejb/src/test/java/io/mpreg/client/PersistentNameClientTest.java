@@ -109,6 +109,30 @@ class PersistentNameClientTest {
                 .<Payload>subscribe(NAME, Payload.class, message -> got.add(message.body().text()));
     }
 
+    @ParameterizedTest
+    @EnumSource(Dialect.class)
+    void aSharedNameGoesToTheNextClientWhenTheFirstEnds(Dialect dialect) throws Exception {
+        Subscription first =
+                connect(dialect, ClientThreads.own())
+                        .topics()
+                        .<Payload>subscribe(
+                                NAME.shared(true),
+                                Payload.class,
+                                message -> got.add(message.body().text()));
+        connect(dialect, ClientThreads.own())
+                .topics()
+                .<Payload>subscribe(
+                        NAME.shared(true),
+                        Payload.class,
+                        message -> got.add("next " + message.body().text()));
+        publish(0, 3);
+        expect(0, 3);
+        awaitKept(0);
+        first.unsubscribe();
+        publish(3, 4);
+        assertThat(got.poll(TIMEOUT_S, TimeUnit.SECONDS)).isEqualTo("next 3");
+    }
+
     private void awaitKept(int messages) {
         Awaitility.await()
                 .pollInterval(Duration.ofMillis(5))

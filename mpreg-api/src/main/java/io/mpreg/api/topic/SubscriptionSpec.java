@@ -30,9 +30,9 @@ import java.util.function.Consumer;
  * @param slowPolicy the policy for a full buffer; empty for the node's default
  * @param keyHeader the header that {@link SlowConsumerPolicy#COALESCE} and {@link
  *     GroupChoice#STICKY} use as the key
- * @since 0.1
  * @param shared whether the subscribers under a persistent name get each message once among them:
  *     the oldest one gets all, and the next one takes over when it ends
+ * @since 0.1
  */
 public record SubscriptionSpec(
         Optional<String> id,

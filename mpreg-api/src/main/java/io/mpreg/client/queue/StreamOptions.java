@@ -5,9 +5,9 @@ import io.mpreg.api.queue.ConsumerSpec;
 import io.mpreg.api.queue.QueueSpec;
 import io.mpreg.api.stream.StreamPosition;
 import io.mpreg.client.connection.Connection;
+import io.mpreg.client.connection.FeatureProbe;
 import io.mpreg.client.request.Request;
 import io.mpreg.wire.bin.Feature;
-import java.util.List;
 
 /**
  * Keeps the options of streams from a node that has none. Such a node would ignore them, and make
@@ -32,7 +32,7 @@ record StreamOptions(Connection connection) {
     }
 
     private Request checked(Request request, String field, String queue) {
-        if (!connection.supports(Feature.STREAMS) && !answersWithStreams()) {
+        if (!new FeatureProbe(connection, Feature.STREAMS).isOffered()) {
             throw MpregRequestException.field(
                     field,
                     "the node is too old for streams, so nothing was done to queue '"
@@ -41,13 +41,5 @@ record StreamOptions(Connection connection) {
         }
         // The next link may lead to another node.
         return request.onLink(connection.epoch());
-    }
-
-    /* Only the greeting on a binary link lists features, and there may be no link yet. */
-    private boolean answersWithStreams() {
-        return connection
-                .await(Request.op("ping").with("features", List.of(Feature.STREAMS)))
-                .texts("features")
-                .contains(Feature.STREAMS);
     }
 }

@@ -32,6 +32,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -115,10 +116,10 @@ final class RemoteSubscription<T> implements Subscription, Restorable {
                 Callback.serialExecutor(action -> connection.run(action, eligibility), CAPACITY);
     }
 
-    CompletionStage<?> begin() {
+    CompletionStage<?> begin(UnaryOperator<Request> bound) {
         CompletionStage<Fields> reply;
         synchronized (asking) {
-            reply = connection.request(request());
+            reply = connection.request(bound.apply(request()));
             asked = reply.toCompletableFuture();
         }
         return reply.thenAccept(
@@ -151,7 +152,9 @@ final class RemoteSubscription<T> implements Subscription, Restorable {
         if (spec.credit().isEmpty()) {
             granted.set(window);
         }
-        return connection.requestEarly(request()).thenAccept(this::restored);
+        return new SharingCheck(connection, spec)
+                .before(() -> connection.requestEarly(request()))
+                .thenAccept(this::restored);
     }
 
     private void restored(Fields reply) {

@@ -2,6 +2,7 @@ package io.mpreg.client.topic;
 
 import io.mpreg.api.Guarantee;
 import io.mpreg.api.Message;
+import io.mpreg.api.MpregTimeoutException;
 import io.mpreg.api.Payload;
 import io.mpreg.api.codec.ValueCodec;
 import io.mpreg.api.topic.MessageListener;
@@ -27,6 +28,7 @@ import java.util.Map;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.UnaryOperator;
 
 /** Topics over a connection. */
 public final class RemoteTopics implements TopicClient {
@@ -101,6 +103,7 @@ public final class RemoteTopics implements TopicClient {
     @Override
     public <T> Subscription subscribe(
             SubscriptionSpec spec, Type type, MessageListener<T> listener) {
+        UnaryOperator<Request> bound = new SharingCheck(connection, spec).now();
         String id = ids.of(spec.id(), "c");
         RemoteSubscription<T> made =
                 new RemoteSubscription<>(
@@ -114,12 +117,18 @@ public final class RemoteTopics implements TopicClient {
         RemoteSubscription<?> before = live.put(id, made);
         made.follows(before);
         try {
-            ClientFailures.await(made.begin());
+            ClientFailures.await(made.begin(bound));
         } catch (RuntimeException e) {
             if (before == null || !live.replace(id, made, before)) {
                 live.remove(id, made);
             } else if (!before.isOpen()) {
                 live.remove(id, before);
+            }
+            if (e instanceof MpregTimeoutException && !live.containsKey(id)) {
+                // The node may yet make the subscription, which would hold its name unheard.
+                var unused =
+                        connection.request(
+                                Request.of(TopicForms.UNSUBSCRIBE, id).onLink(connection.epoch()));
             }
             throw e;
         }

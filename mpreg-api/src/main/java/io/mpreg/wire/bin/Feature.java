@@ -38,6 +38,9 @@ public final class Feature {
     /** Streams: their operations and options, offsets in receipts and deliveries, and pages. */
     public static final String STREAMS = "streams";
 
+    /** The option {@code shared} of a subscription. */
+    public static final String SHARED = "shared";
+
     /** All features of this version. */
     public static final List<String> ALL =
             List.of(
@@ -50,7 +53,8 @@ public final class Feature {
                     RELEASE,
                     ROLES,
                     LEAVING,
-                    STREAMS);
+                    STREAMS,
+                    SHARED);
 
     private Feature() {}
 }

@@ -38,9 +38,11 @@ final class SessionOperations {
             session.features(Set.of(Feature.LEAVING), 0);
         }
         List<@Nullable Object> reply = new ArrayList<>(Arrays.asList(greeting(session)));
-        if (session.isBinary()) {
+        // Earlier JSON clients list only "leaving", and their reply stays as it was.
+        if (session.isBinary()
+                || known(fields).stream().anyMatch(one -> !one.equals(Feature.LEAVING))) {
             reply.add("features");
-            reply.add(Feature.ALL);
+            reply.add(session.isBinary() ? Feature.ALL : known(fields));
         }
         answer.ok(reply.toArray());
     }
@@ -48,11 +50,15 @@ final class SessionOperations {
     /* Unlike hello, it tells the node's features without changing the session. */
     private static void ping(SessionHandlers handlers, Fields fields, PendingReply answer) {
         if (fields.has("features")) {
-            List<String> asked = fields.texts("features");
-            answer.ok("features", Feature.ALL.stream().filter(asked::contains).toList());
+            answer.ok("features", known(fields));
         } else {
             answer.ok();
         }
+    }
+
+    private static List<String> known(Fields request) {
+        List<String> asked = request.texts("features");
+        return Feature.ALL.stream().filter(asked::contains).toList();
     }
 
     private static Object[] greeting(SessionCore session) {

@@ -11,6 +11,7 @@ import io.mpreg.engine.memory.MemoryBudget;
 import io.mpreg.engine.pubsub.spi.PubSubSettings;
 import io.mpreg.engine.queue.cluster.HeapQueueDisk;
 import io.mpreg.engine.session.spi.SessionSettings;
+import io.mpreg.wire.json.Json;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -79,6 +80,54 @@ class AcknowledgedMessagesTest {
         for (int i = 0; i < count; i++) {
             assertThat(publish(Guarantee.AT_LEAST_ONCE)).isNotCompletedExceptionally();
         }
+    }
+
+    @Test
+    void theGreetingTellsWhetherNamesCanBeShared() {
+        assertThat(client.ok("hello", "features", List.of("leaving", "shared", "unknown")))
+                .containsEntry("features", List.of("leaving", "shared"));
+    }
+
+    @Test
+    void requestsBehindASubscriptionWaitForIt() {
+        client.ask(
+                "subscribe",
+                "subscription",
+                "s",
+                "patterns",
+                List.of("t"),
+                "durable",
+                "name",
+                "persistent",
+                true,
+                "credit",
+                0);
+        String credit = client.ask("credit", "subscription", "s", "n", 1);
+        client.ask("publish", "topic", "t", "payload", 7);
+        node.settle();
+        assertThat(client.replyTo(credit)).containsEntry("op", "ok");
+        assertThat(payloads(client)).containsExactly(7L);
+    }
+
+    @Test
+    void aRequestOfAClosedSessionTakesNoName() {
+        WireClient former = node.connect();
+        subscribe(client, true);
+        former.session.frame(
+                Json.write(
+                        WireClient.request(
+                                "1",
+                                "subscribe",
+                                "patterns",
+                                List.of("t"),
+                                "durable",
+                                "name",
+                                "persistent",
+                                true)));
+        former.session.closed("lost");
+        publish(1);
+        assertThat(client.pushes("subscription.ended")).isEmpty();
+        assertThat(payloads(client)).containsExactly(0L);
     }
 
     private static List<Object> field(WireClient of, String op, String name) {

@@ -156,6 +156,8 @@ public final class TopicOperations {
         session.admission()
                 .checkRegistrationLimit("subscriptions", feeds.size(), feeds.get(id) != null);
         Subscription subscription = topics.subscribe(spec, Payload.class, feed);
+        // Before the feed is listed, because the session may close on another thread.
+        feed.subscribed(subscription);
         acknowledges |= request.acks() && spec.persistent();
         SubscriptionFeed before = feeds.put(feed);
         if (before != null) {
@@ -165,7 +167,6 @@ public final class TopicOperations {
             before.replaced(feed, subscription);
         }
         abandoned.remove(feed.durable());
-        feed.subscribed(subscription);
         Runnable confirm =
                 () -> {
                     boolean provisional =

@@ -1,0 +1,168 @@
+package io.mpreg.client;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.mpreg.api.Attachment;
+import io.mpreg.api.MpregTimeoutException;
+import io.mpreg.api.Payload;
+import io.mpreg.api.codec.ApplicationCodec;
+import io.mpreg.api.queue.ConsumerSpec;
+import io.mpreg.api.queue.QueueClient;
+import io.mpreg.api.queue.QueueSpec;
+import io.mpreg.api.stream.StreamPosition;
+import io.mpreg.api.topic.SubscriptionSpec;
+import io.mpreg.client.connection.ClientSettings;
+import io.mpreg.client.link.Connector;
+import io.mpreg.client.link.Link;
+import io.mpreg.engine.session.PayloadCodec;
+import io.mpreg.wire.json.Json;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Test;
+
+/** A node of an earlier version ignores fields that it does not know, so the client asks first. */
+class OlderNodeTest {
+
+    private static final SubscriptionSpec NAME =
+            SubscriptionSpec.of("t").durable("d").persistent(true);
+
+    private final List<Object> asked = new CopyOnWriteArrayList<>();
+
+    private volatile List<String> features = List.of();
+    private volatile String unanswered = "";
+    private volatile Runnable cut = () -> {};
+
+    /** A node that confirms every request. */
+    private final class Node implements Connector {
+        @Override
+        public CompletionStage<Link> open(Link.Inbound to) {
+            cut = () -> to.closed("cut");
+            return CompletableFuture.completedFuture(
+                    new Link() {
+                        @Override
+                        public void send(byte[] frame) {
+                            Map<?, ?> request = (Map<?, ?>) Json.parse(frame);
+                            asked.add(request.get("op"));
+                            if (!unanswered.equals(request.get("op"))) {
+                                to.frame(
+                                        Json.write(
+                                                Map.of(
+                                                        "op",
+                                                        "ok",
+                                                        "id",
+                                                        request.get("id"),
+                                                        "features",
+                                                        features,
+                                                        "subscription",
+                                                        "s",
+                                                        "replayed",
+                                                        0)));
+                            }
+                        }
+
+                        @Override
+                        public void close() {
+                            to.closed("closed");
+                        }
+                    });
+        }
+
+        @Override
+        public Attachment attachment() {
+            return Attachment.REMOTE;
+        }
+
+        @Override
+        public String target() {
+            return "here";
+        }
+    }
+
+    private RemoteMpregClient connect(ClientSettings settings) {
+        return new ProtocolClient(
+                        new Node(),
+                        settings,
+                        ClientThreads.own(),
+                        new ApplicationCodec.Unbound(new PayloadCodec()))
+                .start();
+    }
+
+    @Test
+    void aSharedNameIsNeitherMadeNorRestoredAtANodeThatCannotShare() {
+        try (RemoteMpregClient client = connect(ClientSettings.of("test"))) {
+            assertThatThrownBy(
+                            () ->
+                                    client.topics()
+                                            .subscribe(NAME.shared(true), Payload.class, any -> {}))
+                    .hasMessageStartingWith("shared: the node is too old");
+            assertThat(asked).containsOnly("hello", "ping");
+
+            features = List.of("shared");
+            client.topics().subscribe(NAME.shared(true), Payload.class, any -> {});
+            features = List.of();
+            assertThat(reconnection(client)).doesNotContain("subscribe");
+            features = List.of("shared");
+            assertThat(reconnection(client)).contains("subscribe");
+        }
+    }
+
+    private List<Object> reconnection(RemoteMpregClient client) {
+        asked.clear();
+        cut.run();
+        Awaitility.await()
+                .until(
+                        () ->
+                                asked.contains("hello")
+                                        && client.state() == ConnectionState.CONNECTED);
+        return asked;
+    }
+
+    @Test
+    void aSubscriptionWhoseReplyIsLateIsTakenBack() {
+        unanswered = "subscribe";
+        try (RemoteMpregClient client =
+                connect(
+                        ClientSettings.of("test")
+                                .timeouts(Duration.ofMillis(500), Duration.ofSeconds(30)))) {
+            assertThatThrownBy(() -> client.topics().subscribe(NAME, Payload.class, any -> {}))
+                    .isInstanceOf(MpregTimeoutException.class);
+            Awaitility.await().until(() -> asked.contains("unsubscribe"));
+        }
+    }
+
+    @Test
+    void theOptionsOfStreamsAreRefusedBeforeTheyAreSent() {
+        try (RemoteMpregClient client = connect(ClientSettings.of("test"))) {
+            QueueClient queues = client.queues();
+            ConsumerSpec spec = ConsumerSpec.of("q");
+
+            assertThatThrownBy(
+                            () ->
+                                    queues.create(
+                                            QueueSpec.builder("q")
+                                                    .retainTime(Duration.ofDays(1))
+                                                    .build()))
+                    .hasMessageStartingWith("retainMs: the node is too old");
+            assertThatThrownBy(
+                            () -> queues.configure(QueueSpec.builder("q").retainBytes(1).build()))
+                    .hasMessageStartingWith("retainBytes: the node is too old");
+            assertThatThrownBy(
+                            () ->
+                                    queues.consume(
+                                            spec.from(StreamPosition.FIRST),
+                                            Payload.class,
+                                            any -> {}))
+                    .hasMessageStartingWith("from: the node is too old");
+            assertThat(asked).containsOnly("hello", "ping");
+
+            queues.consume(spec.from(StreamPosition.NEXT), Payload.class, any -> {});
+            assertThat(asked).contains("queue.consume");
+        }
+    }
+}
