@@ -20,6 +20,7 @@ import io.mpreg.api.topic.SubscriptionSpec;
 import io.mpreg.client.MpregClients;
 import io.mpreg.client.RemoteMpregClient;
 import io.mpreg.client.RemoteOptions;
+import io.mpreg.it.probe.name.Biller;
 import io.mpreg.it.probe.stream.Archivist;
 import io.mpreg.it.probe.stream.StreamRules;
 import java.time.Duration;
@@ -28,6 +29,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 import org.assertj.core.api.SoftAssertions;
 import org.jboss.arquillian.container.test.api.Deployment;
 import org.jboss.arquillian.junit5.ArquillianExtension;
@@ -48,17 +50,23 @@ public class InjectionIT {
 
     @Deployment(name = "shared", order = 2, testable = false)
     public static WebArchive shared() {
-        return Artefacts.shared("shared.war").addPackage(StreamRules.class.getPackage());
+        return Artefacts.shared("shared.war")
+                .addPackage(StreamRules.class.getPackage())
+                .addClass(Biller.class);
     }
 
     @Deployment(name = "bundled", order = 3, testable = false)
     public static WebArchive bundled() {
-        return Artefacts.bundled("bundled.war").addPackage(StreamRules.class.getPackage());
+        return Artefacts.bundled("bundled.war")
+                .addPackage(StreamRules.class.getPackage())
+                .addClass(Biller.class);
     }
 
     @Deployment(name = "remote", order = 4, testable = false)
     public static WebArchive remote() {
-        return Artefacts.remote("remote.war").addPackage(StreamRules.class.getPackage());
+        return Artefacts.remote("remote.war")
+                .addPackage(StreamRules.class.getPackage())
+                .addClass(Biller.class);
     }
 
     @Test
@@ -107,6 +115,54 @@ public class InjectionIT {
                                     assertThat(queues.browse(Archivist.REPORTS, 10))
                                             .map(report -> report.payload().text())
                                             .containsExactlyInAnyOrder("\"0 a\"", "\"1 b\""));
+        }
+    }
+
+    @Test
+    void aSharedPersistentSubscriberGetsEachPublicationOnceWithEveryAttachment() {
+        try (RemoteMpregClient client = MpregClients.connect(RemoteOptions.to(Node.webSocket()))) {
+            QueueClient queues = client.queues();
+            queues.create(QueueSpec.named(Biller.REPORTS));
+            // A name belongs to its application; the remote one is an anonymous client.
+            Supplier<List<String>> names =
+                    () ->
+                            queues.list().stream()
+                                    .filter(
+                                            queue ->
+                                                    queue.matches(
+                                                            "mpreg\\.durable\\..+\\."
+                                                                    + Biller.NAME))
+                                    .toList();
+            await().atMost(Duration.ofSeconds(30))
+                    .untilAsserted(() -> assertThat(names.get()).hasSize(3));
+
+            List<String> expected = new ArrayList<>();
+            for (String order : List.of("a", "b")) {
+                client.topics()
+                        .publish(
+                                Publication.on(Biller.TOPIC)
+                                        .payload(order)
+                                        .guarantee(Guarantee.AT_LEAST_ONCE));
+                List.of("SHARED", "BRIDGED", "REMOTE")
+                        .forEach(
+                                attachment -> expected.add("\"" + attachment + " " + order + "\""));
+            }
+
+            await().atMost(Duration.ofSeconds(30))
+                    .untilAsserted(
+                            () -> {
+                                assertThat(names.get())
+                                        .allMatch(
+                                                name ->
+                                                        queues.info(name)
+                                                                        .orElseThrow()
+                                                                        .stats()
+                                                                        .depth()
+                                                                == 0);
+                                assertThat(queues.browse(Biller.REPORTS, 20))
+                                        .map(report -> report.payload().text())
+                                        .containsExactlyInAnyOrderElementsOf(expected);
+                            });
         }
     }
 

@@ -45,6 +45,18 @@ public final class MemoryTopics {
                 .orElseThrow();
     }
 
+    /**
+     * Returns a step that calls the listener of a pattern, also after its subscription has ended.
+     */
+    public Runnable lateMessage(String pattern, Payload payload) {
+        Registered entry =
+                registered.stream()
+                        .filter(one -> one.spec().patterns().contains(pattern))
+                        .findFirst()
+                        .orElseThrow();
+        return () -> deliver(entry, pattern, payload);
+    }
+
     public int publish(String topic, Payload payload) {
         int matched = 0;
         for (Registered entry : registered) {
