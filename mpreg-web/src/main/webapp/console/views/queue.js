@@ -47,7 +47,8 @@ function toolbar(data, address) {
     confirmed(verb, `${verb}s the deliveries of ${queue} to ${count(consumers, "consumer")}.`, () =>
       request("POST", `${address}/${verb.toLowerCase()}`),
     ),
-    configure(data, address),
+    // The node sets the settings of its own queues.
+    !queue.startsWith("mpreg.") && configure(data, address),
     confirmed(
       "Purge",
       isStream(data)

@@ -112,6 +112,12 @@ public final class DataSources {
         if (action == Action.CACHE_READ) {
             return !name.equals(Cacheability.REGION) || reader.overseesAllCalls();
         }
+        if (name.startsWith(Gate.NAME_QUEUES)) {
+            // It may hold messages of any topic, also of patterns that it no longer has.
+            Grant topics = reader.grant(Action.SUBSCRIBE);
+            return reader.overseesAllCalls()
+                    && (topics.isTotal() || (topics.isDefault() && !topics.isEmpty()));
+        }
         if (name.startsWith(TopicName.CONTROL_PREFIX)) {
             return reader.overseesAllCalls();
         }

@@ -19,6 +19,9 @@ import java.util.function.UnaryOperator;
  */
 public final class Gate {
 
+    /** The prefix of the queues of persistent names. */
+    static final String NAME_QUEUES = "mpreg.durable.";
+
     private static final String OWN_QUEUES = "mpreg.";
     private static final int MAX_HEADERS = 1_000;
     private static final int MAX_HEADER_CHARACTERS = 128 << 10;
@@ -99,15 +102,12 @@ public final class Gate {
     public void admitQueue(Caller caller, String queue) {
         if (queue.startsWith(OWN_QUEUES) && caller.origin() != Caller.Origin.NODE) {
             NameGrammar.checkQueue(queue);
+            String reason =
+                    queue.startsWith(NAME_QUEUES)
+                            ? "is reserved for a persistent name: subscribe under the name to create it, set its patterns and get its messages, and publish to fill it; its limits are the keys mpreg.pubsub.durable-*"
+                            : "belongs to the node: only the node uses queues below 'mpreg.'; choose a name with another prefix";
             throw reserved(
-                    caller,
-                    Action.ADMINISTER,
-                    queue,
-                    "queue '"
-                            + queue
-                            + "' belongs to the node: only the node uses queues below 'mpreg.';"
-                            + " choose a name with another prefix",
-                    "queue");
+                    caller, Action.ADMINISTER, queue, "queue '" + queue + "' " + reason, "queue");
         }
     }
 

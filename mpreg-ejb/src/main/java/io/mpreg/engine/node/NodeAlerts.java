@@ -110,7 +110,9 @@ final class NodeAlerts implements AutoCloseable {
                                         measureStream(name, queue.stream().get(), readings));
                     }
                     // The node's own queues hold results and messages for absent peers on purpose.
-                    if (!name.startsWith(TopicName.CONTROL_PREFIX)) {
+                    // So does a persistent name, but a full one refuses publications.
+                    if (!name.startsWith(TopicName.CONTROL_PREFIX)
+                            || systems.queues().isHalfFullName(name)) {
                         readings.add(AlertType.QUEUE_AGE, name, waited);
                     }
                     totals.put(name, queue.counts().dead());

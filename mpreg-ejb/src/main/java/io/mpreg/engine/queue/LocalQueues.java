@@ -36,6 +36,7 @@ import io.mpreg.engine.queue.spi.client.NodeConsumer;
 import io.mpreg.engine.queue.spi.client.NodeDelivery;
 import io.mpreg.engine.queue.spi.client.NodeQueueClient;
 import io.mpreg.engine.queue.spi.client.QueuePage;
+import io.mpreg.engine.queue.spi.subscription.QueueSubscription;
 import io.mpreg.engine.topic.TopicPattern;
 import io.mpreg.wire.form.Nothing;
 import java.lang.System.Logger;
@@ -184,6 +185,9 @@ final class LocalQueues implements NodeQueueClient {
     @Override
     public int unbind(String queue, List<String> patterns) {
         placement.awaitCreation(queue);
+        if (queue.startsWith(QueueSubscription.QUEUES)) {
+            admit(queue);
+        }
         List<String> removed = edit(queue).unbind(patterns.stream().map(TopicPattern::of).toList());
         if (!removed.isEmpty()) {
             shared.events.unbound(queue, removed, context.caller());

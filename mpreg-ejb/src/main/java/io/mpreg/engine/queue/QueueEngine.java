@@ -14,6 +14,7 @@ import io.mpreg.engine.monitor.Activity;
 import io.mpreg.engine.monitor.Monitor;
 import io.mpreg.engine.queue.cluster.send.OrderedSender;
 import io.mpreg.engine.queue.host.ServedQueues;
+import io.mpreg.engine.queue.live.LiveQueue;
 import io.mpreg.engine.queue.live.QueueContext;
 import io.mpreg.engine.queue.spi.QueueEngineSettings;
 import io.mpreg.engine.queue.spi.QueueGauges;
@@ -199,6 +200,19 @@ public final class QueueEngine implements AutoCloseable {
         Map<String, QueueGauges> all = new TreeMap<>();
         served.all().forEach(queue -> all.put(queue.name(), queue.call(QueueReadings::gauges)));
         return all;
+    }
+
+    /** Returns whether a queue of this node is a persistent name that has used half its room. */
+    public boolean isHalfFullName(String queue) {
+        LiveQueue live = served.find(queue);
+        return live != null
+                && live.definition()
+                        .subscription()
+                        .filter(
+                                name ->
+                                        live.call(state -> state.subscription().gauges())
+                                                .fillHalfOf(name.limits()))
+                        .isPresent();
     }
 
     /** Returns the copies that topic-routed sends left out beyond the fan-out. */

@@ -16,6 +16,7 @@ import io.mpreg.engine.admin.spi.RestResponse;
 import io.mpreg.engine.gate.Action;
 import io.mpreg.engine.queue.QueueAdministration;
 import io.mpreg.engine.queue.spi.QueueGauges;
+import io.mpreg.engine.queue.spi.subscription.QueueSubscription;
 import io.mpreg.engine.topic.TopicName;
 import io.mpreg.wire.Fields;
 import io.mpreg.wire.name.NameGrammar;
@@ -155,12 +156,18 @@ final class QueueResource {
         gauges.stream().ifPresent(stream -> row.putAll(StreamResource.details(stream.info())));
         return row.with("settings", settings(info))
                 .with("etag", etag(info))
-                .with("bindings", queues.patterns(name))
+                .with("bindings", showsPatterns(in, name) ? queues.patterns(name) : List.of())
                 .with(
                         "replicas",
                         info.replicas().isEmpty() ? List.of(in.nodeId()) : info.replicas())
                 .with("workP99Ms", info.stats().processingP99Ms())
                 .with("curves", Curves.FORM.json(history.queueCurves(name)));
+    }
+
+    /* The patterns of a persistent name tell what another user listens to. */
+    private static boolean showsPatterns(Inquiry in, String queue) {
+        return !queue.startsWith(QueueSubscription.QUEUES)
+                || in.permissions().reads(Action.BROWSE, queue);
     }
 
     /* A PUT must take the settings that a GET shows, and a stream refuses a limit of depth. */

@@ -8,4 +8,10 @@ import java.util.OptionalLong;
  * @param messages those that wait or are in flight
  * @param idleMillis the time for which it has had no consumer at this owner; empty if it has one
  */
-public record SubscriptionGauges(long messages, long bytes, OptionalLong idleMillis) {}
+public record SubscriptionGauges(long messages, long bytes, OptionalLong idleMillis) {
+
+    /** Returns whether the messages take half the room of some limits, by number or size. */
+    public boolean fillHalfOf(SubscriptionLimits limits) {
+        return 2 * messages >= limits.messages() || 2 * bytes >= limits.bytes();
+    }
+}
