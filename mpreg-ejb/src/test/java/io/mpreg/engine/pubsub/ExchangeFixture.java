@@ -63,11 +63,7 @@ public final class ExchangeFixture {
 
     /** Creates an exchange whose persistent names are queues in a store. */
     ExchangeFixture(PubSubSettings settings, long seed, HeapQueueDisk disk) {
-        this(settings, seed, disk.open(), new VirtualTime());
-    }
-
-    ExchangeFixture(PubSubSettings settings, long seed, QueueStore store, VirtualTime time) {
-        this(settings, seed, Optional.of(store), MemoryBudget.unlimited(), time);
+        this(settings, seed, Optional.of(disk.open()), MemoryBudget.unlimited(), new VirtualTime());
     }
 
     ExchangeFixture(

@@ -3,10 +3,12 @@ package io.mpreg.engine.pubsub;
 import io.mpreg.api.topic.Publication;
 import io.mpreg.api.topic.PublishReceipt;
 import io.mpreg.engine.journal.SimJournal;
+import io.mpreg.engine.memory.MemoryBudget;
 import io.mpreg.engine.pubsub.spi.PubSubSettings;
 import io.mpreg.engine.time.Platform;
 import io.mpreg.engine.time.VirtualTime;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /** An exchange whose persistent names are in the queues' journal, on a simulated disk. */
@@ -14,6 +16,7 @@ final class JournalNode {
 
     final SimJournal journal;
     PubSubSettings settings;
+    MemoryBudget memory = MemoryBudget.unlimited();
     ExchangeFixture fixture;
 
     /** The clock that goes on between the starts. */
@@ -31,7 +34,11 @@ final class JournalNode {
         seed += 2;
         fixture =
                 new ExchangeFixture(
-                        settings, seed, journal.store(), new VirtualTime(clock.millis()));
+                        settings,
+                        seed,
+                        Optional.of(journal.store()),
+                        memory,
+                        new VirtualTime(clock.millis()));
         return this;
     }
 

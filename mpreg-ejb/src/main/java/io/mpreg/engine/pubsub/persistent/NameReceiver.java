@@ -192,15 +192,20 @@ public final class NameReceiver implements RouteReceiver {
         sent.whenComplete(
                 (stored, failure) -> {
                     if (code(failure) == ErrorCode.LIMIT_REACHED) {
-                        dropped(
-                                message,
-                                terms.onSlow() == SlowConsumerPolicy.BLOCK
-                                        ? DropReason.BLOCKED
-                                        : DropReason.NEWEST);
+                        dropped(message, reason(failure));
                     } else if (failure != null && code(failure) != ErrorCode.NOT_FOUND) {
                         unsaved(message, failure);
                     }
                 });
+    }
+
+    private DropReason reason(@Nullable Throwable refusal) {
+        if (refusal != null
+                && Futures.unwrap(refusal) instanceof MpregException known
+                && known.details().containsKey(DroppedMessage.FOR_MEMORY)) {
+            return DropReason.MEMORY;
+        }
+        return terms.onSlow() == SlowConsumerPolicy.BLOCK ? DropReason.BLOCKED : DropReason.NEWEST;
     }
 
     private void unsaved(UnifiedMessage message, Throwable failure) {

@@ -41,8 +41,11 @@ final class QueuedPublication {
         boolean expires = message.deadline() != UnifiedMessage.NO_DEADLINE;
         long life = expires ? Math.max(1, message.deadline() - message.timestamp()) : 0;
         String fields = message.timestamp() + " " + message.guarantee() + " " + life + " " + node;
+        // A later subscriber may coalesce by another header, which has the same values.
         Optional<String> key =
-                keyHeader == null ? Optional.empty() : message.headers().get(keyHeader);
+                keyHeader == null
+                        ? Optional.empty()
+                        : message.headers().get(keyHeader).map(value -> keyHeader + '=' + value);
         return new SubscriptionQueues.Entry(
                 message.id(),
                 new MessageContent(

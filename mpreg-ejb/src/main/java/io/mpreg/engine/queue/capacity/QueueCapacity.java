@@ -59,6 +59,11 @@ public final class QueueCapacity {
         return heap.tryCover(messages.taken());
     }
 
+    /** Returns whether the memory budget covers further messages too, and reserves it for them. */
+    public boolean hasMemory(int more) {
+        return heap.tryCover(messages.taken() + more);
+    }
+
     /** Counts a recovered message, even beyond the limits. */
     public void force(int size) {
         messages.force(1);

@@ -1,12 +1,17 @@
 package io.mpreg.engine.queue.live;
 
 import io.mpreg.api.Guarantee;
+import io.mpreg.api.MpregException;
+import io.mpreg.api.MpregLimitException;
 import io.mpreg.api.queue.Durability;
 import io.mpreg.api.topic.SlowConsumerPolicy;
 import io.mpreg.engine.queue.capacity.QueueCapacity;
 import io.mpreg.engine.queue.spi.DeliveryTerms;
+import io.mpreg.engine.queue.spi.subscription.DroppedMessage;
 import io.mpreg.engine.queue.spi.subscription.QueueSubscription;
 import io.mpreg.engine.queue.state.QueueEffects;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
@@ -23,6 +28,9 @@ final class LiveSubscription {
 
     /** The sends that wait for a force, which an unforced one would overtake. */
     private final AtomicInteger forcing = new AtomicInteger();
+
+    /** The sends under way that have not taken their capacity. */
+    private final AtomicInteger unreserved = new AtomicInteger();
 
     LiveSubscription(LiveQueue queue, QueueCapacity capacity, QueueSubscription terms) {
         this.queue = queue;
@@ -49,8 +57,8 @@ final class LiveSubscription {
         boolean checked =
                 message.priority() == QueueSubscription.LIVE
                         && !(send.message.origin().repeat() && queue.settings().replicas() > 1);
-        if (checked && !capacity.hasMemory()) {
-            throw queue.shared().memory.refusal("the message");
+        if (checked && !capacity.hasMemory(unreserved.get() + 1)) {
+            throw lackOfMemory();
         }
         send.reserved = message.guarantee() != Guarantee.FIRE_AND_FORGET;
         if (send.reserved || terms.onSlow() == SlowConsumerPolicy.BLOCK) {
@@ -64,6 +72,17 @@ final class LiveSubscription {
                         }
                     });
         }
+        if (!send.reserved) {
+            unreserved.incrementAndGet();
+            send.outcome.whenComplete((receipt, failure) -> unreserved.decrementAndGet());
+        }
+    }
+
+    private MpregException lackOfMemory() {
+        MpregException refusal = queue.shared().memory.refusal("the message");
+        Map<String, Object> details = new HashMap<>(refusal.details());
+        details.put(DroppedMessage.FOR_MEMORY, true);
+        return MpregLimitException.refusal(String.valueOf(refusal.getMessage()), details);
     }
 
     /** Returns the level at which an admitted send has to be stored. */

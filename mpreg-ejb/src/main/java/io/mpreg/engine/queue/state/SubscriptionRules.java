@@ -47,6 +47,9 @@ import org.jspecify.annotations.Nullable;
 public final class SubscriptionRules {
 
     private static final long RETRY_AFTER_MS = 1_000;
+    private static final Comparator<Copy> BY_AGE =
+            Comparator.<Copy>comparingInt(copy -> -copy.terms.priority())
+                    .thenComparingLong(copy -> copy.order);
 
     private final String queue;
     private final QueueState state;
@@ -54,13 +57,13 @@ public final class SubscriptionRules {
     private QueueSubscription terms;
 
     /** The waiting copies without a guarantee, the oldest first. */
-    private final NavigableSet<Copy> droppable =
-            new TreeSet<>(
-                    Comparator.<Copy>comparingInt(copy -> -copy.terms.priority())
-                            .thenComparingLong(copy -> copy.order));
+    private final NavigableSet<Copy> droppable = new TreeSet<>(BY_AGE);
 
     /** The waiting copies that a later one with their key replaces. */
     private final Map<String, Copy> byKey = new HashMap<>(0);
+
+    /** True if {@link #byKey} lacks the copies that a consumer has found waiting. */
+    private boolean keysLeftOut;
 
     /** The facts for the report of a copy that is given up, whose content may be on disk. */
     private final IdentityHashMap<Copy, Label> labels = new IdentityHashMap<>(0);
@@ -149,6 +152,9 @@ public final class SubscriptionRules {
             beginBacklog();
             return;
         }
+        if (key.isPresent() && keysLeftOut && !hasConsumer()) {
+            collectKeys(copy);
+        }
         key.map(present -> byKey.put(present, copy))
                 .ifPresent(replaced -> drop(replaced, DroppedMessage.Cause.COALESCED));
         backlog = Math.min(backlog, messages() - 1);
@@ -159,12 +165,24 @@ public final class SubscriptionRules {
         }
     }
 
+    private void collectKeys(Copy arriving) {
+        keysLeftOut = false;
+        state.copies.waiting().stream()
+                .filter(copy -> copy != arriving)
+                .sorted(BY_AGE)
+                .forEach(copy -> copy.terms.orderingKey().ifPresent(key -> byKey.put(key, copy)));
+    }
+
     private void makeRoom(Copy arriving) {
         boolean keepsOldest =
                 hasConsumer()
                         && terms.onSlow() != SlowConsumerPolicy.DROP_OLDEST
                         && terms.onSlow() != SlowConsumerPolicy.COALESCE
                         && isDroppable(arriving.terms);
+        if (keepsOldest && terms.onSlow() == SlowConsumerPolicy.BLOCK) {
+            // Its sender waits only after a refusal. The writes under way bound the excess.
+            return;
+        }
         while (arriving.isWaiting()
                 && !droppable.isEmpty()
                 && isBeyondLimits(messages(), bytes() - arriving.size)) {
@@ -243,28 +261,33 @@ public final class SubscriptionRules {
                         .toList();
         for (ConsumerState rival : rivals) {
             boolean newer = returning && !(rival.provisional && rival.rank < consumer.rank);
-            boolean beside =
-                    !returning
-                            && consumer.tenancy == Tenancy.IN_PROCESS
-                            && rival.tenancy == Tenancy.IN_PROCESS
-                            && !rival.node().equals(consumer.node());
-            if (newer || beside) {
-                throw taken();
+            if (newer || (!returning && areInstances(consumer, rival))) {
+                throw taken(consumer, rival);
             }
         }
-        rivals.forEach(rival -> end(rival, taken()));
+        rivals.forEach(rival -> end(rival, taken(consumer, rival)));
         if (!hasConsumer()) {
             // What a consumer is told to be its backlog must not be replaced.
             byKey.clear();
+            keysLeftOut = true;
             beginBacklog();
         }
     }
 
-    private MpregException taken() {
+    /** Returns whether two consumers are an application's instances in the JVMs of two nodes. */
+    private static boolean areInstances(ConsumerState one, ConsumerState other) {
+        return one.tenancy == Tenancy.IN_PROCESS
+                && other.tenancy == Tenancy.IN_PROCESS
+                && !one.node().equals(other.node());
+    }
+
+    private MpregException taken(ConsumerState one, ConsumerState other) {
         return MpregException.of(
                 ErrorCode.CONFLICT,
                 "another subscriber has durable name '" + terms.name() + "'",
-                Map.of("queue", queue));
+                areInstances(one, other)
+                        ? Map.of("queue", queue, "instance", true)
+                        : Map.of("queue", queue));
     }
 
     private void end(ConsumerState consumer, MpregException why) {

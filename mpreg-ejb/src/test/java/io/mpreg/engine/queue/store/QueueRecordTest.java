@@ -2,12 +2,18 @@ package io.mpreg.engine.queue.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.mpreg.api.queue.Durability;
 import io.mpreg.api.queue.QueueSettings;
+import io.mpreg.api.topic.SlowConsumerPolicy;
 import io.mpreg.engine.queue.spi.QueueEngineSettings;
 import io.mpreg.engine.queue.spi.StoredQueue;
+import io.mpreg.engine.queue.spi.subscription.QueueSubscription;
+import io.mpreg.engine.queue.spi.subscription.SubscriptionLimits;
 import java.nio.ByteBuffer;
 import java.time.Duration;
+import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
@@ -35,5 +41,32 @@ class QueueRecordTest {
         QueueSettings stream = PLAIN.withRetention(Optional.empty(), OptionalLong.of(1));
         assertThat(QueueRecord.write(StoredQueue.fresh("q", PLAIN, ""))[0]).isEqualTo((byte) 2);
         assertThat(QueueRecord.write(StoredQueue.fresh("q", stream, ""))[0]).isEqualTo((byte) 3);
+    }
+
+    @Test
+    void theQueueOfAPersistentNameHasTheseBytes() {
+        QueueSubscription name =
+                new QueueSubscription(
+                        "user ann",
+                        "d",
+                        List.of("a.#", "b"),
+                        Map.of("k", "2", "j", "1"),
+                        SlowConsumerPolicy.COALESCE,
+                        Optional.of("key"),
+                        "n1",
+                        new SubscriptionLimits(
+                                10, 2000, 30, 4000, Durability.OS, Duration.ofSeconds(5)));
+        StoredQueue queue = StoredQueue.fresh("mpreg.durable.q", name, 1).numbered(3).identified(9);
+        String settings =
+                "04061e6d707265672e64757261626c652e7100105052494f52495459141480c0"
+                        + "a993c8b7010100064f4646904e01084449534b0100";
+        String subscription =
+                "107573657220616e6e02640406612e23026204026a0231026b023210434f414c"
+                        + "4553434501066b6579046e31a01f3cc03e044f53";
+        String groupsAndId = "020001000000000012";
+        byte[] record = HexFormat.of().parseHex(settings + subscription + groupsAndId);
+
+        assertThat(QueueRecord.write(queue)).isEqualTo(record);
+        assertThat(QueueRecord.read(ByteBuffer.wrap(record))).isEqualTo(queue);
     }
 }

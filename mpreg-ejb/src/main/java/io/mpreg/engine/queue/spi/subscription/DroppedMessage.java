@@ -11,6 +11,9 @@ import java.util.Optional;
 public record DroppedMessage(
         Ulid id, Optional<String> topic, Optional<String> correlationId, Cause cause) {
 
+    /** The detail of a refusal for which the node's memory is the reason, and not the queue. */
+    public static final String FOR_MEMORY = "memory";
+
     /** The reasons for giving a message up. */
     public enum Cause {
         OLDEST,
