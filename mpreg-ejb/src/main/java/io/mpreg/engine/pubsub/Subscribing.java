@@ -168,13 +168,17 @@ final class Subscribing {
             SubscribeRequest request, @Nullable LocalSubscription before) {
         SubscriptionHandle replaced = before instanceof SubscriptionHandle one ? one : null;
         boolean named = request.spec().durable().isPresent();
-        if (before != null && replaced == null) {
-            // The limit is all that can still refuse the request.
+        LocalSubscription onDisk = replaced == null ? before : null;
+        if (onDisk != null) {
+            // A refusal by the limit must come before the former subscription ends.
             subscriptions.reserveSlot(null);
             subscriptions.releaseSlot();
-            before.unsubscribe();
         }
-        var former = persistent.filter(any -> named).flatMap(names -> names.release(request));
+        var former =
+                persistent.filter(any -> named).flatMap(names -> names.release(request, onDisk));
+        if (onDisk != null) {
+            onDisk.unsubscribe();
+        }
         SubscriptionHandle handle = open(request, replaced, former.isEmpty(), former.isPresent());
         try {
             former.ifPresent(

@@ -45,9 +45,9 @@ import java.util.logging.SimpleFormatter;
 /**
  * Whole nodes with disks on virtual time, and the questions that tests of the registry ask them.
  */
-final class RegistryLab implements AutoCloseable {
-    final SimulatedNodes nodes;
-    final Set<String> running = new TreeSet<>();
+public class RegistryLab implements AutoCloseable {
+    public final SimulatedNodes nodes;
+    public final Set<String> running = new TreeSet<>();
     final List<String> errors = new CopyOnWriteArrayList<>();
     private final Map<String, HeapQueueDisk> queues = new HashMap<>();
     private final Map<String, HeapDisk> replicas = new HashMap<>();
@@ -79,7 +79,7 @@ final class RegistryLab implements AutoCloseable {
                 public void close() {}
             };
 
-    RegistryLab(long seed, String... keys) {
+    public RegistryLab(long seed, String... keys) {
         Map<String, String> values =
                 new HashMap<>(Map.of("mpreg.monitor.capacity", "100", "mpreg.node.id", "any"));
         for (int i = 0; i < keys.length; i += 2) {
@@ -95,6 +95,7 @@ final class RegistryLab implements AutoCloseable {
                         Path.of("unused"),
                         s ->
                                 RecordCopy.of(s)
+                                        .with("pubSub", read.pubSub())
                                         .with("queue", read.queue())
                                         .with("monitor", read.monitor())
                                         .with("cluster", read.cluster())
@@ -104,13 +105,13 @@ final class RegistryLab implements AutoCloseable {
     }
 
     /** Starts the nodes of a new cluster, which are also its seeds. */
-    RegistryLab form(String... ids) {
+    public RegistryLab form(String... ids) {
         nodes.network().seeds(ids);
         return start(ids);
     }
 
     /** Starts nodes, and waits for a while until all are current. */
-    RegistryLab start(String... ids) {
+    public RegistryLab start(String... ids) {
         Arrays.stream(ids).forEach(this::launch);
         pass(100);
         nodes.settle();
@@ -118,7 +119,7 @@ final class RegistryLab implements AutoCloseable {
     }
 
     /** Starts a node without letting time pass. */
-    void launch(String id) {
+    public void launch(String id) {
         SimulatedGroup group =
                 nodes.network().group(id).clockOffset(Duration.ofHours(id.equals("b") ? 1 : 0));
         nodes.on(
@@ -133,14 +134,14 @@ final class RegistryLab implements AutoCloseable {
         running.add(id);
     }
 
-    void stop(String id) {
+    public void stop(String id) {
         running.remove(id);
         nodes.node(id).prepareToLeave();
         nodes.stop(id);
     }
 
     /** Cuts the power of nodes, without letting time pass. */
-    void kill(String... ids) {
+    public void kill(String... ids) {
         for (String id : ids) {
             running.remove(id);
             replicas.put(id, replicas.get(id).afterCrash(random));
@@ -150,7 +151,7 @@ final class RegistryLab implements AutoCloseable {
     }
 
     /** Gives a node that does not run an empty disk. */
-    void wipe(String id) {
+    public void wipe(String id) {
         queues.remove(id);
         replicas.remove(id);
         nodes.registryDisk(id, new HeapDisk(256 << 10));
@@ -161,25 +162,25 @@ final class RegistryLab implements AutoCloseable {
         return nodes.registryDisk(id).afterCrash(random);
     }
 
-    void isolate(String id) {
+    public void isolate(String id) {
         nodes.network().isolate(id);
         pass(6_000);
     }
 
-    void heal() {
+    public void heal() {
         nodes.network().heal();
         pass(6_000);
     }
 
-    void pass(long millis) {
+    public void pass(long millis) {
         nodes.advance(Duration.ofMillis(millis));
     }
 
-    MpregClient client(String id) {
+    public MpregClient client(String id) {
         return clients.get(id);
     }
 
-    QueueClient at(String id) {
+    public QueueClient at(String id) {
         return client(id).queues();
     }
 
@@ -202,7 +203,7 @@ final class RegistryLab implements AutoCloseable {
     }
 
     /** Publishes with a guarantee, and returns the receipt. */
-    PublishReceipt publish(String id, String topic, int n) {
+    public PublishReceipt publish(String id, String topic, int n) {
         return nodes.await(
                 client(id)
                         .topics()

@@ -324,6 +324,11 @@ public final class ListenerAdapter {
         return batched != null && batched.acknowledges();
     }
 
+    /** Returns whether the listener's client has lost its connection. */
+    public boolean isDisconnected() {
+        return batched != null && !batched.isConnected();
+    }
+
     /** Returns whether an acknowledgement of the listener's client can still come. */
     public boolean mayAcknowledge() {
         return batched != null && batched.acknowledges() && batched.isConnected();

@@ -1,15 +1,21 @@
 package io.mpreg.engine.pubsub.persistent;
 
+import io.mpreg.api.MpregException;
 import io.mpreg.engine.pubsub.deliver.ExchangeContext;
 import io.mpreg.engine.pubsub.deliver.ListenerAdapter;
 import io.mpreg.engine.pubsub.deliver.Subscriptions;
+import io.mpreg.engine.pubsub.spi.SubscriptionTerms;
 import io.mpreg.engine.queue.spi.client.SubscriptionQueues;
 import io.mpreg.engine.queue.spi.subscription.DroppedMessage;
 import io.mpreg.engine.queue.spi.subscription.QueueSubscription;
 import io.mpreg.engine.queue.spi.subscription.Tenancy;
+import io.mpreg.engine.time.Scheduler;
+import io.mpreg.engine.time.Timers;
 import io.mpreg.engine.topic.TopicPattern;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -29,14 +35,19 @@ import org.jspecify.annotations.Nullable;
  */
 final class NameDirectory implements SubscriptionQueues.Watcher {
 
+    /** Longer than a subscriber needs from its change of a definition to its attachment. */
+    private static final Duration TAKEOVER_TIME = Duration.ofSeconds(30);
+
     private final ExchangeContext shared;
     private final Subscriptions subscriptions;
     private final SubscriptionQueues queues;
+    private final Scheduler workers;
 
     // Changed under the lock of this.
     private final Map<String, NameReceiver> byQueue = new ConcurrentHashMap<>();
     private final Map<PersistentName, List<NameReceiver>> byName = new ConcurrentHashMap<>();
     private final Set<String> served = ConcurrentHashMap.newKeySet();
+    private final Map<String, Timers.Timer> checks = new HashMap<>();
 
     private final Map<String, List<NameFeed>> feeds = new ConcurrentHashMap<>();
 
@@ -44,6 +55,7 @@ final class NameDirectory implements SubscriptionQueues.Watcher {
         this.shared = shared;
         this.subscriptions = subscriptions;
         this.queues = queues;
+        this.workers = new Scheduler(shared.platform.workers(), shared.platform, shared::isClosed);
     }
 
     @Override
@@ -83,9 +95,56 @@ final class NameDirectory implements SubscriptionQueues.Watcher {
         before.stream()
                 .filter(pattern -> !after.contains(pattern))
                 .forEach(pattern -> shared.router.remove(pattern, receiver));
+        checkLater(receiver);
+    }
+
+    private synchronized void checkLater(NameReceiver receiver) {
+        cancelCheck(receiver);
+        QueueSubscription now = receiver.definition();
+        if (!feeds(receiver.queue()).isEmpty()) {
+            checks.put(receiver.queue(), workers.after(TAKEOVER_TIME, () -> check(receiver, now)));
+        }
+    }
+
+    private void cancelCheck(NameReceiver receiver) {
+        Optional.ofNullable(checks.remove(receiver.queue())).ifPresent(Timers.Timer::cancel);
+    }
+
+    /* The subscriber that has changed a name displaces nobody if it fails, or leaves during a cut. */
+    private void check(NameReceiver receiver, QueueSubscription changed) {
+        for (NameFeed feed : feeds(receiver.queue())) {
+            if (feed.tenancy == Tenancy.SHARED || !changed.equals(receiver.definition())) {
+                continue;
+            }
+            if (!includes(receiver.terms(), feed.terms())) {
+                feed.end(NameErrors.taken(feed.name));
+            } else if (feed.tenancy == Tenancy.IN_PROCESS) {
+                reclaim(receiver.queue(), changed);
+            }
+        }
+    }
+
+    private static boolean includes(SubscriptionTerms collected, SubscriptionTerms wanted) {
+        return collected.patterns().patterns().containsAll(wanted.patterns().patterns())
+                && wanted.filter().entrySet().containsAll(collected.filter().entrySet());
+    }
+
+    /**
+     * Marks a queue as that of this node's instance, which finds it by that mark after a restart.
+     */
+    private void reclaim(String queue, QueueSubscription checked) {
+        try {
+            queues.change(
+                    queue,
+                    present ->
+                            present.equals(checked) ? present.onNode(shared.node.node()) : present);
+        } catch (MpregException e) {
+            find(queue).ifPresent(this::checkLater);
+        }
     }
 
     private void remove(NameReceiver receiver) {
+        cancelCheck(receiver);
         patterns(receiver).forEach(pattern -> shared.router.remove(pattern, receiver));
         byName.computeIfPresent(receiver.name, (same, all) -> without(all, receiver));
         byQueue.remove(receiver.queue());
@@ -168,13 +227,13 @@ final class NameDirectory implements SubscriptionQueues.Watcher {
 
     void add(NameFeed feed) {
         feeds.merge(
-                feed.queue,
+                feed.queue(),
                 List.of(feed),
                 (some, one) -> Stream.concat(some.stream(), one.stream()).toList());
     }
 
     void remove(NameFeed feed) {
-        feeds.computeIfPresent(feed.queue, (same, all) -> without(all, feed));
+        feeds.computeIfPresent(feed.queue(), (same, all) -> without(all, feed));
     }
 
     /** Returns this node's feeds from a queue, the oldest first. */

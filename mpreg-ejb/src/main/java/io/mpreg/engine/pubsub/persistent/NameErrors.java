@@ -7,15 +7,26 @@ import io.mpreg.engine.pubsub.deliver.Disconnection;
 import io.mpreg.engine.pubsub.deliver.ExchangeContext;
 import io.mpreg.engine.pubsub.deliver.ListenerAdapter;
 import io.mpreg.engine.pubsub.durable.DurableNames;
+import io.mpreg.wire.text.LogText;
+import java.lang.System.Logger;
 
 /** The errors of a name's queue, in the words of a subscription. */
 final class NameErrors {
+
+    private static final Logger LOG = System.getLogger(NameErrors.class.getName());
 
     private NameErrors() {}
 
     /** Returns the failure of a consumer whose place another one has taken. */
     static MpregException taken(PersistentName name) {
         return MpregException.of(ErrorCode.CONFLICT, "another subscriber has " + mention(name));
+    }
+
+    /**
+     * Returns whether a consumer has given way to an instance of its application on another node.
+     */
+    static boolean isByInstance(Throwable end) {
+        return ErrorCodec.typed(end).details().containsKey("instance");
     }
 
     /** Returns the error that a listener gets for the end of its consumer. */
@@ -37,6 +48,16 @@ final class NameErrors {
                         && String.valueOf(why.getMessage()).contains(mention(name))
                 ? DurableNames.takenOver(shared, name.name(), listener)
                 : why;
+    }
+
+    /** Logs that the executor of a listener has refused a task. */
+    static void warnOfNoThread(ExchangeContext shared, PersistentName name, Throwable refusal) {
+        if (shared.events.warnings.allows()) {
+            LOG.log(
+                    Logger.Level.WARNING,
+                    "no thread for the listener of " + LogText.of(mention(name)) + "; trying again",
+                    refusal);
+        }
     }
 
     private static String mention(PersistentName name) {

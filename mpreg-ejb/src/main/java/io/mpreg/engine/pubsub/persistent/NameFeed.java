@@ -15,10 +15,9 @@ import io.mpreg.engine.queue.spi.client.NodeDelivery;
 import io.mpreg.engine.queue.spi.client.SubscriptionQueues;
 import io.mpreg.engine.queue.spi.subscription.Tenancy;
 import io.mpreg.engine.route.UnifiedMessage;
-import io.mpreg.wire.text.LogText;
-import java.lang.System.Logger;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,8 +30,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class NameFeed implements CooperativeTask {
 
-    private static final Logger LOG = System.getLogger(NameFeed.class.getName());
-
     /** The messages that a listener in the JVM handles before they are acknowledged. */
     private static final int LISTENER_BATCH = 16;
 
@@ -42,35 +39,44 @@ final class NameFeed implements CooperativeTask {
     /** The time for which a client that has unsubscribed can still acknowledge. */
     private static final Duration LINGER = Duration.ofSeconds(5);
 
-    final String queue;
     final PersistentName name;
     final Tenancy tenancy;
 
     private final ExchangeContext shared;
+    private final SubscriptionQueues queues;
     private final NameDirectory directory;
+    private final Consumer<NameFeed> unseated;
     private final SubscriberLock lock;
-    private final NodeConsumer consumer;
 
     // Changed under the lock.
+    private volatile String queue;
+    private volatile NodeConsumer consumer;
     private volatile @Nullable ListenerAdapter listener;
     private volatile SubscriptionTerms terms;
 
     // Guarded by the lock.
-    private final NameWindow window = new NameWindow();
+    private NameWindow window = new NameWindow();
     private long credit;
     private boolean open;
     private boolean running;
     private boolean lingering;
     private boolean released;
 
-    /** Attaches to a queue, or throws its refusal. Nothing is delivered before {@link #open}. */
+    /**
+     * Attaches to a queue, or throws its refusal. Nothing is delivered before {@link #open}.
+     *
+     * @param unseated told if another instance of the application has taken the queue
+     */
     NameFeed(
             ExchangeContext shared,
             SubscriptionQueues queues,
             NameDirectory directory,
             String queue,
-            SubscribeRequest request) {
+            SubscribeRequest request,
+            Consumer<NameFeed> unseated) {
         this.shared = shared;
+        this.queues = queues;
+        this.unseated = unseated;
         this.directory = directory;
         this.queue = queue;
         this.name = request.name();
@@ -80,9 +86,45 @@ final class NameFeed implements CooperativeTask {
         this.lock = new SubscriberLock(shared.platform.clock());
         this.consumer = queues.attach(queue, request.listener().id(), tenancy, this::received);
         directory.add(this);
-        consumer.ended()
-                .whenComplete(
-                        (none, failure) -> end(failure == null ? null : Futures.unwrap(failure)));
+        consumer.ended().whenComplete((none, failure) -> consumerEnded(failure));
+    }
+
+    private void consumerEnded(@Nullable Throwable failure) {
+        if (failure != null && NameErrors.isByInstance(failure) && listener != null) {
+            unseated.accept(this);
+        } else {
+            end(failure == null ? null : Futures.unwrap(failure));
+        }
+    }
+
+    /** Goes on at another queue after the consumer has ended, or throws that queue's refusal. */
+    void moveTo(String other) {
+        ListenerAdapter to = listener;
+        if (to == null) {
+            return;
+        }
+        NodeConsumer next = queues.attach(other, to.id(), tenancy, this::received);
+        boolean moves;
+        synchronized (lock) {
+            moves = !released;
+            if (moves) {
+                directory.remove(this);
+                queue = other;
+                consumer = next;
+                window = new NameWindow();
+                directory.add(this);
+            }
+        }
+        if (moves) {
+            next.ended().whenComplete((none, failure) -> consumerEnded(failure));
+            wake();
+        } else {
+            next.end(ConsumerEnd.LOST);
+        }
+    }
+
+    String queue() {
+        return queue;
     }
 
     @Nullable ListenerAdapter listener() {
@@ -115,7 +157,7 @@ final class NameFeed implements CooperativeTask {
 
     /**
      * Gives the place of a listener to one that {@link #open} starts. The new one gets what was not
-     * acknowledged, unless its client goes on to handle that.
+     * acknowledged, unless its client goes on to handle that. The former one learns nothing yet.
      *
      * @return false if the former listener has ended
      */
@@ -134,7 +176,6 @@ final class NameFeed implements CooperativeTask {
                 window.recall();
             }
         }
-        from.end(null);
         return true;
     }
 
@@ -209,14 +250,7 @@ final class NameFeed implements CooperativeTask {
                 return true;
             }
         } catch (RuntimeException e) {
-            if (shared.events.warnings.allows()) {
-                LOG.log(
-                        Logger.Level.WARNING,
-                        "no thread for the listener of durable name '"
-                                + LogText.of(name.name())
-                                + "'; trying again",
-                        e);
-            }
+            NameErrors.warnOfNoThread(shared, name, e);
             shared.platform.timers().schedule(RETRY, this::wake);
         }
         synchronized (lock) {
@@ -313,6 +347,16 @@ final class NameFeed implements CooperativeTask {
      * @param cause the failure of the consumer; null if the node stops
      */
     void end(@Nullable Throwable cause) {
+        ListenerAdapter from = vacate();
+        if (from != null) {
+            from.end(cause == null ? null : NameErrors.ofEnd(shared, name, from, cause));
+        }
+    }
+
+    /**
+     * Ends the consumer after a running call, and returns the listener, which learns nothing yet.
+     */
+    @Nullable ListenerAdapter vacate() {
         ListenerAdapter from;
         synchronized (lock) {
             from = listener;
@@ -322,9 +366,7 @@ final class NameFeed implements CooperativeTask {
             }
         }
         release();
-        if (from != null) {
-            from.end(cause == null ? null : NameErrors.ofEnd(shared, name, from, cause));
-        }
+        return from;
     }
 
     private void releaseIfIdle() {

@@ -61,6 +61,9 @@ final class NameHandle implements LocalSubscription {
 
     @Override
     public boolean unsubscribe() {
-        return feed.unsubscribe(listener);
+        boolean detached = feed.unsubscribe(listener);
+        // It may have lost its place to a replacement.
+        listener.end(null);
+        return detached;
     }
 }

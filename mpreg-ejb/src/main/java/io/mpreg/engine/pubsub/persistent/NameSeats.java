@@ -13,7 +13,9 @@ import io.mpreg.engine.queue.spi.client.SubscriptionQueues;
 import io.mpreg.engine.queue.spi.subscription.QueueSubscription;
 import io.mpreg.engine.queue.spi.subscription.SubscriptionLimits;
 import io.mpreg.engine.queue.spi.subscription.Tenancy;
+import io.mpreg.engine.time.Scheduler;
 import io.mpreg.engine.topic.TopicPattern;
+import java.time.Duration;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -27,10 +29,13 @@ final class NameSeats {
     /** Another subscriber, or the expiry, may get in between the choice and the attachment. */
     private static final int ATTEMPTS = 4;
 
+    private static final Duration RESEAT_PAUSE = Duration.ofSeconds(1);
+
     private final ExchangeContext shared;
     private final Subscriptions subscriptions;
     private final SubscriptionQueues queues;
     private final NameDirectory directory;
+    private final Scheduler workers;
 
     /** A feed, and whether its queue was created for it. */
     record Seated(NameFeed feed, boolean created) {}
@@ -44,6 +49,7 @@ final class NameSeats {
         this.subscriptions = subscriptions;
         this.queues = queues;
         this.directory = directory;
+        this.workers = new Scheduler(shared.platform.workers(), shared.platform, shared::isClosed);
     }
 
     /** Returns the limits that this node's configuration gives a name. */
@@ -91,7 +97,7 @@ final class NameSeats {
         for (int attempt = 1; ; attempt++) {
             boolean created = directory.find(queue).isEmpty() && create(queue, request, before);
             try {
-                return new Seated(attach(queue, request), created);
+                return new Seated(attach(queue, request, before), created);
             } catch (MpregException e) {
                 boolean occupied =
                         e.code() == ErrorCode.CONFLICT && request.tenancy() == Tenancy.IN_PROCESS;
@@ -122,11 +128,13 @@ final class NameSeats {
     }
 
     /* A refused change must end no subscriber, but a queue that may be another instance's must not change. */
-    private NameFeed attach(String queue, SubscribeRequest request) {
+    private NameFeed attach(
+            String queue, SubscribeRequest request, @Nullable LocalSubscription before) {
+        checkConnected(request);
         if (request.tenancy() != Tenancy.IN_PROCESS || !directory.feeds(queue).isEmpty()) {
             define(queue, request);
         }
-        NameFeed feed = displace(queue, request);
+        NameFeed feed = displace(queue, request, before);
         try {
             define(queue, request);
         } catch (MpregException e) {
@@ -139,13 +147,73 @@ final class NameSeats {
     /**
      * Attaches to a queue as it is. Listeners on this node finish their calls first, so that none
      * is repeated.
+     *
+     * @param before the subscription that it replaces, which learns nothing yet; null for none
      */
-    NameFeed displace(String queue, SubscribeRequest request) {
+    private NameFeed displace(
+            String queue, SubscribeRequest request, @Nullable LocalSubscription before) {
+        checkConnected(request);
+        vacate(queue, before);
         for (NameFeed present : directory.feeds(queue)) {
             if (present.tenancy != Tenancy.SHARED || request.tenancy() != Tenancy.SHARED) {
                 present.end(NameErrors.taken(request.name()));
             }
         }
-        return new NameFeed(shared, queues, directory, queue, request);
+        return new NameFeed(shared, queues, directory, queue, request, this::reseatLater);
+    }
+
+    /** Displaces the subscribers of a queue; returns false if it is gone, or another instance's. */
+    boolean clear(String queue, SubscribeRequest request, @Nullable LocalSubscription before) {
+        try {
+            displace(queue, request, before).release();
+            return true;
+        } catch (MpregException e) {
+            if (e.code() == ErrorCode.NOT_FOUND || e.code() == ErrorCode.CONFLICT) {
+                return false;
+            }
+            throw e;
+        }
+    }
+
+    /** Takes a queue from the subscription that is being replaced, if that is attached to it. */
+    static void vacate(String queue, @Nullable LocalSubscription before) {
+        if (before instanceof NameHandle own && !own.isOver() && own.feed.queue().equals(queue)) {
+            own.feed.vacate();
+        }
+    }
+
+    /* A client that has reconnected while its request waited must not be displaced by that request. */
+    private static void checkConnected(SubscribeRequest request) {
+        if (request.listener().isDisconnected()) {
+            throw MpregException.of(ErrorCode.UNAVAILABLE, "the subscriber's connection has ended");
+        }
+    }
+
+    private void reseatLater(NameFeed feed) {
+        workers.execute(() -> reseat(feed));
+    }
+
+    /** Gives a further queue to an instance whose queue another one has taken during a cut. */
+    private void reseat(NameFeed feed) {
+        if (feed.listener() == null) {
+            return;
+        }
+        String queue =
+                directory.of(feed.name).stream()
+                        .filter(one -> one.definition().node().equals(shared.node.node()))
+                        .map(NameReceiver::queue)
+                        .filter(own -> !own.equals(feed.queue()))
+                        .findFirst()
+                        .orElseGet(() -> directory.further(feed.name));
+        try {
+            queues.create(queue, definition(feed.name, feed.terms(), true));
+            feed.moveTo(queue);
+        } catch (MpregException e) {
+            if (e.code() == ErrorCode.UNAVAILABLE && !shared.isClosed()) {
+                workers.after(RESEAT_PAUSE, () -> reseat(feed));
+            } else {
+                feed.end(e);
+            }
+        }
     }
 }

@@ -1,9 +1,8 @@
 package io.mpreg.engine.pubsub.persistent;
 
-import io.mpreg.api.ErrorCode;
-import io.mpreg.api.MpregException;
 import io.mpreg.api.topic.SubscriptionSpec;
 import io.mpreg.concurrent.Futures;
+import io.mpreg.engine.cluster.spi.ErrorCodec;
 import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.pubsub.deliver.ExchangeContext;
 import io.mpreg.engine.pubsub.deliver.Subscriptions;
@@ -23,6 +22,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -62,6 +62,23 @@ public final class PersistentNames implements AutoCloseable {
      */
     public LocalSubscription subscribe(
             SubscribeRequest request, @Nullable LocalSubscription before, MessagesInMemory memory) {
+        return replacing(before, () -> open(request, before, memory));
+    }
+
+    /* A client takes a refusal to mean that its former subscription goes on, unless that fails too. */
+    private static <T> T replacing(@Nullable LocalSubscription before, Supplier<T> step) {
+        try {
+            return step.get();
+        } catch (RuntimeException e) {
+            if (before instanceof NameHandle handle && handle.isOver()) {
+                handle.listener.end(ErrorCodec.typed(e));
+            }
+            throw e;
+        }
+    }
+
+    private LocalSubscription open(
+            SubscribeRequest request, @Nullable LocalSubscription before, MessagesInMemory memory) {
         boolean redefined =
                 directory.of(request.name()).stream()
                         .anyMatch(one -> !coversAlike(one.terms(), request.terms()));
@@ -70,13 +87,14 @@ public final class PersistentNames implements AutoCloseable {
         NameFeed feed = seated.feed();
         try {
             MessagesInMemory.Collected past = memory.collect(seated.created());
-            store(feed.queue, request, past.messages());
+            store(feed.queue(), request, past.messages());
             past.discard().run();
             NameStart start = start(seated, past.messages());
             long replayed =
                     redefined && start.depth() > 0
-                            ? covered(feed.queue, request.terms())
+                            ? covered(feed.queue(), request.terms())
                             : start.replays();
+            dropOwnQueueIfShared(feed, before);
             if (before != null) {
                 before.unsubscribe();
             }
@@ -84,7 +102,6 @@ public final class PersistentNames implements AutoCloseable {
                 shared.events.controlEvents.created(
                         request.listener().id(), request.terms(), request.caller().principal());
             }
-            dropOwnQueueIfShared(feed);
             return new NameHandle(feed, request, replayed + feed.open(start), past.truncated());
         } catch (RuntimeException e) {
             feed.end(null);
@@ -106,7 +123,7 @@ public final class PersistentNames implements AutoCloseable {
                 || handle.feed.tenancy != request.tenancy()) {
             return Optional.empty();
         }
-        seats.define(handle.feed.queue, request);
+        seats.define(handle.feed.queue(), request);
         return handle.feed.replace(handle.listener, request)
                 ? Optional.of(new NameSeats.Seated(handle.feed, false))
                 : Optional.empty();
@@ -131,8 +148,8 @@ public final class PersistentNames implements AutoCloseable {
             return NameStart.EMPTY;
         }
         NameFeed feed = seated.feed();
-        directory.find(feed.queue).ifPresent(receiver -> receiver.line.flush());
-        long depth = queues.depth(feed.queue);
+        directory.find(feed.queue()).ifPresent(receiver -> receiver.line.flush());
+        long depth = queues.depth(feed.queue());
         // A subscriber in reserve gets its first message much later.
         long until =
                 feed.tenancy == Tenancy.SHARED ? shared.platform.clock().millis() : Long.MAX_VALUE;
@@ -154,36 +171,36 @@ public final class PersistentNames implements AutoCloseable {
     }
 
     /* The messages of an instance's own queue are in the shared one too, or another instance has had them. */
-    private void dropOwnQueueIfShared(NameFeed feed) {
+    private void dropOwnQueueIfShared(NameFeed feed, @Nullable LocalSubscription before) {
         if (feed.tenancy == Tenancy.SHARED) {
             directory
                     .ofThisNode(feed.name)
                     .map(NameReceiver::queue)
-                    .filter(own -> !own.equals(feed.queue))
-                    .ifPresent(queues::delete);
+                    .filter(own -> !own.equals(feed.queue()))
+                    .ifPresent(
+                            own -> {
+                                NameSeats.vacate(own, before);
+                                queues.delete(own);
+                            });
         }
     }
 
     /**
      * Takes a name from its subscriber, if it is persistent, for one that keeps it in memory.
      *
+     * @param before the subscription that the caller is about to replace; null for none
      * @return the step that passes its messages to a sink and deletes it; empty if there is no such
      *     name
      */
-    public Optional<Consumer<Consumer<List<UnifiedMessage>>>> release(SubscribeRequest request) {
+    public Optional<Consumer<Consumer<List<UnifiedMessage>>>> release(
+            SubscribeRequest request, @Nullable LocalSubscription before) {
         String queue = directory.choose(request.name(), request.tenancy());
         NameReceiver receiver = directory.find(queue).orElse(null);
         if (receiver == null) {
             return Optional.empty();
         }
-        try {
-            seats.displace(queue, request).release();
-        } catch (MpregException e) {
-            // It is gone, or belongs to another instance of the application.
-            if (e.code() == ErrorCode.NOT_FOUND || e.code() == ErrorCode.CONFLICT) {
-                return Optional.empty();
-            }
-            throw e;
+        if (!replacing(before, () -> seats.clear(queue, request, before))) {
+            return Optional.empty();
         }
         return Optional.of(
                 sink -> {
@@ -256,7 +273,7 @@ public final class PersistentNames implements AutoCloseable {
                                                 .map(
                                                         to ->
                                                                 view(
-                                                                        feed.queue,
+                                                                        feed.queue(),
                                                                         to.id(),
                                                                         feed.terms(),
                                                                         Optional.of(to.owner()),

@@ -20,6 +20,7 @@ import io.mpreg.engine.queue.state.ConsumerState.Seat;
 import io.mpreg.engine.time.Deadlines;
 import io.mpreg.engine.time.SerialLoop;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -329,13 +330,15 @@ public final class RoamingConsumer implements NodeConsumer {
     }
 
     private MpregException displaced(MpregException conflict) {
+        Map<String, Object> details = new HashMap<>(conflict.details());
+        details.putAll(Map.of("queue", queue(), "consumer", id()));
         return MpregException.of(
                 ErrorCode.CONFLICT,
                 "consumer '"
                         + id()
                         + "' was displaced while it could not reach its queue: "
                         + conflict.getMessage(),
-                Map.of("queue", queue(), "consumer", id()));
+                details);
     }
 
     private void fail(MpregException why) {

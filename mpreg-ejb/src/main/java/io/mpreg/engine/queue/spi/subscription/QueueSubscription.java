@@ -52,6 +52,11 @@ public record QueueSubscription(
         return queue.startsWith(TopicName.CONTROL_PREFIX) && !queue.startsWith(QUEUES);
     }
 
+    public QueueSubscription onNode(String other) {
+        return new QueueSubscription(
+                owner, name, patterns, filter, onSlow, keyHeader, other, limits);
+    }
+
     public QueueSubscription with(SubscriptionLimits other) {
         return new QueueSubscription(owner, name, patterns, filter, onSlow, keyHeader, node, other);
     }

@@ -1,0 +1,297 @@
+package io.mpreg.engine.pubsub.names;
+
+import static io.mpreg.engine.pubsub.names.NameLab.NAME;
+import static io.mpreg.engine.pubsub.names.NameLab.numbers;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.mpreg.api.MpregUnavailableException;
+import io.mpreg.api.Payload;
+import io.mpreg.api.queue.QueueMessage;
+import io.mpreg.api.queue.QueueSpec;
+import io.mpreg.api.route.RoutePolicy;
+import io.mpreg.api.topic.Publication;
+import io.mpreg.api.topic.SubscriptionSpec;
+import io.mpreg.api.topic.TopicClient;
+import io.mpreg.engine.pubsub.names.NameLab.Listener;
+import io.mpreg.engine.pubsub.spi.BatchedListener;
+import io.mpreg.engine.pubsub.spi.MessageBatch;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The subscribers of a persistent name on several nodes. */
+class NameSubscribersTest {
+
+    private static final SubscriptionSpec SHARED = NAME.shared(true);
+
+    @Test
+    void aSubscriberOnAnotherNodeTakesTheNameOverAndLeavesTheQueueWhereItIs() {
+        try (NameLab lab = NameLab.ofThree()) {
+            lab.define("a", NAME);
+            lab.confirm("c", 0, 300);
+            Listener first = lab.client("b", NAME);
+            lab.confirm("c", 300, 305);
+            Listener second = lab.client("c", NAME);
+            lab.confirm("a", 305, 310);
+
+            first.assertDisplaced();
+            assertThat(first.numbers()).isEqualTo(numbers(0, 305));
+            assertThat(first.messages).filteredOn(one -> one.replayed()).hasSize(300);
+            assertThat(second.numbers()).isEqualTo(numbers(305, 310));
+            assertThat(lab.owner()).isEqualTo("a");
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"a", "b"})
+    void aSubscriberThatWasDisplacedWhileCutOffDoesNotTakeTheNameBack(String cut) {
+        try (NameLab lab = NameLab.ofThree()) {
+            lab.define("a", NAME);
+            Listener first = lab.client(cut, NAME);
+            lab.isolate(cut);
+            Listener second = lab.client("c", NAME);
+            lab.heal();
+            lab.confirm(cut, 0, 3);
+
+            first.assertDisplaced();
+            assertThat(first.numbers()).isEmpty();
+            assertThat(second.numbers()).isEqualTo(numbers(0, 3));
+        }
+    }
+
+    @Test
+    void aSubscriberThatWasCutOffEndsIfItsNameNowCollectsOtherTopics() {
+        try (NameLab lab = NameLab.ofThree()) {
+            lab.define("a", NAME);
+            Listener first = lab.client("b", NAME);
+            Listener replaced = lab.instance("a", NAME.durable("m").id("s"));
+            Listener replacing =
+                    lab.instance(
+                            "a", SubscriptionSpec.of("u").durable("m").persistent(true).id("s"));
+            lab.isolate("b");
+            lab.define("c", SubscriptionSpec.of("u").durable("n").persistent(true));
+            lab.heal();
+            lab.pass(30_000);
+
+            first.assertDisplaced();
+            assertThat(replaced.subscription.ended().toCompletableFuture()).isCompleted();
+            assertThat(replacing.hasEnded()).isFalse();
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"stop 1", "stop 3", "kill 3"})
+    void aCreditOfOneIsNeitherLostNorDoubledWhenTheQueueMoves(String fault) {
+        try (NameLab lab = NameLab.ofThree("mpreg.queue.replicas", fault.substring(5))) {
+            lab.define("a", NAME);
+            String owner = lab.owner();
+            String node = lab.other(owner);
+            Listener slow = lab.client(node, NAME.credit(1));
+            lab.confirm(node, 0, 5);
+            slow.subscription.request(1);
+            if (fault.startsWith("stop")) {
+                lab.stop(owner);
+            } else {
+                lab.kill(owner);
+            }
+            lab.pass(5_000);
+            assertThat(slow.numbers()).hasSize(2);
+
+            for (int got = 3; got <= 5; got++) {
+                slow.subscription.request(1);
+                lab.pass(100);
+                assertThat(slow.numbers()).hasSize(got);
+            }
+            slow.subscription.request(1);
+            lab.pass(100);
+            assertThat(slow.numbers().stream().distinct()).isEqualTo(numbers(0, 5));
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void sharingSubscribersGetEachMessageOnceAndInOrder(boolean killed) {
+        try (NameLab lab = NameLab.replicated()) {
+            Listener first = lab.instance("a", SHARED);
+            Listener second = lab.instance("b", SHARED);
+            Listener third = lab.instance("c", SHARED);
+            lab.confirm("c", 0, 5);
+            if (killed) {
+                lab.kill("a");
+            } else {
+                lab.stop("a");
+            }
+            lab.confirm("c", 5, 10);
+            lab.pass(3_000);
+            second.subscription.close();
+            lab.confirm("c", 10, 15);
+
+            assertThat(first.numbers()).isEqualTo(numbers(0, 5));
+            assertThat(second.numbers()).isEqualTo(numbers(5, 10));
+            assertThat(third.numbers()).isEqualTo(numbers(10, 15));
+        }
+    }
+
+    @Test
+    void instancesChangeToASharedNameAndBack() {
+        try (NameLab lab = NameLab.ofThree()) {
+            List<Listener> own = List.of(lab.instance("a", NAME), lab.instance("b", NAME));
+            own.forEach(one -> one.subscription.close());
+            lab.confirm("c", 0, 2);
+            List<Listener> sharing = List.of(lab.instance("b", SHARED), lab.instance("a", SHARED));
+            lab.confirm("c", 2, 4);
+            assertThat(lab.queues("c")).hasSize(1);
+            assertThat(sharing).map(Listener::numbers).containsExactly(numbers(0, 4), List.of());
+
+            own = List.of(lab.instance("a", NAME), lab.instance("b", NAME));
+            lab.confirm("c", 4, 6);
+            sharing.forEach(Listener::assertDisplaced);
+            assertThat(own).map(Listener::numbers).containsOnly(numbers(4, 6));
+        }
+    }
+
+    @Test
+    void aSubscriptionThatIsReplacedByASharingOneEndsWithoutAnError() {
+        try (NameLab lab = NameLab.ofThree()) {
+            Listener before = lab.instance("a", NAME.id("s"));
+            Listener after = lab.instance("a", SHARED.id("s"));
+            lab.confirm("c", 0, 2);
+
+            assertThat(before.subscription.ended().toCompletableFuture()).isCompleted();
+            assertThat(after.numbers()).isEqualTo(numbers(0, 2));
+        }
+    }
+
+    @Test
+    void aSubscriptionFailsIfItsReplacementIsRefusedAfterTakingItsPlace() {
+        try (NameLab lab = NameLab.ofThree()) {
+            lab.define("a", NAME);
+            TopicClient topics = lab.nodes.remoteClient("c").topics();
+            Listener before = new Listener(topics, NAME.id("s"));
+            lab.isolate("c");
+
+            assertThatThrownBy(() -> new Listener(topics, NAME.id("s")))
+                    .isInstanceOf(MpregUnavailableException.class);
+            lab.pass(10);
+            assertThat(before.subscription.ended().toCompletableFuture())
+                    .isCompletedExceptionally();
+        }
+    }
+
+    @Test
+    void theRequestOfAClientThatIsGoneDisplacesNobody() {
+        BatchedListener gone =
+                new BatchedListener() {
+                    @Override
+                    public void onMessages(MessageBatch batch) {}
+
+                    @Override
+                    public boolean isConnected() {
+                        return false;
+                    }
+                };
+        try (NameLab lab = NameLab.ofThree()) {
+            Listener present = lab.client("a", NAME);
+            TopicClient topics = lab.nodes.remoteClient("b").topics();
+
+            assertThatThrownBy(() -> topics.subscribe(NAME, Payload.class, gone))
+                    .isInstanceOf(MpregUnavailableException.class);
+            lab.confirm("c", 0, 1);
+            assertThat(present.numbers()).containsExactly(0);
+        }
+    }
+
+    @Test
+    void aNameChangesToMemoryAndBackOnOtherNodesWithItsMessages() {
+        try (NameLab lab = NameLab.ofThree()) {
+            lab.define("a", NAME);
+            lab.confirm("c", 0, 4);
+            Listener inMemory = lab.client("b", NAME.persistent(false).credit(2));
+            lab.confirm("c", 4, 6);
+            assertThat(lab.queues("a")).isEmpty();
+
+            Listener onDisk = lab.nodes.blocking(() -> lab.client("c", NAME));
+            lab.confirm("a", 6, 8);
+
+            inMemory.assertDisplaced();
+            assertThat(inMemory.numbers()).isEqualTo(numbers(0, 2));
+            assertThat(onDisk.numbers()).isEqualTo(numbers(2, 8));
+        }
+    }
+
+    @Test
+    void aNewNameGetsTheBacklogsOfAllNodesOnceWhileTheyGoOnPublishing() {
+        try (NameLab lab = NameLab.ofThree()) {
+            for (int n = 0; n < 200; n++) {
+                int number = n;
+                String node = n % 2 == 0 ? "b" : "c";
+                lab.nodes
+                        .network()
+                        .time()
+                        .schedule(
+                                Duration.ofMillis(n),
+                                () -> {
+                                    var unused =
+                                            lab.client(node)
+                                                    .topics()
+                                                    .publishAsync(
+                                                            Publication.on("t").payload(number));
+                                });
+            }
+            lab.pass(50);
+            Listener late =
+                    lab.nodes.blocking(
+                            () -> lab.instance("a", NAME.backlog(Duration.ofMinutes(1))));
+            lab.pass(500);
+
+            assertThat(late.numbers()).containsExactlyInAnyOrderElementsOf(numbers(0, 200));
+            assertThat(late.numbers().stream().filter(n -> n % 2 == 0)).isSorted();
+            assertThat(late.numbers().stream().filter(n -> n % 2 == 1)).isSorted();
+        }
+    }
+
+    @Test
+    void theEventsOfOtherNodesComeOnceAndNameTheirNode() {
+        try (NameLab lab = NameLab.ofThree()) {
+            SubscriptionSpec events = SubscriptionSpec.of("mpreg.queue.#");
+            Listener plain = lab.instance("a", events);
+            Listener named = lab.instance("a", events.durable("n").persistent(true));
+            for (String node : List.of("a", "b")) {
+                lab.at(node).create(QueueSpec.named(node));
+                lab.nodes.await(lab.at(node).sendAsync(node, QueueMessage.of(0)));
+            }
+            lab.pass(200);
+
+            assertThat(origins(named))
+                    .isEqualTo(origins(plain))
+                    .anyMatch(one -> one.endsWith(" b"));
+        }
+    }
+
+    private static List<String> origins(Listener of) {
+        return of.messages.stream()
+                .map(one -> one.topic() + " " + one.headers().get("mpreg.node").orElse("here"))
+                .toList();
+    }
+
+    @Test
+    void aNameIsExplainedOnceAndIsNoLocalReceiverThatAPolicyPrefers() {
+        try (NameLab lab = NameLab.ofThree()) {
+            Listener named = lab.client("a", NAME);
+            for (String node : lab.running) {
+                assertThat(lab.client(node).explain("t").receivers())
+                        .singleElement()
+                        .matches(one -> one.why().contains("durable name 'n'"));
+            }
+            Listener plain = lab.client("b", SubscriptionSpec.of("t"));
+            lab.client("c").routing().put(RoutePolicy.of("near", "t").preferLocal(true));
+            lab.confirm("c", 0, 1);
+            lab.confirm("b", 1, 2);
+
+            assertThat(List.of(named, plain)).map(Listener::numbers).containsOnly(numbers(0, 2));
+        }
+    }
+}
