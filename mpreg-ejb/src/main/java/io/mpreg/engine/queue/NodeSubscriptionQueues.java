@@ -143,7 +143,7 @@ final class NodeSubscriptionQueues implements SubscriptionQueues {
         if (!sent.isDone()) {
             shared.store.drive();
         }
-        placement.awaitSend(sent);
+        placement.await(sent);
     }
 
     @Override

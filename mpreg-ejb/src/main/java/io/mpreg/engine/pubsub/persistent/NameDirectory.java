@@ -188,10 +188,18 @@ final class NameDirectory implements SubscriptionQueues.Watcher {
     }
 
     /**
-     * Returns whether a queue belongs to one of an application's instances, whose node is away. It
-     * may never return, so the queue must not hold up publishers.
+     * Returns whether a queue misses what it has no room for, instead of refusing it. That holds
+     * for an instance whose node is away and may never return, as long as another queue refuses.
      */
-    boolean isOrphaned(NameReceiver receiver) {
+    boolean mayMiss(NameReceiver receiver) {
+        if (!isOrphaned(receiver)) {
+            return false;
+        }
+        List<NameReceiver> all = of(receiver.name);
+        return all.indexOf(receiver) != 0 || !all.stream().allMatch(this::isOrphaned);
+    }
+
+    private boolean isOrphaned(NameReceiver receiver) {
         String node = receiver.definition().node();
         return of(receiver.name).size() > 1 && !node.isEmpty() && !queues.isPresent(node);
     }

@@ -4,6 +4,7 @@ import io.mpreg.api.ErrorCode;
 import io.mpreg.api.Guarantee;
 import io.mpreg.api.Headers;
 import io.mpreg.api.MpregException;
+import io.mpreg.api.MpregRequestException;
 import io.mpreg.api.MpregSystem;
 import io.mpreg.api.Payload;
 import io.mpreg.api.Priority;
@@ -143,13 +144,28 @@ public final class NameReceiver implements RouteReceiver {
         CompletableFuture<Void> sent = send(message);
         boolean guaranteed = message.guarantee() != Guarantee.FIRE_AND_FORGET;
         StorageOutcomes outcomes = guaranteed ? shared.outcomes() : null;
-        if (outcomes != null && !directory.isOrphaned(this)) {
-            outcomes.keeping(name.name(), sent);
+        if (outcomes != null) {
+            outcomes.keeping(
+                    name.name(), directory.mayMiss(this) ? unlessFull(message, sent) : sent);
         } else if (guaranteed
                 || terms.onSlow() != SlowConsumerPolicy.BLOCK
                 || !shared.blockedOffers.add(() -> awaitRoom(message, sent))) {
             reportLoss(message, sent);
         }
+    }
+
+    /* The publisher takes a queue that is not found for one that wants nothing. */
+    private CompletableFuture<Void> unlessFull(
+            UnifiedMessage message, CompletableFuture<Void> sent) {
+        return sent.exceptionallyCompose(
+                failure -> {
+                    if (code(failure) != ErrorCode.LIMIT_REACHED) {
+                        return sent;
+                    }
+                    dropped(message, reason(failure));
+                    return CompletableFuture.failedFuture(
+                            MpregRequestException.notFound("queue", queue));
+                });
     }
 
     private CompletableFuture<Void> send(UnifiedMessage message) {

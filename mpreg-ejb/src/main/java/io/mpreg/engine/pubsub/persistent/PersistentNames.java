@@ -1,5 +1,6 @@
 package io.mpreg.engine.pubsub.persistent;
 
+import io.mpreg.api.Ulid;
 import io.mpreg.api.topic.SubscriptionSpec;
 import io.mpreg.concurrent.Futures;
 import io.mpreg.engine.cluster.spi.ErrorCodec;
@@ -16,10 +17,12 @@ import io.mpreg.engine.queue.spi.subscription.SubscriptionGauges;
 import io.mpreg.engine.queue.spi.subscription.Tenancy;
 import io.mpreg.engine.route.UnifiedMessage;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -82,6 +85,9 @@ public final class PersistentNames implements AutoCloseable {
         boolean redefined =
                 directory.of(request.name()).stream()
                         .anyMatch(one -> !coversAlike(one.terms(), request.terms()));
+        if (request.tenancy() == Tenancy.SHARED) {
+            collectFromInstances(request);
+        }
         NameSeats.Seated seated =
                 kept(request, before).orElseGet(() -> seats.take(request, before));
         NameFeed feed = seated.feed();
@@ -170,7 +176,29 @@ public final class PersistentNames implements AutoCloseable {
         return count.get();
     }
 
-    /* The messages of an instance's own queue are in the shared one too, or another instance has had them. */
+    /* The first queue becomes the shared one, and may have missed messages while its node was away. */
+    private void collectFromInstances(SubscribeRequest request) {
+        queues.awaitDefinition(request.name().queue());
+        List<NameReceiver> all = directory.of(request.name());
+        if (all.size() < 2 || all.get(0).definition().node().isEmpty()) {
+            return;
+        }
+        Set<Ulid> known = new HashSet<>();
+        queues.browse(all.get(0).queue(), waiting -> known.add(waiting.messageId()));
+        for (NameReceiver other : all.subList(1, all.size())) {
+            List<UnifiedMessage> missing = new ArrayList<>();
+            queues.browse(
+                    other.queue(),
+                    waiting -> {
+                        if (known.add(waiting.messageId())) {
+                            missing.add(QueuedPublication.message(shared, waiting));
+                        }
+                    });
+            store(all.get(0).queue(), request, missing);
+        }
+    }
+
+    /* The shared queue has got these messages when the sharing began, or has collected them itself. */
     private void dropOwnQueueIfShared(NameFeed feed, @Nullable LocalSubscription before) {
         if (feed.tenancy == Tenancy.SHARED) {
             directory

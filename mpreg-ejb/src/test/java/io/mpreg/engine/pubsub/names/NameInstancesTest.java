@@ -3,6 +3,7 @@ package io.mpreg.engine.pubsub.names;
 import static io.mpreg.engine.pubsub.names.NameLab.NAME;
 import static io.mpreg.engine.pubsub.names.NameLab.numbers;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.mpreg.engine.pubsub.names.NameLab.Listener;
 import java.time.Duration;
@@ -131,5 +132,39 @@ class NameInstancesTest {
         lab.pass(100);
         assertThat(again).map(Listener::numbers).containsOnly(numbers(3, 6));
         assertThat(lab.queues("a")).hasSize(2);
+    }
+
+    @Test
+    void theFirstQueueAnswersForInstancesThatAreAllGone() {
+        try (NameLab lab = new NameLab(1, "mpreg.pubsub.durable-messages", "3")) {
+            lab.form("a", "b", "c", "d", "e");
+            lab.instance("a", NAME);
+            lab.instance("b", NAME);
+            lab.stop("a");
+            lab.stop("b");
+            lab.pass(3_000);
+
+            assertThat(lab.nodes.await(lab.begin("c", 0)).durables()).containsExactly("n", "n");
+            lab.confirm("c", 1, 3);
+            assertThatThrownBy(() -> lab.confirm("c", 3, 4)).hasMessageContaining("capacity of 3");
+        }
+    }
+
+    @Test
+    void aSharedNameGetsWhatOnlyTheQueueOfAnInstanceHas() {
+        try (NameLab lab = NameLab.ofThree("mpreg.pubsub.durable-messages", "3")) {
+            lab.instance("a", NAME);
+            Listener staying = lab.instance("b", NAME);
+            lab.kill("a");
+            lab.pass(3_000);
+            lab.confirm("c", 0, 3);
+            staying.subscription.close();
+            lab.confirm("c", 3, 5);
+
+            Listener sharing = lab.instance("b", NAME.shared(true));
+            lab.pass(100);
+
+            assertThat(sharing.numbers()).containsExactly(3, 4, 0, 1, 2);
+        }
     }
 }
