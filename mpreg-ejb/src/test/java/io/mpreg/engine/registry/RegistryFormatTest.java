@@ -27,7 +27,8 @@ class RegistryFormatTest {
                     .isEqualTo(9);
             assertThat(lab.client("b").routing().policies())
                     .anyMatch(one -> one.policy().name().equals("near"));
-            assertThat(lab.publish("b", "orders.eu", 1).durables()).containsExactly("name");
+            // The sample also has a definition of a kind that no node uses.
+            assertThat(lab.publish("b", "orders.eu", 1).queues()).containsExactly("orders");
             assertThat(lab.drain("b", "orders", "billing")).containsExactly(1);
             assertThat(lab.drain("b", "orders", "audit")).containsExactly(1);
         }
