@@ -123,11 +123,6 @@ public final class UnifiedMessage {
         return given != null ? given : id.toString();
     }
 
-    /** Returns a copy with another payload. */
-    public UnifiedMessage withPayload(Payload other) {
-        return with(other, headers);
-    }
-
     /** Returns a copy of another kind. */
     public UnifiedMessage withKind(MessageKind other) {
         return new UnifiedMessage(

@@ -4,8 +4,6 @@ import io.mpreg.engine.pubsub.spi.MessageWeight;
 import io.mpreg.engine.route.UnifiedMessage;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Predicate;
-import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -112,24 +110,6 @@ final class MessageRing extends SubscriberBuffer {
         return message;
     }
 
-    @Override
-    @Nullable UnifiedMessage removeFirst(Predicate<UnifiedMessage> test) {
-        int mask = ring.length - 1;
-        for (int i = 0; i < size; i++) {
-            UnifiedMessage message = ring[(head + i) & mask];
-            if (message != null && test.test(message)) {
-                for (int to = i; to > 0; to--) {
-                    ring[(head + to) & mask] = ring[(head + to - 1) & mask];
-                }
-                ring[head] = null;
-                head = (head + 1) & mask;
-                removed(message, i >= size - counted);
-                return message;
-            }
-        }
-        return null;
-    }
-
     private void removed(@Nullable UnifiedMessage message, boolean wasCounted) {
         size--;
         if (message != null) {
@@ -140,11 +120,6 @@ final class MessageRing extends SubscriberBuffer {
                 bufferMemory.release(message, weight);
             }
         }
-    }
-
-    @Override
-    @Nullable UnifiedMessage peek() {
-        return size == 0 ? null : ring[head];
     }
 
     @Override
@@ -167,16 +142,6 @@ final class MessageRing extends SubscriberBuffer {
             }
         }
         return all;
-    }
-
-    @Override
-    void replaceAll(UnaryOperator<UnifiedMessage> by) {
-        for (int left = size; left > 0; left--) {
-            UnifiedMessage message = poll();
-            if (message != null) {
-                addLast(by.apply(message));
-            }
-        }
     }
 
     private void ensureCapacity() {

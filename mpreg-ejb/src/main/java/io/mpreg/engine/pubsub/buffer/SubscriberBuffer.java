@@ -7,8 +7,6 @@ import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Predicate;
-import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -40,14 +38,6 @@ abstract sealed class SubscriberBuffer permits MessageRing, SubscriberBuffer.Coa
 
     /** Removes and returns the newest message; null if there is none. */
     abstract @Nullable UnifiedMessage pollLast();
-
-    /** Removes and returns the oldest message that passes a test; null if there is none. */
-    abstract @Nullable UnifiedMessage removeFirst(Predicate<UnifiedMessage> test);
-
-    /** Returns the oldest message; null if there is none. */
-    abstract @Nullable UnifiedMessage peek();
-
-    abstract void replaceAll(UnaryOperator<UnifiedMessage> by);
 
     /** Returns whether the message would replace another one, and so needs no room. */
     abstract boolean replaces(UnifiedMessage message);
@@ -114,43 +104,20 @@ abstract sealed class SubscriberBuffer permits MessageRing, SubscriberBuffer.Coa
 
         @Override
         @Nullable UnifiedMessage poll() {
-            return removeFirst(message -> true);
-        }
-
-        @Override
-        @Nullable UnifiedMessage removeFirst(Predicate<UnifiedMessage> test) {
-            for (var all = messages.values().iterator(); all.hasNext(); ) {
-                UnifiedMessage message = all.next();
-                if (test.test(message)) {
-                    all.remove();
-                    release(message);
-                    return message;
-                }
+            Iterator<UnifiedMessage> all = messages.values().iterator();
+            if (!all.hasNext()) {
+                return null;
             }
-            return null;
+            UnifiedMessage oldest = all.next();
+            all.remove();
+            release(oldest);
+            return oldest;
         }
 
         /* A coalescing buffer always gives up its oldest message. */
         @Override
         @Nullable UnifiedMessage pollLast() {
             return poll();
-        }
-
-        @Override
-        void replaceAll(UnaryOperator<UnifiedMessage> by) {
-            messages.replaceAll(
-                    (key, message) -> {
-                        UnifiedMessage other = by.apply(message);
-                        release(message);
-                        hold(other);
-                        return other;
-                    });
-        }
-
-        @Override
-        @Nullable UnifiedMessage peek() {
-            Iterator<UnifiedMessage> first = messages.values().iterator();
-            return first.hasNext() ? first.next() : null;
         }
 
         @Override
