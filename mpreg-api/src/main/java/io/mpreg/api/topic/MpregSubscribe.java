@@ -15,6 +15,9 @@ import java.lang.annotation.Target;
  * public void created(Order order) { ... }
  * }</pre>
  *
+ * <p>An application that runs on several nodes gets each message on every one of them, unless the
+ * method has a {@link #group} or is a {@link SharedSubscription}.
+ *
  * @since 0.1
  */
 @Documented

@@ -10,16 +10,25 @@ import io.mpreg.api.cdi.node.Application;
 import io.mpreg.api.cdi.node.NodeTracker;
 import io.mpreg.api.cdi.node.TrackedRegistration;
 import io.mpreg.api.cdi.security.MethodGuard;
+import io.mpreg.api.cdi.transaction.ApplicationTransactions;
 import io.mpreg.api.cdi.transaction.ConsumerTransaction;
+import io.mpreg.api.jta.MpregTransactions;
 import io.mpreg.api.queue.Consumer;
 import io.mpreg.api.queue.ConsumerSpec;
+import io.mpreg.api.queue.Delivery;
 import io.mpreg.api.queue.DeliveryListener;
 import io.mpreg.api.queue.MpregConsumer;
+import io.mpreg.api.queue.MpregReplicas;
 import io.mpreg.api.queue.QueueClient;
 import io.mpreg.api.queue.QueueSpec;
+import io.mpreg.api.stream.MpregStream;
+import io.mpreg.wire.name.NameGrammar;
+import jakarta.enterprise.inject.Produces;
 import jakarta.enterprise.inject.spi.Bean;
+import java.lang.reflect.Method;
 import java.lang.reflect.Type;
 import java.time.Duration;
+import java.util.Optional;
 
 /**
  * A method with {@link MpregConsumer}. Its concurrency becomes the prefetch, so the limit also
@@ -34,6 +43,79 @@ record ConsumerMethod(
         ConsumerTransaction transaction,
         ObservedCalls observed)
         implements ServedMethod {
+
+    /** Validates a method and returns its consumer, if it is one. */
+    static Optional<ServedMethod> of(
+            BeanMethod found,
+            DeclaredQueues queues,
+            ApplicationTransactions transactions,
+            ObservedCalls observed,
+            DefinitionErrors problems) {
+        Method method = found.method();
+        MpregConsumer consumer = found.read(MpregConsumer.class);
+        if (consumer == null) {
+            if (found.has(MpregReplicas.class)) {
+                problems.add(MpregReplicas.class, method, "the method is no @MpregConsumer");
+            }
+            if (found.has(MpregStream.class)) {
+                problems.add(
+                        MpregStream.class,
+                        method,
+                        "the method is no @MpregConsumer; add that annotation, which names the stream");
+            }
+            if (found.has(MpregTransactions.class) && !found.has(Produces.class)) {
+                problems.add(
+                        MpregTransactions.class,
+                        method,
+                        "the method is no @MpregConsumer; put the annotation on the injected client or region");
+            }
+            return Optional.empty();
+        }
+        problems.check(MpregConsumer.class, method, () -> NameGrammar.checkQueue(consumer.queue()));
+        problems.check(
+                MpregConsumer.class,
+                method,
+                () ->
+                        queues.add(
+                                consumer,
+                                found.read(MpregReplicas.class),
+                                DefinitionErrors.name(method)));
+        MpregStream stream = found.read(MpregStream.class);
+        if (stream != null) {
+            problems.check(
+                    MpregStream.class,
+                    method,
+                    () -> queues.addStream(consumer, stream, DefinitionErrors.name(method)));
+        }
+        if (consumer.concurrency() < 1) {
+            problems.add(
+                    MpregConsumer.class,
+                    method,
+                    "concurrency is " + consumer.concurrency() + ", should be at least 1");
+        }
+        return MethodSignature.ofReceiver(MpregConsumer.class, Delivery.class, method, problems)
+                .map(
+                        signature ->
+                                new ConsumerMethod(
+                                        found.bean(),
+                                        found.guard(),
+                                        signature,
+                                        consumer,
+                                        queues,
+                                        new ConsumerTransaction(
+                                                transactions,
+                                                found.bean(),
+                                                found.type(),
+                                                found.annotated()),
+                                        observed));
+    }
+
+    @Override
+    public MethodRole role() {
+        return declared.isStream(annotation.queue())
+                ? MethodRole.STREAM_CONSUMER
+                : MethodRole.CONSUMER;
+    }
 
     @Override
     public TrackedRegistration<Consumer> tracked(

@@ -2,6 +2,7 @@ package io.mpreg.api.cdi.method;
 
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
+import io.mpreg.api.MpregRequestException;
 import io.mpreg.api.Registration;
 import io.mpreg.api.cdi.definition.DefinitionErrors;
 import io.mpreg.api.cdi.definition.MethodSignature;
@@ -17,8 +18,11 @@ import io.mpreg.api.rpc.RpcContext;
 import io.mpreg.api.spi.Identity;
 import io.mpreg.concurrent.Futures;
 import io.mpreg.wire.DurationText;
+import io.mpreg.wire.name.TopicGrammar;
+import io.mpreg.wire.name.Version;
 import io.mpreg.wire.rpc.CallDenial;
 import jakarta.enterprise.inject.spi.Bean;
+import java.lang.reflect.Method;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -32,6 +36,68 @@ record FunctionMethod(
         Bean<?> bean, MethodGuard guard, MethodSignature signature, MpregFunction annotation)
         implements ServedMethod {
     private static final System.Logger LOG = System.getLogger(FunctionMethod.class.getName());
+
+    /** Prefix of the function names reserved for the node. */
+    private static final String RESERVED_PREFIX = "mpreg.";
+
+    /** Validates a method and returns its function, if it is one. */
+    static Optional<ServedMethod> of(BeanMethod found, DefinitionErrors problems) {
+        Method method = found.method();
+        MpregFunction function = found.read(MpregFunction.class);
+        if (function == null) {
+            return Optional.empty();
+        }
+        problems.check(MpregFunction.class, method, () -> checkFunction(function));
+        if (!function.cacheFor().isEmpty() && DurationText.parse(function.cacheFor()).isEmpty()) {
+            problems.add(
+                    MpregFunction.class,
+                    method,
+                    "cacheFor is '"
+                            + function.cacheFor()
+                            + "', should be a duration such as 30s or 10m");
+        }
+        return MethodSignature.ofFunction(MpregFunction.class, method, problems)
+                .map(
+                        signature ->
+                                new FunctionMethod(
+                                        found.bean(), found.guard(), signature, function));
+    }
+
+    private static void checkFunction(MpregFunction function) {
+        TopicGrammar.checkTopic(function.value());
+        Version.parse("version", function.version());
+        if (function.value().startsWith(RESERVED_PREFIX)) {
+            throw MpregRequestException.field(
+                    "value", "only the node provides functions below '" + RESERVED_PREFIX + "'");
+        }
+        if (function.concurrency() < 0) {
+            throw MpregRequestException.field(
+                    "concurrency",
+                    "it is "
+                            + function.concurrency()
+                            + ", should be 0 for the node's default or more");
+        }
+        if (function.cacheTags().length > 0 && function.cacheFor().isEmpty()) {
+            throw MpregRequestException.field(
+                    "cacheTags", "there are no results to invalidate; give cacheFor as well");
+        }
+        for (String pattern : function.topics()) {
+            TopicGrammar.checkPattern(pattern);
+        }
+        if (!function.publishTo().isEmpty()) {
+            TopicGrammar.checkTopic(function.publishTo());
+            if (function.topics().length == 0) {
+                throw MpregRequestException.field(
+                        "publishTo",
+                        "only results of topic-triggered calls are published; give topics as well");
+            }
+        }
+    }
+
+    @Override
+    public MethodRole role() {
+        return MethodRole.FUNCTION;
+    }
 
     @Override
     public TrackedRegistration<Registration> tracked(

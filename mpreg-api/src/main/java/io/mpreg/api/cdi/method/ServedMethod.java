@@ -15,6 +15,8 @@ interface ServedMethod {
 
     MethodGuard guard();
 
+    MethodRole role();
+
     /**
      * Creates the registration of this method.
      *

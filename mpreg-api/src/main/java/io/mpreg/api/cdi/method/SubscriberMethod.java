@@ -8,12 +8,18 @@ import io.mpreg.api.cdi.node.TrackedRegistration;
 import io.mpreg.api.cdi.security.Callers;
 import io.mpreg.api.cdi.security.MethodGuard;
 import io.mpreg.api.spi.Identity;
+import io.mpreg.api.topic.GroupChoice;
 import io.mpreg.api.topic.MpregSubscribe;
+import io.mpreg.api.topic.SharedSubscription;
+import io.mpreg.api.topic.SlowConsumerPolicy;
 import io.mpreg.api.topic.Subscription;
 import io.mpreg.api.topic.SubscriptionOptions;
 import io.mpreg.api.topic.SubscriptionSpec;
+import io.mpreg.wire.name.TopicGrammar;
 import io.mpreg.wire.topic.ListenerStop;
 import jakarta.enterprise.inject.spi.Bean;
+import java.lang.reflect.Method;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** A method with {@link MpregSubscribe}. */
@@ -25,6 +31,72 @@ record SubscriberMethod(
         @Nullable SubscriptionOptions options,
         boolean shared)
         implements ServedMethod {
+
+    /** Validates a method and returns its subscriber, if it is one. */
+    static Optional<ServedMethod> of(BeanMethod found, DefinitionErrors problems) {
+        Method method = found.method();
+        MpregSubscribe subscribe = found.read(MpregSubscribe.class);
+        SubscriptionOptions options = found.read(SubscriptionOptions.class);
+        boolean shared = found.read(SharedSubscription.class) != null;
+        if (shared && (options == null || !options.persistent())) {
+            problems.add(
+                    SharedSubscription.class,
+                    method,
+                    "it needs @MpregSubscribe and @SubscriptionOptions(durable = \"...\", persistent = true); add them");
+        }
+        if (subscribe == null) {
+            if (options != null) {
+                problems.add(
+                        SubscriptionOptions.class,
+                        method,
+                        "the method has no @MpregSubscribe; add it");
+            }
+            return Optional.empty();
+        }
+        problems.check(
+                SubscriptionOptions.class,
+                method,
+                () -> DeclaredSubscription.of(subscribe, options));
+        if (subscribe.value().length == 0) {
+            problems.add(MpregSubscribe.class, method, "it names no pattern; add one");
+        }
+        for (String pattern : subscribe.value()) {
+            problems.check(MpregSubscribe.class, method, () -> TopicGrammar.checkPattern(pattern));
+        }
+        if (subscribe.onSlow() == SlowConsumerPolicy.COALESCE && subscribe.keyHeader().isEmpty()) {
+            problems.add(
+                    MpregSubscribe.class,
+                    method,
+                    "onSlow is COALESCE, which needs a keyHeader; name the header that tells"
+                            + " messages apart");
+        }
+        if (subscribe.onSlow() != SlowConsumerPolicy.COALESCE
+                && !subscribe.keyHeader().isEmpty()
+                && (options == null || options.choice() != GroupChoice.STICKY)) {
+            problems.add(
+                    MpregSubscribe.class,
+                    method,
+                    "keyHeader has no effect unless onSlow is COALESCE; set that, or remove it");
+        }
+        return MethodSignature.ofReceiver(MpregSubscribe.class, Message.class, method, problems)
+                .map(
+                        signature ->
+                                new SubscriberMethod(
+                                        found.bean(),
+                                        found.guard(),
+                                        signature,
+                                        subscribe,
+                                        options,
+                                        shared));
+    }
+
+    @Override
+    public MethodRole role() {
+        if (shared) {
+            return MethodRole.SHARED_SUBSCRIBER;
+        }
+        return annotation.group().isEmpty() ? MethodRole.SUBSCRIBER : MethodRole.GROUPED_SUBSCRIBER;
+    }
 
     @Override
     public TrackedRegistration<Subscription> tracked(

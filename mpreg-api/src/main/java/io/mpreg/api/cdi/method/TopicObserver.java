@@ -25,6 +25,7 @@ import org.jspecify.annotations.Nullable;
  * An observer method with {@link OnTopic}.
  *
  * @param observer the method
+ * @param name its name in the start line
  * @param guard its security annotations
  * @param annotation the annotation with the pattern
  * @param type the type that payloads are converted to
@@ -32,6 +33,7 @@ import org.jspecify.annotations.Nullable;
  */
 record TopicObserver(
         ObserverMethod<Object> observer,
+        String name,
         MethodGuard guard,
         OnTopic annotation,
         Type type,
@@ -39,7 +41,7 @@ record TopicObserver(
 
     /** Wraps an observer if its event parameter has the annotation. */
     @SuppressWarnings("unchecked") // events are converted to the observed type
-    static Optional<TopicObserver> of(ObserverMethod<?> observer, MethodGuard guard) {
+    static Optional<TopicObserver> of(ObserverMethod<?> observer, String name, MethodGuard guard) {
         return observer.getObservedQualifiers().stream()
                 .filter(OnTopic.class::isInstance)
                 .map(OnTopic.class::cast)
@@ -50,6 +52,7 @@ record TopicObserver(
                             boolean whole = MethodSignature.erased(observed) == Message.class;
                             return new TopicObserver(
                                     (ObserverMethod<Object>) observer,
+                                    StartLine.shortName(name),
                                     guard,
                                     annotation,
                                     whole ? MethodSignature.argument(observed) : observed,
