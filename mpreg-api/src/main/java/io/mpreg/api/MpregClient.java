@@ -9,6 +9,7 @@ import io.mpreg.api.route.Explanation;
 import io.mpreg.api.route.RouteKind;
 import io.mpreg.api.route.RoutingClient;
 import io.mpreg.api.rpc.RpcClient;
+import io.mpreg.api.schedule.ScheduleClient;
 import io.mpreg.api.topic.TopicClient;
 import io.mpreg.api.transaction.TransactionClient;
 
@@ -116,6 +117,16 @@ public interface MpregClient {
     default TransactionClient transactions() {
         throw MpregException.of(
                 ErrorCode.BAD_REQUEST, "this client's node has no transactions; upgrade the node");
+    }
+
+    /**
+     * Returns the client for schedules, which send one message in the cluster at each due time.
+     *
+     * @since 0.1
+     */
+    default ScheduleClient schedules() {
+        throw MpregException.of(
+                ErrorCode.BAD_REQUEST, "this client's node has no schedules; upgrade the node");
     }
 
     /** Returns the node that this client talks to. */
