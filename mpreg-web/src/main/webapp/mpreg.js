@@ -1,6 +1,6 @@
 /**
- * MPREG for browsers, and for everything else that has a WebSocket: topics, queues, calls and cache of a node over one
- * connection. It reconnects by itself and restores subscriptions, consumers and functions.
+ * MPREG for browsers, and for everything else that has a WebSocket: topics, queues, calls, cache, locks, counters and
+ * schedules of a node over one connection. It reconnects by itself and restores subscriptions, consumers and functions.
  *
  *     import { connect } from "/mpreg/mpreg.js";
  *     const mpreg = await connect();
@@ -17,6 +17,7 @@ const UNAVAILABLE = "MPREG-1503";
 const NOT_AUTHENTICATED = "MPREG-1401";
 const FORBIDDEN = "MPREG-1403";
 const TIMED_OUT = "MPREG-1408";
+const CONFLICT = "MPREG-1409";
 const TOO_LARGE = "MPREG-1413";
 /** The size up to which requests are batched in one frame, in characters. */
 const BATCH_CHARACTERS = 16_384;
@@ -31,6 +32,14 @@ const MAX_ID_LENGTH = 256;
 const CORRELATED = /^(publish|queue\.send|queue\.sendVia|rpc\.call|rpc\.submit|cache\..+)$/;
 /** Operations that finish work of their own connection. */
 const BOUND = /^(queue\.(ack|nack|extend)|subscription\.ack|rpc\.(return|progress|cancel))$/;
+/** Operations whose replies hold 64-bit numbers that must not be rounded. */
+const EXACT = /^(lock|counter)\./;
+const LEASE_MS = 10_000;
+/** The part of a lease that its holder gives up, for late timers and for clocks that run at different rates. */
+const LEASE_MARGIN = 0.1;
+/** The longest wait of one request for leadership. The node knows of a closed campaign only when its request ends. */
+const CAMPAIGN_MS = 60_000;
+const LOCK_RETRY_MS = 1000;
 const DRAIN_POLL_MS = 20;
 const ACK_RETRY_MS = 1000;
 /** The features of a node without which it would ignore an option. */
@@ -212,6 +221,43 @@ export const controlTopics = Object.freeze({
  * @property {() => Promise<any>} close ends the registration
  */
 
+/**
+ * A whole number of 64 bits: a `number` up to 2^53 - 1, and a `bigint` beyond.
+ *
+ * @typedef {number | bigint} Long
+ */
+
+/**
+ * A lock that this client holds and renews.
+ *
+ * @typedef {object} FencedLock
+ * @property {string} name
+ * @property {Long} fence rises with every grant, so that a database can refuse a former holder
+ * @property {boolean} held reads the clock, so it is right even where timers are late, as in a hidden tab
+ * @property {AbortSignal} signal aborted when the lock is lost or closed; its `reason` is an {@link MpregError}
+ * @property {() => Promise<boolean>} close releases the lock, and never rejects; false if the node did not confirm a release
+ */
+
+/**
+ * @typedef {object} LockOptions
+ * @property {number} [ttlMs] the time for which the lock outlasts a holder that is gone; 10 000 unless set
+ * @property {number} [waitMs] the time to wait for the lock, which may be `Infinity`
+ * @property {AbortSignal} [signal] ends the wait
+ */
+
+/**
+ * @typedef {object} Schedule
+ * @property {string} schedule its name
+ * @property {string} [cron] five fields, or six with seconds
+ * @property {number} [everyMs] an interval, in place of `cron`
+ * @property {string} [zone] that of `cron`, such as `Europe/Berlin`; UTC unless set
+ * @property {string} [queue] gets one message for each due time
+ * @property {string} [topic] in place of `queue`
+ * @property {any} [payload]
+ * @property {"SKIP"|"ONCE"|"ALL"} [missed] the due times that are sent after an outage; "ONCE" unless set
+ * @property {"SKIP"|"ALLOW"} [overlap] for a due time while the previous message is unfinished; "ALLOW" unless set
+ */
+
 /** A refusal by the node, or a failure to reach it. */
 export class MpregError extends Error {
   /**
@@ -311,6 +357,32 @@ function after(ms, action) {
   return () => clearTimeout(timer);
 }
 
+/* Returns a function that gives the milliseconds since this call. The steady clock may stop while a machine sleeps. */
+function stopwatch() {
+  const [steady, wall] = [performance.now(), Date.now()];
+  return () => Math.max(performance.now() - steady, Date.now() - wall);
+}
+
+/* Resolves after a delay, or when a signal is aborted. */
+function pause(ms, signal) {
+  return new Promise((resolve) => {
+    const end = () => {
+      cancel();
+      signal.removeEventListener("abort", end);
+      resolve();
+    };
+    const cancel = after(signal.aborted ? 0 : ms, end);
+    signal.addEventListener("abort", end);
+  });
+}
+
+/* Parses JSON, and makes a bigint of each whole number that a double would round. */
+function parseExactly(text) {
+  const isLong = (token) => /^-?\d+$/.test(token) && !Number.isSafeInteger(Number(token));
+  const marked = text.replace(/"[^"\\]*(?:\\.[^"\\]*)*"|-?\d[\d.eE+-]*/g, (token) => (isLong(token) ? `{"$long":"${token}"}` : token));
+  return JSON.parse(marked, (_, value) => (typeof value?.$long === "string" && isLong(value.$long) ? BigInt(value.$long) : value));
+}
+
 /* Keeps the node from reading an argument, or a part of it, as a reference. */
 function quoted(argument) {
   return /"\$(ref|event|lit)":/.test(JSON.stringify(argument)) ? { $lit: argument } : argument;
@@ -329,6 +401,119 @@ function ownNode() {
   const url = new URL("ws", import.meta.url);
   url.protocol = url.protocol === "https:" ? "wss:" : "ws:";
   return url;
+}
+
+/**
+ * The holder's side of a granted lock. The lease counts from the moment before the last confirmed request was sent, which is
+ * earlier than the node's count begins. So the holder learns of a loss before another one can get the lock.
+ */
+class Lease {
+  #name;
+  #grant;
+  #ttlMs;
+  #ask;
+  #age;
+  #ending = new AbortController();
+  #cancelExpiry = () => {};
+  #lastFailure = "the node did not answer";
+  #released;
+
+  /* `age` is the stopwatch of the request that `grant` answers. */
+  constructor(name, grant, ttlMs, age, ask) {
+    this.#name = name;
+    this.#grant = grant;
+    this.#ttlMs = ttlMs;
+    this.#age = age;
+    this.#ask = ask;
+  }
+
+  get id() {
+    return this.#grant.lease;
+  }
+
+  /* Returns the lock, or null if the lease has ended already. After a wait, only a renewal tells how much of it is left. */
+  async begin() {
+    if (this.#age() > this.#ttlMs * LEASE_MARGIN && !(await this.#renew())) {
+      return null;
+    }
+    if (!this.#isHeld()) {
+      return null;
+    }
+    this.#keep();
+    const isHeld = () => this.#isHeld();
+    return {
+      name: this.#name,
+      fence: this.#grant.fence,
+      signal: this.#ending.signal,
+      get held() {
+        return isHeld();
+      },
+      close: () => this.release(),
+    };
+  }
+
+  /* Tells the holder, and stops renewing. The lock is not released, because the holder may need time to stop. */
+  end(code, why) {
+    this.#cancelExpiry();
+    this.#ending.abort(new MpregError(code, `lock '${this.#name}' is no longer held: ${why}`, { lock: this.#name }));
+  }
+
+  /* A release that fails leaves the lease to end with its time. */
+  release() {
+    this.end(CONFLICT, "it was closed");
+    this.#released ??= this.#ask("lock.release").then(
+      (reply) => reply.released,
+      () => false,
+    );
+    return this.#released;
+  }
+
+  #left() {
+    return this.#ttlMs * (1 - LEASE_MARGIN) - this.#age();
+  }
+
+  #isHeld() {
+    if (this.#left() <= 0) {
+      this.end(TIMED_OUT, `its lease was not renewed in time: ${this.#lastFailure}`);
+    }
+    return !this.#ending.signal.aborted;
+  }
+
+  #watch() {
+    this.#cancelExpiry();
+    if (this.#isHeld()) {
+      this.#cancelExpiry = after(Math.ceil(this.#left()), () => this.#watch());
+    }
+  }
+
+  async #renew() {
+    const age = stopwatch();
+    const { held } = await this.#ask("lock.renew");
+    if (held) {
+      this.#age = age;
+    }
+    return held;
+  }
+
+  async #keep() {
+    let least = 0;
+    for (;;) {
+      this.#watch();
+      await pause(Math.max(least, this.#ttlMs / 3 - this.#age()), this.#ending.signal);
+      if (!this.#isHeld()) {
+        return;
+      }
+      try {
+        least = 0;
+        if (!(await this.#renew())) {
+          this.end(CONFLICT, "it was revoked, or its lease has ended");
+        }
+      } catch (failure) {
+        this.#lastFailure = failure.message;
+        least = Math.min(LOCK_RETRY_MS, this.#ttlMs * LEASE_MARGIN);
+      }
+    }
+  }
 }
 
 /** A client of one node. Make it with {@link connect}. */
@@ -370,6 +555,9 @@ export class Mpreg {
   /** By durable name: the promise that its callbacks have ended, and the latest acknowledgement that has no reply yet. */
   #handling = new Map();
   #acks = new Map();
+  /** The leases whose release has no reply yet, and the controllers that end the waits for locks and the campaigns. */
+  #leases = new Set();
+  #contenders = new Set();
   #listeners = new Set();
 
   constructor(url, options) {
@@ -407,14 +595,24 @@ export class Mpreg {
     return () => this.#listeners.delete(listener);
   }
 
-  /** Ends the connection and everything that was registered through it. */
+  /** Ends the connection and everything that was registered through it, and releases its locks. */
   close() {
     if (this.#state === "closed") {
       return;
     }
+    const isOpen = this.#state === "connected" || this.#leaving;
     this.#change("closed");
     this.#retry();
     this.#stopHeartbeat();
+    for (const contender of this.#contenders) {
+      contender.abort(new MpregError(UNAVAILABLE, "the client is closed"));
+    }
+    for (const lease of this.#leases) {
+      lease.end(UNAVAILABLE, "the client is closed");
+      if (isOpen) {
+        this.#socket?.send(JSON.stringify({ op: "lock.release", id: (++this.#ids).toString(36), lease: lease.id }));
+      }
+    }
     for (const [durable, { mark }] of this.#acks) {
       this.#socket?.send(JSON.stringify({ op: "subscription.ack", id: (++this.#ids).toString(36), durable, mark }));
     }
@@ -428,7 +626,7 @@ export class Mpreg {
     for (const consumer of this.#consumers.values()) {
       consumer.resolve(null);
     }
-    for (const kept of [this.#subscriptions, this.#consumers, this.#functions]) {
+    for (const kept of [this.#subscriptions, this.#consumers, this.#functions, this.#leases]) {
       kept.clear();
     }
   }
@@ -607,7 +805,7 @@ export class Mpreg {
   async register(name, handler, options = {}) {
     const key = `${name}\n${options.version ?? "1"}`;
     if (this.#functions.has(key)) {
-      throw new MpregError("MPREG-1409", `this client provides '${name}' at that version already`);
+      throw new MpregError(CONFLICT, `this client provides '${name}' at that version already`);
     }
     const provided = { handler, provider: null, fields: { ...options, function: name } };
     this.#functions.set(key, provided);
@@ -871,6 +1069,285 @@ export class Mpreg {
       removeRegion: async () => (await ask("region.remove")).removed,
       stats: () => ask("stats"),
     };
+  }
+
+  // ---- locks
+
+  /**
+   * Acquires a lock, which has at most one holder in the cluster. The client renews it, also through a reconnection, until it is
+   * closed or lost. It is not reentrant.
+   *
+   * @param {string} name
+   * @param {LockOptions} [options] it does not wait unless `waitMs` is set
+   * @returns {Promise<FencedLock|null>} null if another holder kept it
+   */
+  async acquireLock(name, options = {}) {
+    return (await this.#acquire(name, options))?.lock ?? null;
+  }
+
+  /**
+   * Runs an action under a lock, and releases the lock when the action's promise has settled. Rejects with `MPREG-1408` if the lock
+   * stays taken, and with the reason of `lock.signal` if it was lost before the action ended.
+   *
+   * @template T
+   * @param {string} name
+   * @param {(lock: FencedLock) => T | Promise<T>} action
+   * @param {LockOptions} [options] it waits for the client's `timeoutMs` unless `waitMs` is set
+   * @returns {Promise<T>} the action's result
+   */
+  async withLock(name, action, options = {}) {
+    const id = correlation;
+    const waitMs = options.waitMs ?? this.#options.timeoutMs;
+    const lock = await this.acquireLock(name, { ...options, waitMs });
+    if (!lock) {
+      throw new MpregError(TIMED_OUT, `lock '${name}' was not free within ${waitMs} ms`, { lock: name });
+    }
+    try {
+      const result = await correlated(id, () => action(lock));
+      if (!lock.held) {
+        throw lock.signal.reason;
+      }
+      return result;
+    } finally {
+      await lock.close();
+    }
+  }
+
+  /**
+   * Campaigns for a lock until the registration is closed, and calls `elected` each time that this client gets it. The term lasts until
+   * `lock.signal` is aborted, or until `elected` fails. The lock is released after that, once the promise of `elected` has settled.
+   * Rejects if the node refuses the first attempt for good, as for a lack of permission. Other failures do not end the campaign.
+   *
+   * @param {string} name
+   * @param {(lock: FencedLock) => any} elected
+   * @param {{ttlMs?: number}} [options]
+   * @returns {Promise<Registration>} whose `close` waits for the end of the term, so `elected` must not await it
+   */
+  async lead(name, elected, { ttlMs } = {}) {
+    let won = await this.#acquire(name, { ttlMs }).catch((failure) => {
+      if (this.#state === "closed" || (failure.code !== UNAVAILABLE && failure.code !== TIMED_OUT)) {
+        throw failure;
+      }
+      return null;
+    });
+    const campaign = new AbortController();
+    const { signal } = campaign;
+    const serve = async ({ lock, lease }) => {
+      const resign = () => lease.end(CONFLICT, "the campaign was closed");
+      signal.addEventListener("abort", resign);
+      try {
+        if (!signal.aborted && lock.held) {
+          await elected(lock);
+          await pause(Infinity, lock.signal);
+        }
+      } finally {
+        signal.removeEventListener("abort", resign);
+        await lock.close();
+      }
+    };
+    const run = async () => {
+      for (let warned; !signal.aborted; won = null) {
+        try {
+          won ??= await this.#acquire(name, { ttlMs, waitMs: CAMPAIGN_MS, signal });
+          if (!won) {
+            continue;
+          }
+          warned = undefined;
+          await serve(won);
+        } catch (failure) {
+          if (!signal.aborted && warned !== String(failure) && failure !== won?.lock.signal.reason) {
+            warned = String(failure);
+            console.warn(`MPREG: this client does not lead '${name}', and keeps trying`, failure);
+          }
+        }
+        await pause(LOCK_RETRY_MS, signal);
+      }
+      this.#contenders.delete(campaign);
+    };
+    this.#enlist(campaign);
+    const ended = run();
+    return {
+      id: name,
+      close: async () => {
+        const wasOpen = !signal.aborted;
+        campaign.abort();
+        await ended;
+        return wasOpen;
+      },
+    };
+  }
+
+  /** @returns {Promise<{lock: string, holder: string, node: string, fence: Long, waiting: number}[]>} the locks that are held */
+  async locks() {
+    return (await this.request("lock.list")).locks;
+  }
+
+  /**
+   * Takes a lock from its holder: the lease is not renewed again, and ends with its time.
+   *
+   * @param {string} lock
+   * @returns {Promise<boolean>} whether it had a holder
+   */
+  async revokeLock(lock) {
+    return (await this.request("lock.revoke", { lock })).revoked;
+  }
+
+  #enlist(contender) {
+    if (this.#state === "closed") {
+      contender.abort(new MpregError(UNAVAILABLE, "the client is closed"));
+    }
+    this.#contenders.add(contender);
+  }
+
+  /* The protocol cannot withdraw a request, so a lock that is granted after the abort is released at once. */
+  async #acquire(name, { ttlMs = LEASE_MS, waitMs = 0, signal }) {
+    signal?.throwIfAborted();
+    const contender = new AbortController();
+    const abort = () => contender.abort(signal.reason);
+    const aborted = new Promise((resolve) => contender.signal.addEventListener("abort", () => resolve(null)));
+    signal?.addEventListener("abort", abort);
+    this.#enlist(contender);
+    const contest = this.#contend(name, ttlMs, waitMs, contender.signal);
+    try {
+      const won = await Promise.race([contest, aborted]);
+      contender.signal.throwIfAborted();
+      return won;
+    } catch (failure) {
+      contest.then((late) => late?.lease.release()).catch(() => {});
+      throw failure;
+    } finally {
+      signal?.removeEventListener("abort", abort);
+      this.#contenders.delete(contender);
+    }
+  }
+
+  /* Asks again, within the time to wait, if the connection breaks or a lease has ended before its grant arrives. */
+  async #contend(name, ttlMs, waitMs, signal) {
+    const waited = stopwatch();
+    let left = waitMs;
+    do {
+      try {
+        const age = stopwatch();
+        const fields = { lock: name, ttlMs, waitMs: left, detached: true };
+        const grant = await this.request("lock.acquire", fields, { timeoutMs: left + this.#options.timeoutMs });
+        if (!grant.acquired) {
+          return null;
+        }
+        const won = await this.#begin(name, grant, ttlMs, age);
+        if (won) {
+          return won;
+        }
+        throw new MpregError(UNAVAILABLE, `lock '${name}' was granted, but its lease ended at once; raise ttlMs`, { lock: name });
+      } catch (failure) {
+        if (failure.code !== UNAVAILABLE || waitMs - waited() <= LOCK_RETRY_MS) {
+          throw failure;
+        }
+      }
+      await pause(LOCK_RETRY_MS, signal);
+      left = Math.max(0, Math.floor(waitMs - waited()));
+    } while (!signal.aborted);
+    return null;
+  }
+
+  async #begin(name, grant, ttlMs, age) {
+    const ask = async (op) => {
+      try {
+        return await this.request(op, { lease: grant.lease });
+      } finally {
+        if (op === "lock.release") {
+          this.#leases.delete(lease);
+        }
+      }
+    };
+    const lease = new Lease(name, grant, ttlMs, age, ask);
+    this.#leases.add(lease);
+    let lock = null;
+    try {
+      lock = await lease.begin();
+      return lock && { lock, lease };
+    } finally {
+      if (!lock) {
+        lease.release();
+      }
+    }
+  }
+
+  // ---- counters
+
+  /**
+   * A counter of the cluster. It begins at 0, is durable, and gives no value twice.
+   *
+   * @param {string} counter
+   */
+  counter(counter) {
+    const ask = (op, fields = {}) => this.request(`counter.${op}`, { ...fields, counter });
+    return {
+      /** Adds to the counter. An add that fails without a refusal may have counted. @param {Long} [by] @returns {Promise<Long>} the new value */
+      add: async (by = 1) => {
+        if (!(Number.isSafeInteger(typeof by === "bigint" ? Number(by) : by) && by >= 1)) {
+          throw new MpregError("MPREG-1400", `by: it must be a whole number from 1 to 2^53 - 1, is ${by}`, { field: "by" });
+        }
+        return (await ask("add", { by: Number(by) })).value;
+      },
+      /** @returns {Promise<Long>} */
+      get: async () => (await ask("get")).value,
+      /** Removes the counter, which then begins at 0 again. @returns {Promise<boolean>} whether it existed */
+      remove: async () => (await ask("remove")).removed,
+    };
+  }
+
+  /** @returns {Promise<{counter: string, value: Long}[]>} */
+  async counters() {
+    return (await this.request("counter.list")).counters;
+  }
+
+  // ---- schedules
+
+  /**
+   * Creates or replaces a schedule, which sends one message in the cluster for each due time.
+   *
+   * @param {Schedule} schedule
+   * @returns {Promise<boolean>} whether the schedule is new
+   */
+  async putSchedule(schedule) {
+    return (await this.request("schedule.put", schedule)).created;
+  }
+
+  /** @param {string} schedule @returns {Promise<boolean>} whether the schedule existed */
+  async removeSchedule(schedule) {
+    return (await this.request("schedule.remove", { schedule })).removed;
+  }
+
+  /** Keeps a schedule from sending until it is resumed. @param {string} schedule */
+  async pauseSchedule(schedule) {
+    await this.request("schedule.pause", { schedule });
+  }
+
+  /** @param {string} schedule */
+  async resumeSchedule(schedule) {
+    await this.request("schedule.resume", { schedule });
+  }
+
+  /** Sends one additional message of a schedule now. @param {string} schedule @returns {Promise<string>} its due time */
+  async runSchedule(schedule) {
+    return (await this.request("schedule.run", { schedule })).due;
+  }
+
+  /**
+   * Returns the schedules in the order of their names. `failure` says why one cannot send, and `undeclared` that its `application`
+   * no longer declares it.
+   *
+   * @returns {Promise<(Schedule & {next: string|null, last: string|null, paused: boolean, application?: string, undeclared: boolean,
+   *   failure?: string})[]>}
+   */
+  async schedules() {
+    let all = [];
+    for (let more = true; more; ) {
+      const page = await this.request("schedule.list", { after: all.at(-1)?.schedule });
+      all = all.concat(page.schedules);
+      more = page.more;
+    }
+    return all;
   }
 
   // ---- monitor and routing
@@ -1296,7 +1773,9 @@ export class Mpreg {
       if (this.#socket !== socket) {
         return;
       }
-      const open = [...this.#requests.values()].filter((request) => request.sent);
+      // A wait for a lock would keep the renewals of other locks from the next connection.
+      const waits = ({ op, fields }) => op === "lock.acquire" && fields.waitMs > 0;
+      const open = [...this.#requests.values()].filter((request) => request.sent && !waits(request));
       this.#finishing = open.some((request) => !BOUND.test(request.op));
       if (open.length > 0) {
         after(DRAIN_POLL_MS, drain);
@@ -1498,11 +1977,17 @@ export class Mpreg {
       return;
     }
     this.#heard = true;
-    for (const frame of [].concat(this.#options.parse(data))) {
-      if (frame.id !== undefined) {
-        this.#replied(frame);
-      } else {
+    const frames = [].concat(this.#options.parse(data));
+    let exact;
+    for (let index = 0; index < frames.length; index++) {
+      const frame = frames[index];
+      if (frame.id === undefined) {
         this.#pushed(frame);
+      } else if (EXACT.test(this.#requests.get(frame.id)?.op)) {
+        exact ??= [].concat(/\d{16}/.test(data) ? parseExactly(data) : JSON.parse(data));
+        this.#replied(exact[index]);
+      } else {
+        this.#replied(frame);
       }
     }
   }

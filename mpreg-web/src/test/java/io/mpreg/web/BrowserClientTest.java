@@ -9,6 +9,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -28,10 +29,11 @@ class BrowserClientTest {
         assumeTrue(hasNode || System.getenv("CI") != null, "Node.js 20 or newer is missing");
         assertThat(hasNode).as("CI needs Node.js 20 or newer on the PATH").isTrue();
         copy(Path.of("src/main/webapp/mpreg.js"), folder.resolve("mpreg.mjs"));
-        copy(Path.of("src/test/js/mpreg.test.mjs"), folder.resolve("mpreg.test.mjs"));
         copy(Path.of("src/main/webapp/console/position.js"), folder.resolve("position.mjs"));
         copy(Path.of("src/main/webapp/console/settings.js"), folder.resolve("settings.mjs"));
-        copy(Path.of("src/test/js/console.test.mjs"), folder.resolve("console.test.mjs"));
+        for (String name : List.of("scripted-node", "mpreg.test", "locks.test", "console.test")) {
+            copy(Path.of("src/test/js", name + ".mjs"), folder.resolve(name + ".mjs"));
+        }
         File output = folder.resolve("output.txt").toFile();
         Process process =
                 new ProcessBuilder("node", "--test", folder.toString())
