@@ -1,7 +1,9 @@
 package io.mpreg.api;
 
 import io.mpreg.api.cache.CacheClient;
+import io.mpreg.api.counter.CounterClient;
 import io.mpreg.api.federation.FederationClient;
+import io.mpreg.api.lock.LockClient;
 import io.mpreg.api.monitor.MonitorClient;
 import io.mpreg.api.queue.QueueClient;
 import io.mpreg.api.replica.ReplicaClient;
@@ -67,6 +69,16 @@ public interface MpregClient {
      * @param region 1 to 200 characters of the topic grammar
      */
     CacheClient cache(String region);
+
+    /** Returns the client for locks and leadership. */
+    default LockClient locks() {
+        throw new UnsupportedOperationException("this client has no access to locks");
+    }
+
+    /** Returns the client for durable counters. */
+    default CounterClient counters() {
+        throw new UnsupportedOperationException("this client has no access to counters");
+    }
 
     /** Returns the client for timelines, health and metrics. */
     MonitorClient monitor();

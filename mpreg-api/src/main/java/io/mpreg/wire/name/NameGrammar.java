@@ -22,12 +22,21 @@ public final class NameGrammar {
      * @throws MpregRequestException saying what is wrong with it
      */
     public static void checkQueue(String name) {
+        checkName("queue", name);
+    }
+
+    /**
+     * Checks the name of a lock, counter or schedule, which has the grammar of a queue's.
+     *
+     * @throws MpregRequestException saying what is wrong with the field
+     */
+    public static void checkName(String field, String name) {
         if (name.isEmpty()) {
-            throw MpregRequestException.field("queue", "the name is empty");
+            throw MpregRequestException.field(field, "the name is empty");
         }
         if (NameCharacters.length(name) > MAX_QUEUE_LENGTH) {
             throw MpregRequestException.field(
-                    "queue",
+                    field,
                     "the name has "
                             + NameCharacters.shownLength(name)
                             + ", at most "
@@ -37,7 +46,7 @@ public final class NameGrammar {
         int invalid = NameCharacters.firstInvalid(name, QUEUE_SIGNS);
         if (invalid >= 0) {
             throw MpregRequestException.field(
-                    "queue",
+                    field,
                     "character "
                             + (invalid + 1)
                             + " of '"

@@ -26,6 +26,12 @@ public enum Action {
     CACHE_READ,
     /** Writing or invalidating entries of a region. */
     CACHE_WRITE,
+    /** Acquiring a lock. */
+    LOCK,
+    /** Raising a counter. */
+    COUNT,
+    /** Creating, changing or running a schedule. */
+    SCHEDULE,
     /** Inspecting the node; the name is that of the protocol operation. */
     MONITOR,
     /** Changing connections and routes; the name is that of the protocol operation. */

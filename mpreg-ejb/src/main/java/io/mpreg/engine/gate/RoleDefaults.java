@@ -43,7 +43,7 @@ final class RoleDefaults {
         }
         return switch (action) {
             case SUBSCRIBE, BROWSE, CACHE_READ -> EVERYTHING;
-            case PUBLISH, SEND, CONSUME, CALL, REGISTER, CACHE_WRITE ->
+            case PUBLISH, SEND, CONSUME, CALL, REGISTER, CACHE_WRITE, LOCK, COUNT, SCHEDULE ->
                     caller.hasRole(RoleNames.CLIENT) ? EVERYTHING : List.of();
             case MONITOR -> caller.hasRole(RoleNames.VIEWER) ? EVERYTHING : CLIENT_MONITORING;
             case ADMINISTER, CANCEL, TRANSPORT -> List.of();

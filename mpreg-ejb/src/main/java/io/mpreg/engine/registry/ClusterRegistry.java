@@ -23,11 +23,13 @@ import io.mpreg.engine.registry.spi.DefinitionKind;
 import io.mpreg.engine.registry.spi.RegistrySettings;
 import io.mpreg.engine.registry.spi.RegistryStatus;
 import io.mpreg.engine.registry.spi.SharedRegistry;
+import io.mpreg.engine.registry.spi.Tenure;
 import io.mpreg.engine.registry.state.DefinitionKey;
 import io.mpreg.engine.registry.state.Definitions;
 import io.mpreg.engine.registry.state.Lineage;
 import io.mpreg.engine.registry.state.NodeRecord;
 import io.mpreg.engine.registry.state.RegistryQuestions;
+import io.mpreg.engine.registry.voter.LeaderServices;
 import io.mpreg.engine.registry.voter.RegistryLeader;
 import io.mpreg.engine.registry.voter.RegistryMachine;
 import io.mpreg.engine.time.Platform;
@@ -38,11 +40,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
+import java.util.function.Function;
 
 /**
  * The registry of a cluster, on one of its nodes. Up to five voters agree on each change by Raft.
@@ -62,7 +64,7 @@ public final class ClusterRegistry implements SharedRegistry, AutoCloseable {
     private final Currency currency;
     private final Retirement retirement;
     private final RegistryRepair repair;
-    private final AtomicReference<@Nullable RegistryLeader> leading = new AtomicReference<>();
+    private final LeaderServices services = new LeaderServices(this::isCurrentIn);
 
     /**
      * Reads the node's copy, and becomes the source of the cluster's standing.
@@ -99,7 +101,7 @@ public final class ClusterRegistry implements SharedRegistry, AutoCloseable {
                                         platform,
                                         () -> Definition.idOf(ulids.next()),
                                         memory,
-                                        leading));
+                                        services));
         member =
                 new RegistryMember(
                         step ->
@@ -127,8 +129,7 @@ public final class ClusterRegistry implements SharedRegistry, AutoCloseable {
     }
 
     private RegistryLeader leader() {
-        return Optional.ofNullable(leading.get())
-                .orElseThrow(() -> RegistryLeader.notLeader(cluster.self()));
+        return services.leader().orElseThrow(() -> RegistryLeader.notLeader(cluster.self()));
     }
 
     /**
@@ -187,6 +188,40 @@ public final class ClusterRegistry implements SharedRegistry, AutoCloseable {
             throw RegistryContext.stopping();
         }
         return Futures.join(change);
+    }
+
+    @Override
+    public void whileLeading(Function<Tenure, Runnable> service) {
+        services.add(service);
+    }
+
+    private boolean isCurrentIn(long incarnation) {
+        return currency.missesNothing()
+                && copy.provisional() == 0
+                && copy.agreed()
+                        .lineage()
+                        .filter(mine -> mine.incarnation() == incarnation)
+                        .isPresent();
+    }
+
+    @Override
+    public Optional<Member> decider() {
+        return currency.missesNothing() && copy.provisional() == 0
+                ? member.leader()
+                : Optional.empty();
+    }
+
+    @Override
+    public String whyUndecided() {
+        Set<String> away = currency.away();
+        String obstacle = currency.obstacle();
+        return member.leader().isEmpty() && !away.isEmpty()
+                ? "the registry has no leader. Start the nodes "
+                        + away
+                        + "; if they are gone for good, run 'mpreg cluster recover'"
+                : obstacle.isEmpty()
+                        ? "the registry elects a leader; try again"
+                        : "node '" + cluster.self().node() + "' is not current: " + obstacle;
     }
 
     @Override

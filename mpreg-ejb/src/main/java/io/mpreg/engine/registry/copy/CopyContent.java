@@ -117,4 +117,9 @@ final class CopyContent {
                 List.of(),
                 lapsedAt);
     }
+
+    /** Returns the approximate heap size. A provisional definition counts without its value. */
+    long heapBytes() {
+        return agreed.heapBytes() + (long) provisional.size() * Definitions.ENTRY_BYTES;
+    }
 }

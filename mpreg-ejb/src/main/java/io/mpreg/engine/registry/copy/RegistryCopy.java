@@ -7,6 +7,7 @@ import io.mpreg.engine.memory.MemoryAccount;
 import io.mpreg.engine.registry.spi.Definition;
 import io.mpreg.engine.registry.spi.DefinitionKind;
 import io.mpreg.engine.registry.spi.Registry;
+import io.mpreg.engine.registry.spi.Tenure;
 import io.mpreg.engine.registry.state.DefinitionKey;
 import io.mpreg.engine.registry.state.Definitions;
 import io.mpreg.engine.registry.state.Delta;
@@ -165,11 +166,7 @@ public final class RegistryCopy {
     public synchronized void watch(DefinitionKind kind, Consumer<String> listener) {
         kinds.put(kind.name(), kind);
         listeners.merge(kind.name(), listener, Consumer::andThen);
-        content.keys().stream()
-                .filter(key -> key.kind().equals(kind.name()))
-                .map(DefinitionKey::key)
-                .sorted()
-                .forEach(listener);
+        keys(kind).forEach(listener);
     }
 
     /**
@@ -228,7 +225,7 @@ public final class RegistryCopy {
      */
     public synchronized Registry.Update edit(DefinitionKey key, long id, Registry.Edit edit) {
         Optional<Definition> present = find(key);
-        Optional<byte[]> wanted = edit.apply(present);
+        Optional<byte[]> wanted = edit.apply(Registry.Edit.checked(present));
         if (Arrays.equals(wanted.orElse(null), present.map(Definition::value).orElse(null))) {
             return new Registry.Update(present, false);
         }
@@ -245,6 +242,42 @@ public final class RegistryCopy {
                         wanted.isEmpty() ? ids : List.of(),
                         List.of(),
                         lapsedAt);
+        storeAndApply(record);
+        return new Registry.Update(present, true);
+    }
+
+    /**
+     * Makes the writes of a lone node's tenure, and returns when they are on the disk.
+     *
+     * @return false if a definition is not the one that was read; nothing is written then
+     */
+    public synchronized boolean commit(List<Tenure.Write> writes) {
+        Map<DefinitionKey, Optional<Provisional>> changes = new LinkedHashMap<>();
+        for (Tenure.Write write : writes) {
+            DefinitionKey key = new DefinitionKey(write.kind().name(), write.key());
+            if (!isSame(find(key), write.read())) {
+                return false;
+            }
+            changes.put(
+                    key,
+                    write.value()
+                            .map(
+                                    value ->
+                                            new Provisional(
+                                                    0,
+                                                    new Definition(
+                                                            Definition.UNTRACKED, 0, value))));
+        }
+        storeAndApply(new CopyRecord(Optional.empty(), changes, List.of(), List.of(), lapsedAt));
+        return true;
+    }
+
+    /** Returns the keys of a kind. */
+    public List<String> keys(DefinitionKind kind) {
+        return DefinitionKey.ofKind(kind, content.keys());
+    }
+
+    private void storeAndApply(CopyRecord record) {
         if (unstored || log.filter(CopyLog::needsCheckpoint).isPresent()) {
             checkpoint();
         }
@@ -254,7 +287,6 @@ public final class RegistryCopy {
         log.ifPresent(disk -> disk.append(record.toBytes(owner), false));
         unstored = false;
         report(content.apply(record));
-        return new Registry.Update(present, true);
     }
 
     private long base(DefinitionKey key) {
@@ -443,7 +475,7 @@ public final class RegistryCopy {
 
     private void book() {
         memory.release(booked);
-        booked = agreed().heapBytes();
+        booked = content.heapBytes();
         memory.add(booked);
     }
 }

@@ -90,7 +90,7 @@ final class DefinitionChange {
     }
 
     private void runEdit(Optional<Member> leader, Optional<Definition> present) {
-        Optional<byte[]> wanted = edit.apply(present);
+        Optional<byte[]> wanted = edit.apply(Registry.Edit.checked(present));
         Registry.Update update = new Registry.Update(present, !isSame(present, wanted));
         if (!update.changed() && uncertain == null) {
             // Another node may have made the same change, which does not bind all nodes yet.

@@ -14,6 +14,9 @@ import java.util.SplittableRandom;
  * @param value the content, in the format of its kind; it must not be modified
  */
 public record Definition(List<Long> ids, long version, byte[] value) {
+    /** The ids of an untracked definition. No random id is 0. */
+    public static final List<Long> UNTRACKED = List.of(0L);
+
     public Definition {
         ids = List.copyOf(ids);
     }
@@ -30,6 +33,14 @@ public record Definition(List<Long> ids, long version, byte[] value) {
 
     public long id() {
         return ids.get(0);
+    }
+
+    /**
+     * Returns whether it is one of a {@link Tenure}. These come and go too often for a tombstone
+     * each, so an import can bring a removed one back.
+     */
+    public boolean isUntracked() {
+        return ids.equals(UNTRACKED);
     }
 
     public boolean isProvisional() {

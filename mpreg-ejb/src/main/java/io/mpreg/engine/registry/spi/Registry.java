@@ -1,9 +1,11 @@
 package io.mpreg.engine.registry.spi;
 
+import io.mpreg.engine.cluster.spi.Member;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /**
  * The definitions that outlast a process, by kind and key. Reads come from this node's copy, which
@@ -46,6 +48,21 @@ public interface Registry {
     /** Returns whether this node has never been part of a registry, or has run alone since. */
     boolean isFresh();
 
+    /**
+     * Adds a service, before the cluster starts. It is started whenever this node begins to lead,
+     * at once on a node that is alone, and returns the action for the end. Neither may block.
+     */
+    void whileLeading(Function<Tenure, Runnable> service);
+
+    /**
+     * Returns the node whose {@link Tenure} decides; empty while this node has none or is not
+     * current.
+     */
+    Optional<Member> decider();
+
+    /** Returns the reason for an empty {@link #decider}, and the remedy. */
+    String whyUndecided();
+
     /** Blocks for a change, and throws its failure. */
     <T> T await(CompletableFuture<T> change);
 
@@ -57,6 +74,17 @@ public interface Registry {
          * also on its own result.
          */
         Optional<byte[]> apply(Optional<Definition> present);
+
+        /**
+         * Returns the input of an edit. All untracked definitions share an id, which none may
+         * delete.
+         */
+        static Optional<Definition> checked(Optional<Definition> present) {
+            if (present.filter(Definition::isUntracked).isPresent()) {
+                throw new IllegalArgumentException("only a tenure changes an untracked definition");
+            }
+            return present;
+        }
     }
 
     /**

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Definitions {
     /** The approximate heap size of a definition without its value. */
-    static final int ENTRY_BYTES = 256;
+    public static final int ENTRY_BYTES = 256;
 
     private final Optional<Lineage> lineage;
     private final Map<DefinitionKey, Definition> entries = new ConcurrentHashMap<>();
@@ -126,14 +126,19 @@ public final class Definitions {
                                                         living(
                                                                 Objects.requireNonNull(find(key)),
                                                                 at))));
+        boolean together =
+                proposal.writes().entrySet().stream()
+                        .allMatch(
+                                write ->
+                                        !isUntracked(write.getValue())
+                                                || isDue(write.getKey(), write.getValue()));
         proposal.writes()
                 .forEach(
                         (key, wanted) -> {
-                            Definition present = find(key);
                             Definition next = living(wanted, at);
-                            if (next == null
-                                    || wanted.version()
-                                            != (present == null ? 0 : present.version())) {
+                            if (isUntracked(wanted)
+                                    ? !together
+                                    : next == null || !isDue(key, wanted)) {
                                 refused.accept(key);
                             } else {
                                 change.accept(key, next);
@@ -142,6 +147,16 @@ public final class Definitions {
         Delta delta = new Delta(Optional.empty(), at, changes, deleted);
         index = delta.isEmpty() ? index : at;
         return delta;
+    }
+
+    private static boolean isUntracked(Definition write) {
+        return write.isUntracked() || write.ids().isEmpty();
+    }
+
+    /** Returns whether the definition that a write has read is still present. */
+    private boolean isDue(DefinitionKey key, Definition write) {
+        Definition present = find(key);
+        return write.version() == (present == null ? 0 : present.version());
     }
 
     /** Returns a definition without its deleted ids; null if it has no other. */

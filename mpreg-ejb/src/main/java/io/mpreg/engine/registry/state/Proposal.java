@@ -11,7 +11,8 @@ import java.util.Map;
  *
  * @param deleted the ids to delete; a definition is gone when all its ids are
  * @param writes the new definitions. Each takes effect only if the present one has its version,
- *     which is 0 for none.
+ *     which is 0 for none. A write without ids removes an untracked definition. The writes of
+ *     untracked definitions take effect together or not at all.
  */
 public record Proposal(List<Long> deleted, Map<DefinitionKey, Definition> writes) {
     /** The proposal that changes nothing, and only waits until earlier changes bind all nodes. */

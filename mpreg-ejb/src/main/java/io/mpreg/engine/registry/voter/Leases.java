@@ -63,6 +63,18 @@ final class Leases {
     }
 
     /**
+     * Returns whether the nodes with a binding lease have stored a change. One or two voters can be
+     * recovered from either copy, so both need what a tenure has confirmed.
+     */
+    boolean isStored(long index, Map<String, NodeRecord> records) {
+        return records.entrySet().stream()
+                .allMatch(
+                        node ->
+                                !node.getValue().lease().isBinding()
+                                        || hasStored(node.getKey(), index));
+    }
+
+    /**
      * Returns whether every node has a change that the leader has applied at a time, or is not
      * current.
      */

@@ -65,16 +65,28 @@ public final class RegistryLeader {
     private final ArrayDeque<Open> logged = new ArrayDeque<>();
     private final ArrayDeque<Applied> unbound = new ArrayDeque<>();
 
+    /** The commits of tenures, which wait only for the nodes with a binding lease. */
+    private final ArrayDeque<Applied> unstored = new ArrayDeque<>();
+
     /** The change of the nodes' records that is under way. */
     private Proposal upkeep = Proposal.BARRIER;
 
     private boolean rechecks;
-    private boolean sealed;
+    private volatile boolean sealed;
 
     /** A request for a lease, which waits for a change until a time. */
     private record Asked(Renewal renewal, long until, CompletableFuture<Delta> reply) {}
 
-    private record Open(Proposal proposal, int size, CompletableFuture<Proposal.Outcome> reply) {}
+    /**
+     * A proposal on its way into the log.
+     *
+     * @param next the line in which it waits once it is applied
+     */
+    private record Open(
+            Proposal proposal,
+            int size,
+            ArrayDeque<Applied> next,
+            CompletableFuture<Proposal.Outcome> reply) {}
 
     private record Applied(
             long at, Proposal.Outcome outcome, CompletableFuture<Proposal.Outcome> reply) {}
@@ -167,6 +179,16 @@ public final class RegistryLeader {
         if (incarnation != incarnation()) {
             throw deposed();
         }
+        return log(proposal, unbound);
+    }
+
+    /** Logs the writes of a tenure, and answers without waiting for every node. */
+    synchronized CompletableFuture<Proposal.Outcome> commit(Proposal proposal) {
+        checkLeading();
+        return log(proposal, unstored);
+    }
+
+    private CompletableFuture<Proposal.Outcome> log(Proposal proposal, ArrayDeque<Applied> next) {
         int size = proposal.size();
         if (size > maxProposalBytes()) {
             throw MpregException.of(
@@ -177,17 +199,17 @@ public final class RegistryLeader {
                             + maxProposalBytes()
                             + "; use fewer or shorter patterns");
         }
-        if (unlogged.size() + logged.size() + unbound.size() >= MAX_OPEN) {
+        if (unlogged.size() + logged.size() + next.size() >= MAX_OPEN) {
             throw MpregException.of(
                     ErrorCode.UNAVAILABLE, MAX_OPEN + " changes wait for the registry; try again");
         }
         state.nodes().keySet().forEach(node -> checkPresent(node, proposal));
         CompletableFuture<Proposal.Outcome> reply = new CompletableFuture<>();
         if (proposal.isEmpty()) {
-            unbound.add(new Applied(now(), new Proposal.Outcome(state.index(), List.of()), reply));
+            next.add(new Applied(now(), new Proposal.Outcome(state.index(), List.of()), reply));
             answerBound();
         } else {
-            unlogged.add(new Open(proposal, size, reply));
+            unlogged.add(new Open(proposal, size, next, reply));
             leadership.wake();
         }
         return reply;
@@ -244,7 +266,8 @@ public final class RegistryLeader {
         if (upkeep.isEmpty() && !sealed) {
             upkeep = keeper.due(now());
             if (!upkeep.isEmpty()) {
-                unlogged.addFirst(new Open(upkeep, upkeep.size(), new CompletableFuture<>()));
+                unlogged.addFirst(
+                        new Open(upkeep, upkeep.size(), unbound, new CompletableFuture<>()));
                 leadership.wake();
             }
         }
@@ -278,7 +301,7 @@ public final class RegistryLeader {
             upkeep = Proposal.BARRIER;
             leadership.review();
         } else {
-            unbound.add(
+            open.next.add(
                     new Applied(now(), new Proposal.Outcome(state.index(), refused), open.reply));
         }
     }
@@ -291,6 +314,11 @@ public final class RegistryLeader {
     }
 
     private void answerBound() {
+        while (!unstored.isEmpty()
+                && leases.isStored(unstored.element().outcome.index(), state.nodes())) {
+            Applied done = unstored.remove();
+            done.reply.complete(done.outcome);
+        }
         while (!unbound.isEmpty()
                 && leases.binds(
                         unbound.element().outcome.index(),
@@ -300,7 +328,7 @@ public final class RegistryLeader {
             Applied done = unbound.remove();
             done.reply.complete(done.outcome);
         }
-        if (!unbound.isEmpty() && !rechecks) {
+        if (!(unbound.isEmpty() && unstored.isEmpty()) && !rechecks) {
             rechecks = true;
             platform.timers().schedule(RECHECK, this::recheck);
         }
@@ -323,14 +351,19 @@ public final class RegistryLeader {
                         asked.values().stream().map(Asked::reply),
                         unlogged.stream().map(Open::reply),
                         logged.stream().map(Open::reply),
-                        unbound.stream().map(Applied::reply))
+                        unbound.stream().map(Applied::reply),
+                        unstored.stream().map(Applied::reply))
                 .flatMap(replies -> replies)
                 .forEach(reply -> reply.completeExceptionally(deposed()));
-        Stream.of(asked.values(), unlogged, logged, unbound).forEach(Collection::clear);
+        Stream.of(asked.values(), unlogged, logged, unbound, unstored).forEach(Collection::clear);
+    }
+
+    boolean isLeading() {
+        return !sealed && leadership.hasLease();
     }
 
     private void checkLeading() {
-        if (sealed || !leadership.hasLease()) {
+        if (!isLeading()) {
             throw deposed();
         }
     }

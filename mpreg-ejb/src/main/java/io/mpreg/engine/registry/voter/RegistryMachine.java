@@ -16,7 +16,6 @@ import io.mpreg.wire.bin.BinaryWriter;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -34,27 +33,23 @@ public final class RegistryMachine implements ElasticMachine {
     private final Platform platform;
     private final LongSupplier ids;
     private final MemoryAccount memory;
-    private final AtomicReference<@Nullable RegistryLeader> leading;
+    private final LeaderServices services;
     private Definitions state = new Definitions();
     private @Nullable RegistryLeader leader;
+    private Runnable endLeadership = () -> {};
     private long booked;
 
-    /**
-     * Creates a voter.
-     *
-     * @param leading holds the leader while this node is one
-     */
     public RegistryMachine(
             Cluster cluster,
             Platform platform,
             LongSupplier ids,
             MemoryAccount memory,
-            AtomicReference<@Nullable RegistryLeader> leading) {
+            LeaderServices services) {
         this.cluster = cluster;
         this.platform = platform;
         this.ids = ids;
         this.memory = memory;
-        this.leading = leading;
+        this.services = services;
     }
 
     /** Returns the image of a voter that has a whole content. */
@@ -115,7 +110,7 @@ public final class RegistryMachine implements ElasticMachine {
     @Override
     public void lead(Leadership leadership) {
         leader = new RegistryLeader(cluster, platform, ids, leadership, state);
-        leading.set(leader);
+        endLeadership = services.begin(leader, state);
         leadership.ready();
         leadership.review();
     }
@@ -137,10 +132,9 @@ public final class RegistryMachine implements ElasticMachine {
 
     @Override
     public void follow() {
-        RegistryLeader former = Objects.requireNonNull(leader);
         leader = null;
-        leading.compareAndSet(former, null);
-        former.end();
+        endLeadership.run();
+        endLeadership = () -> {};
     }
 
     @Override

@@ -1,0 +1,8 @@
+package io.mpreg.api.counter;
+
+/**
+ * A counter with its present value.
+ *
+ * @since 0.1
+ */
+public record CounterInfo(String counter, long value) {}

@@ -1,0 +1,21 @@
+package io.mpreg.api.lock;
+
+/**
+ * The receiver of the beginnings and ends of a leadership.
+ *
+ * <p><b>Threads.</b> The calls alternate, on the client's threads for callbacks. An end does not
+ * wait until {@link #elected} has returned, so that method may do the leader's work.
+ *
+ * @since 0.1
+ */
+public interface LeadershipListener {
+
+    /**
+     * Begins a leadership. An exception ends it, and so does closing the lock; the client competes
+     * again after a pause.
+     */
+    void elected(FencedLock lock);
+
+    /** Ends a leadership, before another can begin. */
+    void deposed();
+}
