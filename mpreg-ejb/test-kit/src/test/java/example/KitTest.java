@@ -140,8 +140,10 @@ class KitTest {
                 .hasMessageContaining("is mpreg.queue.max-depth meant?");
         assertThatThrownBy(() -> TestNode.start(Map.of("mpreg.queue.max-depth", "many")))
                 .hasMessageContaining("'many' is not valid");
-        assertThatThrownBy(() -> TestNode.start(Map.of("mpreg.node.data-dir", "x", "depth", "1")))
-                .hasMessageContainingAll("neither files", "depth is not a key");
+        assertThatThrownBy(() -> TestNode.start(Map.of("mpreg.node.data-dir", "x")))
+                .hasMessageContaining("neither files");
+        assertThatThrownBy(() -> TestNode.start(Map.of("depth", "1")))
+                .hasMessageContaining("depth is not a key");
         assertThatThrownBy(() -> TestNode.start(Shop.class)).hasMessageContaining("close it first");
         assertThatThrownBy(() -> node.bean(Order.class)).hasMessageContaining("@MpregTest(beans");
         assertThatThrownBy(() -> node.advance(Duration.ofSeconds(-1)))

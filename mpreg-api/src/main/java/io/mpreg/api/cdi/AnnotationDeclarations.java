@@ -7,6 +7,7 @@ import io.mpreg.api.cdi.transaction.Demarcation;
 import io.mpreg.api.jta.MpregTransactions;
 import io.mpreg.api.queue.MpregConsumer;
 import io.mpreg.api.rpc.MpregService;
+import io.mpreg.api.schedule.MpregSchedule;
 import io.mpreg.api.topic.OnTopic;
 import jakarta.annotation.Priority;
 import jakarta.enterprise.inject.spi.AnnotatedMethod;
@@ -79,7 +80,8 @@ final class AnnotationDeclarations {
         AnnotatedType<T> type = discovered.getAnnotatedType();
         Predicate<AnnotatedMethod<? super T>> hidden =
                 method ->
-                        method.isAnnotationPresent(MpregConsumer.class)
+                        (method.isAnnotationPresent(MpregConsumer.class)
+                                        || method.isAnnotationPresent(MpregSchedule.class))
                                 && Demarcation.hidesItsEnd(type, method);
         if (type.getMethods().stream().anyMatch(hidden)) {
             discovered

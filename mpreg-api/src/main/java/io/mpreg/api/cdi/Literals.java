@@ -3,6 +3,7 @@ package io.mpreg.api.cdi;
 import io.mpreg.api.cache.MpregCached;
 import io.mpreg.api.cache.MpregInvalidate;
 import io.mpreg.api.cache.Region;
+import io.mpreg.api.cdi.definition.AnnotationInstance;
 import io.mpreg.api.jta.MpregTransactions;
 import io.mpreg.api.jta.TransactionMode;
 import io.mpreg.api.queue.MpregConsumer;

@@ -17,6 +17,7 @@ import io.mpreg.api.cdi.transaction.ApplicationTransactions;
 import io.mpreg.api.jta.MpregTransactions;
 import io.mpreg.api.jta.TransactionMode;
 import io.mpreg.api.queue.MpregConsumer;
+import io.mpreg.api.schedule.MpregSchedule;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.context.BeforeDestroyed;
 import jakarta.enterprise.context.Dependent;
@@ -28,6 +29,7 @@ import jakarta.enterprise.inject.spi.BeanManager;
 import jakarta.enterprise.inject.spi.BeforeBeanDiscovery;
 import jakarta.enterprise.inject.spi.BeforeShutdown;
 import jakarta.enterprise.inject.spi.DefinitionException;
+import jakarta.enterprise.inject.spi.DeploymentException;
 import jakarta.enterprise.inject.spi.Extension;
 import jakarta.enterprise.inject.spi.InjectionPoint;
 import jakarta.enterprise.inject.spi.ObserverMethod;
@@ -40,7 +42,9 @@ import jakarta.enterprise.inject.spi.WithAnnotations;
 import java.security.CodeSource;
 import java.time.Clock;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -59,6 +63,7 @@ public class MpregExtension implements Extension {
 
     private static final System.Logger LOG = System.getLogger(MpregExtension.class.getName());
 
+    private final Supplier<Function<String, Optional<String>>> configuration;
     private final NodeTracker node;
     private final InjectedClient client;
     private final ApplicationTransactions transactions;
@@ -74,10 +79,13 @@ public class MpregExtension implements Extension {
 
     /** Creates the extension; called by the container. */
     public MpregExtension() {
-        this(Application::capture);
+        this(Application::capture, () -> Configuration.of(Application.contextLoader()));
     }
 
-    MpregExtension(Supplier<Application> capture) {
+    MpregExtension(
+            Supplier<Application> capture,
+            Supplier<Function<String, Optional<String>>> configuration) {
+        this.configuration = configuration;
         this.node = new NodeTracker(capture);
         this.transactions = new ApplicationTransactions(node, Clock.systemUTC());
         this.client = new InjectedClient(node, transactions);
@@ -92,7 +100,9 @@ public class MpregExtension implements Extension {
         AnnotationDeclarations.declare(discovery);
     }
 
-    void consumers(@Observes @WithAnnotations(MpregConsumer.class) ProcessAnnotatedType<?> type) {
+    void consumers(
+            @Observes @WithAnnotations({MpregConsumer.class, MpregSchedule.class})
+                    ProcessAnnotatedType<?> type) {
         AnnotationDeclarations.observeConsumers(type);
     }
 
@@ -181,8 +191,11 @@ public class MpregExtension implements Extension {
      */
     void validated(@Observes AfterDeploymentValidation validation) {
         if (isUsed()) {
-            ApplicationSettings.unexpanded(Configuration.of(Application.contextLoader()))
-                    .forEach(validation::addDeploymentProblem);
+            Function<String, Optional<String>> keys = configuration.get();
+            ApplicationSettings.unexpanded(keys).forEach(validation::addDeploymentProblem);
+            methods.configure(keys)
+                    .forEach(
+                            text -> validation.addDeploymentProblem(new DeploymentException(text)));
         }
     }
 
@@ -206,9 +219,7 @@ public class MpregExtension implements Extension {
         }
         try {
             transactions.start(methods.consumerTransactions());
-            if (!methods.isEmpty()) {
-                methods.start(manager, node);
-            }
+            methods.start(manager, node);
         } catch (MpregConfigException e) {
             LOG.log(System.Logger.Level.ERROR, "MPREG is unavailable: {0}", e.toString());
         }

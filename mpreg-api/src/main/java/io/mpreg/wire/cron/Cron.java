@@ -96,7 +96,8 @@ public final class Cron {
         return (count == 5 ? "0 " + text : text).split(" ", -1);
     }
 
-    private static ZoneId zoneOf(String id) {
+    /** Returns the zone of an id, whose case does not matter. */
+    public static ZoneId zoneOf(String id) {
         try {
             return ZoneId.of(id);
         } catch (DateTimeException e) {

@@ -1,6 +1,7 @@
 package io.mpreg.api.cdi;
 
 import io.mpreg.api.cdi.config.ApplicationSettings;
+import io.mpreg.api.cdi.config.Configuration;
 import io.mpreg.api.cdi.node.Application;
 import io.mpreg.api.codec.Codecs;
 import io.mpreg.client.ClientThreads;
@@ -8,6 +9,7 @@ import jakarta.enterprise.inject.se.SeContainer;
 import jakarta.enterprise.inject.se.SeContainerInitializer;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 
 /** Starts Java SE containers with the extension. */
 public final class Container {
@@ -19,7 +21,9 @@ public final class Container {
     }
 
     public static SeContainer of(Map<String, String> settings, Class<?>... beans) {
-        return of(new MpregExtension(() -> application(settings)), beans);
+        return of(
+                new MpregExtension(() -> application(settings), () -> configuration(settings)),
+                beans);
     }
 
     static SeContainer of(MpregExtension extension, Class<?>... beans) {
@@ -28,6 +32,11 @@ public final class Container {
                 .addExtensions(extension)
                 .addBeanClasses(beans)
                 .initialize();
+    }
+
+    private static Function<String, Optional<String>> configuration(Map<String, String> settings) {
+        Configuration rest = Configuration.of(Container.class.getClassLoader());
+        return key -> Optional.ofNullable(settings.get(key)).or(() -> rest.apply(key));
     }
 
     private static Application application(Map<String, String> settings) {

@@ -17,6 +17,7 @@ import jakarta.inject.Inject;
 import java.lang.reflect.Field;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -135,7 +136,8 @@ class InjectionTest {
                         () -> {
                             asked.incrementAndGet();
                             throw new IllegalStateException("nobody asked");
-                        });
+                        },
+                        () -> key -> Optional.empty());
         try (SeContainer container = Container.of(extension, Other.class)) {
             assertThat(container.isRunning()).isTrue();
         }

@@ -5,6 +5,7 @@ import io.mpreg.api.MpregException;
 import io.mpreg.api.MpregRequestException;
 import io.mpreg.api.cdi.MpregExtension;
 import io.mpreg.api.cdi.config.ApplicationSettings;
+import io.mpreg.api.cdi.config.Configuration;
 import io.mpreg.api.cdi.node.Application;
 import io.mpreg.api.codec.Codecs;
 import io.mpreg.api.spi.MpregNode;
@@ -16,9 +17,9 @@ import jakarta.enterprise.inject.spi.BeanManager;
 import jakarta.enterprise.inject.spi.InjectionTarget;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.Constructor;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** A Java SE container with MPREG's CDI extension, attached to a test node. */
@@ -35,9 +36,8 @@ final class BeanContainer implements AutoCloseable {
     }
 
     static BeanContainer start(
-            MpregNode node, VirtualPlatform platform, Map<String, String> keys, Class<?>... beans) {
-        ApplicationSettings settings =
-                ApplicationSettings.read(key -> Optional.ofNullable(keys.get(key)));
+            MpregNode node, VirtualPlatform platform, GivenKeys keys, Class<?>... beans) {
+        ApplicationSettings settings = ApplicationSettings.read(keys::own);
         ClassLoader loader = Application.contextLoader();
         Supplier<Application> application =
                 () ->
@@ -58,7 +58,9 @@ final class BeanContainer implements AutoCloseable {
                     node,
                     SeContainerInitializer.newInstance()
                             .disableDiscovery()
-                            .addExtensions(extension(application))
+                            .addExtensions(
+                                    extension(
+                                            application, () -> keys.over(Configuration.of(loader))))
                             .addBeanClasses(Placeholder.class)
                             .addBeanClasses(beans)
                             .initialize());
@@ -72,12 +74,14 @@ final class BeanContainer implements AutoCloseable {
     static class Placeholder {}
 
     /* The constructor takes an internal type, so it is not part of the API. */
-    private static MpregExtension extension(Supplier<Application> application) {
+    private static MpregExtension extension(
+            Supplier<Application> application,
+            Supplier<Function<String, Optional<String>>> configuration) {
         try {
             Constructor<MpregExtension> constructor =
-                    MpregExtension.class.getDeclaredConstructor(Supplier.class);
+                    MpregExtension.class.getDeclaredConstructor(Supplier.class, Supplier.class);
             constructor.setAccessible(true);
-            return constructor.newInstance(application);
+            return constructor.newInstance(application, configuration);
         } catch (ReflectiveOperationException e) {
             throw new LinkageError("mpreg-test and mpreg-api must have the same version", e);
         }

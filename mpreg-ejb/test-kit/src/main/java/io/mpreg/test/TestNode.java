@@ -3,11 +3,9 @@ package io.mpreg.test;
 import io.mpreg.api.MpregClient;
 import io.mpreg.api.MpregConfigException;
 import io.mpreg.api.MpregRequestException;
-import io.mpreg.api.cdi.config.ApplicationSettings;
 import io.mpreg.api.cdi.node.Application;
 import io.mpreg.api.codec.ApplicationCodec;
 import io.mpreg.api.codec.Codecs;
-import io.mpreg.config.NodeConfiguration;
 import io.mpreg.engine.node.LocalNode;
 import io.mpreg.engine.queue.MemoryStore;
 import io.mpreg.engine.system.NodeSettings;
@@ -15,11 +13,7 @@ import io.mpreg.engine.system.NodeStores;
 import java.lang.annotation.Annotation;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,16 +26,14 @@ import org.jspecify.annotations.Nullable;
  * <p><b>Threads.</b> The thread that starts a node drives and closes it. Its client is thread-safe.
  */
 public final class TestNode implements AutoCloseable {
-    private static final Map<String, String> DEFAULTS = Map.of("mpreg.node.id", "test");
-
     private final VirtualPlatform platform = new VirtualPlatform();
     private final ApplicationCodec codec = Codecs.standard(Application.contextLoader());
     private final LocalNode node;
     private final MpregClient client;
-    private final Map<String, String> configuration;
+    private final GivenKeys configuration;
     private @Nullable BeanContainer container;
 
-    private TestNode(NodeSettings settings, Map<String, String> configuration) {
+    private TestNode(NodeSettings settings, GivenKeys configuration) {
         this.configuration = configuration;
         node = LocalNode.start(settings, platform.platform(), new NodeStores(new MemoryStore()));
         client = node.client("test", codec);
@@ -56,48 +48,23 @@ public final class TestNode implements AutoCloseable {
     /**
      * Starts a node; the beans are ready when this returns.
      *
-     * @param configuration keys of the node and of the injected client, as in a server
+     * @param configuration keys of the node and of the injected client, as in a server, and those
+     *     that the placeholders of annotations name
      * @throws MpregConfigException naming each unknown key and each invalid value
      */
     public static TestNode start(Map<String, String> configuration, Class<?>... beans) {
-        Map<String, String> keys = new TreeMap<>(DEFAULTS);
-        keys.putAll(configuration);
-        TestNode started = new TestNode(settings(keys), keys);
+        GivenKeys keys = new GivenKeys(configuration);
+        TestNode started = new TestNode(keys.node(), keys);
         try {
             if (beans.length > 0) {
                 started.deploy(beans);
             }
+            keys.refuseUnread();
             return started;
         } catch (RuntimeException | Error e) {
             started.close();
             throw e;
         }
-    }
-
-    private static NodeSettings settings(Map<String, String> keys) {
-        List<String> problems = new ArrayList<>();
-        for (String key : keys.keySet()) {
-            if (!key.startsWith(NodeConfiguration.PREFIX)) {
-                problems.add(key + " is not a key of MPREG: these begin with 'mpreg.'");
-            } else if (key.equals("mpreg.node.data-dir")
-                    || key.equals(ApplicationSettings.URL)
-                    || key.startsWith("mpreg.cluster.")) {
-                problems.add(key + " cannot be set: a test node has neither files nor sockets");
-            }
-        }
-        if (problems.isEmpty()) {
-            NodeConfiguration read =
-                    NodeConfiguration.read(
-                            key -> Optional.ofNullable(keys.get(key)), keys.keySet());
-            read.unknown(keys.keySet()).forEach(key -> problems.add(key.toString()));
-            ApplicationSettings.KEYS
-                    .unknown(keys.keySet())
-                    .forEach(key -> problems.add(key.toString()));
-            if (problems.isEmpty()) {
-                return read.node();
-            }
-        }
-        throw MpregConfigException.of(problems);
     }
 
     private BeanContainer deploy(Class<?>... beans) {

@@ -17,6 +17,7 @@ import io.mpreg.api.route.Explanation;
 import io.mpreg.api.route.RouteKind;
 import io.mpreg.api.route.RoutingClient;
 import io.mpreg.api.rpc.RpcClient;
+import io.mpreg.api.schedule.ScheduleClient;
 import io.mpreg.api.topic.TopicClient;
 import io.mpreg.api.transaction.TransactionClient;
 import jakarta.enterprise.inject.spi.BeanManager;
@@ -103,6 +104,11 @@ public final class InjectedClient implements MpregClient, Serializable {
     @Override
     public RoutingClient routing() {
         return Forwarding.to(RoutingClient.class, () -> node.client().routing());
+    }
+
+    @Override
+    public ScheduleClient schedules() {
+        return Forwarding.to(ScheduleClient.class, () -> node.client().schedules());
     }
 
     @Override

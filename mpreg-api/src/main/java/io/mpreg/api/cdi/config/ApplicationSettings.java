@@ -45,6 +45,7 @@ public record ApplicationSettings(
     static final String TIMEOUT = "mpreg.client.timeout";
     public static final String PATIENCE = "mpreg.client.patience";
     public static final String MAX_RUN_TIME = "mpreg.client.max-run-time";
+    public static final String SCHEDULES_OFF = "mpreg.client.schedules-off";
 
     /** All configuration keys of a client. */
     public static final KnownKeys KEYS =
@@ -58,6 +59,7 @@ public record ApplicationSettings(
                             TIMEOUT,
                             PATIENCE,
                             MAX_RUN_TIME,
+                            SCHEDULES_OFF,
                             TransactionSettings.MODE,
                             TransactionSettings.OUTBOX,
                             TransactionSettings.TAKEOVER,
@@ -107,7 +109,8 @@ public record ApplicationSettings(
                         key ->
                                 remote.isEmpty()
                                         && !key.equals(PATIENCE)
-                                        && !key.equals(MAX_RUN_TIME))
+                                        && !key.equals(MAX_RUN_TIME)
+                                        && !key.equals(SCHEDULES_OFF))
                 .filter(key -> !TransactionSettings.KEYS.contains(key))
                 .filter(key -> !IdentitySettings.KEYS.contains(key))
                 .filter(key -> parser.text(key).isPresent())

@@ -107,6 +107,34 @@ public record MethodSignature(Method method, List<PayloadParameter> payloads) {
                                                 0, parameter.getName(), inner, whole))));
     }
 
+    /**
+     * Validates a method that has no parameter, or one of the given types.
+     *
+     * @param allowed the types; none if the method must have no parameter
+     */
+    public static Optional<MethodSignature> ofCallback(
+            Class<? extends Annotation> annotation,
+            List<Class<?>> allowed,
+            Method method,
+            DefinitionErrors problems) {
+        int before = problems.texts().size();
+        checkModifiers(annotation, method, problems);
+        Class<?>[] types = method.getParameterTypes();
+        if (types.length > 1 || (types.length == 1 && !allowed.contains(types[0]))) {
+            List<String> names = allowed.stream().map(Class::getSimpleName).toList();
+            problems.add(
+                    annotation,
+                    method,
+                    "it should have no parameter"
+                            + (names.isEmpty()
+                                    ? ""
+                                    : ", or one of type " + String.join(" or ", names)));
+        }
+        return problems.texts().size() > before
+                ? Optional.empty()
+                : Optional.of(new MethodSignature(method, List.of()));
+    }
+
     /** Returns whether a single map receives all named arguments. */
     public boolean takesAll() {
         return takesAll(payloads);

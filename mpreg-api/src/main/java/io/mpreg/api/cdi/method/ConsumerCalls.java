@@ -48,7 +48,7 @@ record ConsumerCalls(
             Identity sender = method.guard().admit(delivery.headers(), callers);
             if (method.transaction().applies()) {
                 method.guard().call(sender, callers, () -> callInTransaction(delivery));
-            } else if (method.guard().call(sender, callers, () -> callApart(argument(delivery)))
+            } else if (method.guard().call(sender, callers, () -> callApart(arguments(delivery)))
                     instanceof CompletionStage<?> stage) {
                 later = true;
                 running.untilAbandoned(stage)
@@ -90,14 +90,14 @@ record ConsumerCalls(
     }
 
     private void callAndWait(Delivery<Object> delivery) throws Exception {
-        if (call(argument(delivery)) instanceof CompletionStage<?> stage) {
+        if (call(arguments(delivery)) instanceof CompletionStage<?> stage) {
             running.valueOf(running.untilAbandoned(stage));
         }
     }
 
     /** Calls the method, and waits for a future that it returns unless that is a stage. */
-    private @Nullable Object call(@Nullable Object argument) throws Exception {
-        Object result = invoker.call(argument);
+    private @Nullable Object call(@Nullable Object[] arguments) throws Exception {
+        Object result = invoker.call(arguments);
         if (result instanceof Future<?> future && !(result instanceof CompletionStage)) {
             running.valueOf(future);
             return null;
@@ -106,14 +106,14 @@ record ConsumerCalls(
     }
 
     /** Calls the method outside MPREG's transaction; returns a stage if its work goes on. */
-    private @Nullable Object callApart(@Nullable Object argument) throws Exception {
+    private @Nullable Object callApart(@Nullable Object[] arguments) throws Exception {
         if (!method.transaction().needsObserver()) {
-            return call(argument);
+            return call(arguments);
         }
-        ObservedCalls.Call call = method.observed().expect(method.signature().method(), argument);
+        ObservedCalls.Call call = method.observed().expect(method.signature().method(), arguments);
         Object result;
         try {
-            result = call(argument);
+            result = call(arguments);
         } catch (Exception | Error e) {
             call.withdraw();
             throw e;
@@ -156,8 +156,8 @@ record ConsumerCalls(
                 "the container has not begun the asynchronous method within " + maxRunTime);
     }
 
-    private @Nullable Object argument(Delivery<Object> delivery) {
-        return method.signature().payloads().get(0).whole() ? delivery : delivery.body();
+    private @Nullable Object[] arguments(Delivery<Object> delivery) {
+        return method.input().arguments().apply(delivery);
     }
 
     private void settle(Delivery<Object> delivery, @Nullable Throwable failure, Runnable ended) {

@@ -21,18 +21,22 @@ import io.mpreg.api.queue.MpregConsumer;
 import io.mpreg.api.queue.MpregReplicas;
 import io.mpreg.api.queue.QueueClient;
 import io.mpreg.api.queue.QueueSpec;
+import io.mpreg.api.schedule.MpregSchedule;
 import io.mpreg.api.stream.MpregStream;
 import io.mpreg.wire.name.NameGrammar;
 import jakarta.enterprise.inject.Produces;
 import jakarta.enterprise.inject.spi.Bean;
+import java.lang.annotation.Annotation;
 import java.lang.reflect.Method;
 import java.lang.reflect.Type;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
- * A method with {@link MpregConsumer}. Its concurrency becomes the prefetch, so the limit also
- * holds for methods that return a stage.
+ * A method with {@link MpregConsumer} or {@link MpregSchedule}. Its concurrency becomes the
+ * prefetch, so the limit also holds for methods that return a stage.
  */
 record ConsumerMethod(
         Bean<?> bean,
@@ -41,8 +45,27 @@ record ConsumerMethod(
         MpregConsumer annotation,
         DeclaredQueues declared,
         ConsumerTransaction transaction,
-        ObservedCalls observed)
+        ObservedCalls observed,
+        Input input)
         implements ServedMethod {
+
+    /**
+     * The part of a delivery that a method takes.
+     *
+     * @param type the type that payloads are converted to
+     * @param arguments returns the arguments of a call
+     */
+    record Input(Type type, Function<Delivery<Object>, @Nullable Object[]> arguments) {
+
+        static Input of(MethodSignature.PayloadParameter parameter) {
+            return new Input(
+                    parameter.type(),
+                    delivery ->
+                            new @Nullable Object[] {
+                                parameter.whole() ? delivery : delivery.body()
+                            });
+        }
+    }
 
     /** Validates a method and returns its consumer, if it is one. */
     static Optional<ServedMethod> of(
@@ -54,7 +77,8 @@ record ConsumerMethod(
         Method method = found.method();
         MpregConsumer consumer = found.read(MpregConsumer.class);
         if (consumer == null) {
-            if (found.has(MpregReplicas.class)) {
+            boolean scheduled = found.has(MpregSchedule.class);
+            if (found.has(MpregReplicas.class) && !scheduled) {
                 problems.add(MpregReplicas.class, method, "the method is no @MpregConsumer");
             }
             if (found.has(MpregStream.class)) {
@@ -63,7 +87,7 @@ record ConsumerMethod(
                         method,
                         "the method is no @MpregConsumer; add that annotation, which names the stream");
             }
-            if (found.has(MpregTransactions.class) && !found.has(Produces.class)) {
+            if (found.has(MpregTransactions.class) && !found.has(Produces.class) && !scheduled) {
                 problems.add(
                         MpregTransactions.class,
                         method,
@@ -72,14 +96,7 @@ record ConsumerMethod(
             return Optional.empty();
         }
         problems.check(MpregConsumer.class, method, () -> NameGrammar.checkQueue(consumer.queue()));
-        problems.check(
-                MpregConsumer.class,
-                method,
-                () ->
-                        queues.add(
-                                consumer,
-                                found.read(MpregReplicas.class),
-                                DefinitionErrors.name(method)));
+        declare(found, MpregConsumer.class, consumer, queues, problems);
         MpregStream stream = found.read(MpregStream.class);
         if (stream != null) {
             problems.check(
@@ -93,6 +110,7 @@ record ConsumerMethod(
                     method,
                     "concurrency is " + consumer.concurrency() + ", should be at least 1");
         }
+        found.checkVisible(MpregConsumer.class, problems);
         return MethodSignature.ofReceiver(MpregConsumer.class, Delivery.class, method, problems)
                 .map(
                         signature ->
@@ -107,11 +125,31 @@ record ConsumerMethod(
                                                 found.bean(),
                                                 found.type(),
                                                 found.annotated()),
-                                        observed));
+                                        observed,
+                                        Input.of(signature.payloads().get(0))));
+    }
+
+    /**
+     * Validates and records the settings that a method gives its queue.
+     *
+     * @param source the annotation that errors name
+     */
+    static void declare(
+            BeanMethod found,
+            Class<? extends Annotation> source,
+            MpregConsumer consumer,
+            DeclaredQueues queues,
+            DefinitionErrors problems) {
+        String name = DefinitionErrors.name(found.method());
+        problems.check(
+                source, name, () -> queues.add(consumer, found.read(MpregReplicas.class), name));
     }
 
     @Override
     public MethodRole role() {
+        if (annotation.queue().startsWith(MpregSchedule.QUEUES)) {
+            return MethodRole.SCHEDULE;
+        }
         return declared.isStream(annotation.queue())
                 ? MethodRole.STREAM_CONSUMER
                 : MethodRole.CONSUMER;
@@ -121,7 +159,6 @@ record ConsumerMethod(
     public TrackedRegistration<Consumer> tracked(
             BeanInvoker invoker, CallsInFlight running, NodeTracker node) {
         ConsumerSpec spec = declared.consumer(annotation);
-        MethodSignature.PayloadParameter payload = signature.payloads().get(0);
         return new TrackedRegistration<>(
                 "consumer "
                         + DefinitionErrors.name(signature.method())
@@ -131,7 +168,7 @@ record ConsumerMethod(
                         consume(
                                 client.queues(),
                                 id.map(spec::id).orElse(spec),
-                                payload.type(),
+                                input.type(),
                                 listener(invoker, running, node)));
     }
 

@@ -56,6 +56,7 @@ record FunctionMethod(
                             + function.cacheFor()
                             + "', should be a duration such as 30s or 10m");
         }
+        found.checkVisible(MpregFunction.class, problems);
         return MethodSignature.ofFunction(MpregFunction.class, method, problems)
                 .map(
                         signature ->

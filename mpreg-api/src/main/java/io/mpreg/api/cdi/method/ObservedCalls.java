@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * The calls of consumer methods whose return does not show their end: the container runs them on
  * another thread, or in a transaction of their own, whose rollback it does not report. An
  * interceptor inside that thread and transaction tells the caller. It recognises the call by the
- * identity of its argument.
+ * identity of its argument, if it has one.
  *
  * <p><b>Threads.</b> Thread-safe.
  */
@@ -32,12 +32,12 @@ public final class ObservedCalls {
     /** A call that a consumer is about to make. */
     final class Call {
         private final Method method;
-        private final @Nullable Object argument;
+        private final @Nullable Object[] arguments;
         private final CompletableFuture<@Nullable Void> ended = new CompletableFuture<>();
 
-        private Call(Method method, @Nullable Object argument) {
+        private Call(Method method, @Nullable Object[] arguments) {
             this.method = method;
-            this.argument = argument;
+            this.arguments = arguments;
         }
 
         /**
@@ -60,23 +60,24 @@ public final class ObservedCalls {
             }
         }
 
-        private boolean is(Method called, @Nullable Object given) {
+        private boolean is(Method called, @Nullable Object[] given) {
             return method.equals(called)
-                    && (method.getParameterTypes()[0].isPrimitive()
-                            ? Objects.equals(argument, given)
-                            : argument == given);
+                    && (arguments.length == 0
+                            || (method.getParameterTypes()[0].isPrimitive()
+                                    ? Objects.equals(arguments[0], given[0])
+                                    : arguments[0] == given[0]));
         }
     }
 
-    synchronized Call expect(Method method, @Nullable Object argument) {
-        Call call = new Call(method, argument);
+    synchronized Call expect(Method method, @Nullable Object[] arguments) {
+        Call call = new Call(method, arguments);
         expected.add(call);
         return call;
     }
 
     private synchronized @Nullable Call take(InvocationContext invocation) {
         for (int i = 0; i < expected.size(); i++) {
-            if (expected.get(i).is(invocation.getMethod(), invocation.getParameters()[0])) {
+            if (expected.get(i).is(invocation.getMethod(), invocation.getParameters())) {
                 return expected.remove(i);
             }
         }

@@ -17,7 +17,9 @@ import java.lang.reflect.Method;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /**
  * The annotated methods of an application. They are collected while the container starts,
@@ -38,6 +40,7 @@ public final class ServedMethods {
     private final List<TopicObserver> observers = new ArrayList<>();
     private final DefinitionErrors problems = new DefinitionErrors();
     private final DeclaredQueues queues = new DeclaredQueues();
+    private final ScheduledMethods schedules;
     private final CallsInFlight running = new CallsInFlight();
     private final List<BeanInvoker> invokers = new ArrayList<>();
     private final List<TrackedRegistration<?>> receivers = new ArrayList<>();
@@ -46,6 +49,7 @@ public final class ServedMethods {
     public ServedMethods(ApplicationTransactions transactions, ObservedCalls observed) {
         this.observed = observed;
         this.transactions = transactions;
+        this.schedules = new ScheduledMethods(queues, transactions, observed);
     }
 
     /** Collects and validates the annotated methods of a bean. */
@@ -56,18 +60,11 @@ public final class ServedMethods {
                 // The compiler copies annotations to bridge methods.
                 continue;
             }
-            int before = found.size();
             BeanMethod one = new BeanMethod(bean, type, annotated);
             FunctionMethod.of(one, problems).ifPresent(found::add);
             SubscriberMethod.of(one, problems).ifPresent(found::add);
             ConsumerMethod.of(one, queues, transactions, observed, problems).ifPresent(found::add);
-            if (found.size() > before && BeanInvoker.view(bean, method).isEmpty()) {
-                problems.add(
-                        found.get(before).role().annotation(),
-                        method,
-                        "no local interface of the EJB has the method; add it to one, or use"
-                                + " @LocalBean");
-            }
+            schedules.inspect(one, problems);
         }
     }
 
@@ -93,6 +90,15 @@ public final class ServedMethods {
         return problems.texts();
     }
 
+    /**
+     * Completes the methods whose annotations refer to the configuration, and returns the errors.
+     */
+    public List<String> configure(Function<String, Optional<String>> configuration) {
+        DefinitionErrors errors = new DefinitionErrors();
+        found.addAll(schedules.configure(configuration, errors));
+        return errors.texts();
+    }
+
     /** Returns the transactions of the consumer methods. */
     public List<ConsumerTransaction> consumerTransactions() {
         return found.stream()
@@ -102,12 +108,14 @@ public final class ServedMethods {
     }
 
     public boolean isEmpty() {
-        return found.isEmpty() && observers.isEmpty();
+        return found.isEmpty() && observers.isEmpty() && schedules.isEmpty();
     }
 
     /** Registers the methods as soon as there is a node. */
     public void start(BeanManager manager, NodeTracker node) {
-        logStart(node.application().name());
+        if (!isEmpty()) {
+            logStart(node.application().name());
+        }
         RequestScope requests = new RequestScope(manager);
         observers.forEach(
                 observer -> receivers.add(observer.tracked(requests, running, node.callers())));
@@ -128,6 +136,9 @@ public final class ServedMethods {
         all.removeAll(persistent);
         all.addAll(persistent);
         all.addAll(consumers);
+        TrackedRegistration<?> announcement = schedules.tracked(node);
+        receivers.add(announcement);
+        all.add(announcement);
         node.registerLater(all);
     }
 

@@ -78,6 +78,7 @@ record SubscriberMethod(
                     method,
                     "keyHeader has no effect unless onSlow is COALESCE; set that, or remove it");
         }
+        found.checkVisible(MpregSubscribe.class, problems);
         return MethodSignature.ofReceiver(MpregSubscribe.class, Message.class, method, problems)
                 .map(
                         signature ->

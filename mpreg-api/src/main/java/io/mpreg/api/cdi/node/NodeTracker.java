@@ -205,7 +205,7 @@ public final class NodeTracker implements AutoCloseable {
     }
 
     /** Runs a task on an application thread after a delay. */
-    void executeLater(Duration delay, Runnable task) {
+    public void executeLater(Duration delay, Runnable task) {
         try {
             application().threads().after(delay, () -> execute(task));
         } catch (RejectedExecutionException e) {

@@ -7,6 +7,8 @@ import io.mpreg.api.cache.CacheClient;
 import io.mpreg.api.codec.ValueCodec;
 import io.mpreg.api.queue.QueueClient;
 import io.mpreg.api.rpc.RpcClient;
+import io.mpreg.api.schedule.ScheduleClient;
+import io.mpreg.api.schedule.ScheduleSpec;
 import io.mpreg.api.spi.MpregNode;
 import io.mpreg.api.spi.NodeRegistry;
 import io.mpreg.api.topic.TopicClient;
@@ -30,6 +32,10 @@ public final class MemoryNode implements MpregNode, AutoCloseable {
     public final MemoryRpc rpc = new MemoryRpc(this);
     public final MemoryTopics topics = new MemoryTopics(this);
     public final MemoryQueues queues = new MemoryQueues(this);
+
+    /** The lists of schedules that applications have declared. */
+    public final BlockingQueue<List<ScheduleSpec>> declarations = new LinkedBlockingQueue<>();
+
     public final Map<String, MemoryCache> caches = new ConcurrentHashMap<>();
     final List<String> registered = new ArrayList<>();
     private final BlockingQueue<String> arrivals = new LinkedBlockingQueue<>();
@@ -137,6 +143,15 @@ public final class MemoryNode implements MpregNode, AutoCloseable {
 
         TransactionClient transactions() {
             return transactions.client();
+        }
+
+        ScheduleClient schedules() {
+            return Partial.of(ScheduleClient.class, this);
+        }
+
+        List<String> declare(String unusedApplication, List<ScheduleSpec> specs) {
+            declarations.add(specs);
+            return List.of();
         }
 
         RpcClient rpc() {

@@ -23,6 +23,11 @@ import io.mpreg.api.queue.MpregConsumer;
 import io.mpreg.api.queue.MpregReplicas;
 import io.mpreg.api.rpc.MpregService;
 import io.mpreg.api.rpc.MpregServices;
+import io.mpreg.api.schedule.MissedPolicy;
+import io.mpreg.api.schedule.MpregSchedule;
+import io.mpreg.api.schedule.OverlapPolicy;
+import io.mpreg.api.schedule.ScheduleClient;
+import io.mpreg.api.schedule.ScheduleSpec;
 import io.mpreg.api.spi.MpregNode;
 import io.mpreg.api.spi.NodeRegistry;
 import io.mpreg.api.stream.MpregStream;
@@ -43,6 +48,7 @@ import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -77,6 +83,11 @@ class EveryMemberActsTest {
                     Map.entry("retainTime", "5s"),
                     Map.entry("retainBytes", "5k"),
                     Map.entry("from", "FIRST"),
+                    Map.entry("cron", "@hourly"),
+                    Map.entry("every", "5s"),
+                    Map.entry("zone", "Asia/Tokyo"),
+                    Map.entry("missed", MissedPolicy.SKIP),
+                    Map.entry("overlap", OverlapPolicy.ALLOW),
                     Map.entry("filter", new String[] {"a=b"}),
                     Map.entry("choice", GroupChoice.LEAST_LOADED),
                     Map.entry("onSlow", SlowConsumerPolicy.DROP_NEWEST));
@@ -118,6 +129,10 @@ class EveryMemberActsTest {
             return null;
         }
 
+        public void tick() {
+            run("slow");
+        }
+
         public void observe(@Observes String text) {}
     }
 
@@ -131,6 +146,10 @@ class EveryMemberActsTest {
                 if (annotation instanceof OnTopic) {
                     if (name.equals("observe")) {
                         method.params().get(0).add(annotation);
+                    }
+                } else if (annotation instanceof MpregSchedule) {
+                    if (name.equals("tick")) {
+                        method.add(annotation);
                     }
                 } else if (name.equals("run") && !(annotation instanceof MpregTransactions)) {
                     method.add(annotation);
@@ -168,13 +187,22 @@ class EveryMemberActsTest {
 
     private static void assertActs(Method member) throws Exception {
         Class<?> type = member.getDeclaringClass();
-        Map<String, Object> base = REQUIRES.getOrDefault(member.getName(), Map.of());
+        Map<String, Object> base = required(member);
         Map<String, Object> changed = new HashMap<>(base);
         changed.put(
                 member.getName(), VALUES.getOrDefault(member.getName(), value(member, "other")));
         List<Object> before = calls(annotation(type, base));
         assertThat(calls(annotation(type, base))).as("an unchanged run").isEqualTo(before);
         assertThat(calls(annotation(type, changed))).isNotEqualTo(before);
+    }
+
+    private static Map<String, Object> required(Method member) {
+        if (member.getDeclaringClass() == MpregSchedule.class) {
+            return member.getName().equals("every")
+                    ? Map.of("every", "1h")
+                    : Map.of("cron", "@daily");
+        }
+        return REQUIRES.getOrDefault(member.getName(), Map.of());
     }
 
     private static Object value(Method member, String text) {
@@ -252,13 +280,11 @@ class EveryMemberActsTest {
             } else {
                 node.awaitRegistration();
                 if (annotation instanceof MpregConsumer consumer) {
-                    new Thread(
-                                    () ->
-                                            node.queues.deliver(
-                                                    consumer.queue(), Payload.json("\"slow\"")))
-                            .start();
-                    calls.add(node.queues.extensions.poll(20, TimeUnit.SECONDS));
-                    Subject.CALLS.take().complete(null);
+                    calls.add(leaseOfSlowCall(node, consumer.queue()));
+                } else if (annotation instanceof MpregSchedule) {
+                    ScheduleSpec spec = node.declarations.poll(20, TimeUnit.SECONDS).get(0);
+                    calls.add(spec);
+                    calls.add(leaseOfSlowCall(node, spec.queue().orElseThrow()));
                 }
             }
             node.caches.values().forEach(cache -> calls.addAll(cache.entries.keySet()));
@@ -266,6 +292,13 @@ class EveryMemberActsTest {
         } finally {
             NodeRegistry.withdraw(recorded);
         }
+    }
+
+    private static Duration leaseOfSlowCall(MemoryNode node, String queue) throws Exception {
+        new Thread(() -> node.queues.deliver(queue, Payload.json("\"slow\""))).start();
+        Duration lease = node.queues.extensions.poll(20, TimeUnit.SECONDS);
+        Subject.CALLS.take().complete(null);
+        return lease;
     }
 
     /** Wraps a node or client so that it records the names and option records passed to it. */
@@ -282,6 +315,10 @@ class EveryMemberActsTest {
                     try {
                         Object result = method.invoke(target, arguments);
                         Class<?> returned = method.getReturnType();
+                        if (returned == ScheduleClient.class) {
+                            // Every application calls it, at no fixed place among its other calls.
+                            return result;
+                        }
                         return returned == MpregNode.class || returned.getName().endsWith("Client")
                                 ? recording(returned, result, calls)
                                 : result;

@@ -1,5 +1,6 @@
 package io.mpreg.engine.queue.cluster;
 
+import io.mpreg.api.schedule.MpregSchedule;
 import io.mpreg.concurrent.Futures;
 import io.mpreg.engine.queue.cluster.directory.OwnerContext;
 import io.mpreg.engine.queue.cluster.directory.QueueHosts;
@@ -18,7 +19,7 @@ import java.util.function.Predicate;
 /**
  * Gives new homes to the queues of nodes that stay away. They start empty, and their messages
  * follow if the node returns. A subscription queue gets one at once, so that its subscriber and its
- * publishers go on.
+ * publishers go on; so does the queue of a scheduled method, which must not wait for one node.
  *
  * <p><b>Threads.</b> Thread-safe.
  */
@@ -71,7 +72,11 @@ public final class AbsentOwners {
         List<KnownQueue> overdue =
                 absent.stream()
                         .flatMap(context.definitions()::queuesAt)
-                        .filter(queue -> isSubscription(queue) || givenUp.test(queue.home()))
+                        .filter(
+                                queue ->
+                                        isSubscription(queue)
+                                                || (writable && isScheduled(queue))
+                                                || givenUp.test(queue.home()))
                         .filter(queue -> context.isSelf(hosts.homeFor(queue.name())))
                         .limit(MOVES_PER_ROUND)
                         .toList();
@@ -80,6 +85,10 @@ public final class AbsentOwners {
 
     private static boolean isSubscription(KnownQueue queue) {
         return queue.definition().subscription().isPresent();
+    }
+
+    private static boolean isScheduled(KnownQueue queue) {
+        return queue.name().startsWith(MpregSchedule.QUEUES);
     }
 
     private CompletableFuture<?> takeOver(KnownQueue queue) {
@@ -100,9 +109,12 @@ public final class AbsentOwners {
                             if (moved) {
                                 LOG.log(
                                         Logger.Level.WARNING,
-                                        "queue ''{0}'' starts empty on this node, because node ''{1}'' is still away (mpreg.queue.replace-after); the two are merged if it returns",
+                                        "queue ''{0}'' starts empty on this node, because node ''{1}'' is {2}; the two are merged if it returns",
                                         queue.name(),
-                                        LogText.of(queue.home().id()));
+                                        LogText.of(queue.home().id()),
+                                        isScheduled(queue)
+                                                ? "away"
+                                                : "still away (mpreg.queue.replace-after)");
                             }
                         });
     }

@@ -14,6 +14,7 @@ import io.mpreg.api.queue.QueueMessage;
 import io.mpreg.api.queue.QueueSpec;
 import io.mpreg.api.queue.SendReceipt;
 import io.mpreg.api.queue.SendStrategy;
+import io.mpreg.api.schedule.MpregSchedule;
 import io.mpreg.api.topic.Publication;
 import io.mpreg.api.transaction.DeferredOperations;
 import io.mpreg.api.transaction.TransactionClient;
@@ -160,6 +161,24 @@ class AbsentOwnerTest {
         lab.nodes.await(lab.at("c").sendViaAsync("t", QueueMessage.of(1), SendStrategy.FANOUT_ALL));
         lab.start("a");
         assertThat(lab.waiting("c", "q")).containsExactly(1, 0);
+    }
+
+    @Test
+    void theQueueOfAScheduledMethodGoesOnWithoutItsNodeAndItsRunFollows() {
+        String queue = MpregSchedule.QUEUES + "nightly";
+        lab.create("a", queue);
+        lab.send("a", queue, 0, 1);
+        lab.at("a").pause(queue);
+        List<Integer> runs = lab.consume("b", ConsumerSpec.of(queue));
+        lab.kill("a");
+        lab.pass(5_000);
+        lab.at("c").resume(queue);
+        lab.send("c", queue, 1, 2);
+        lab.pass(1_000);
+        assertThat(runs).containsExactly(1);
+        lab.start("a");
+        lab.pass(5_000);
+        assertThat(runs).containsExactly(1, 0);
     }
 
     @Test

@@ -1,4 +1,4 @@
-package io.mpreg.api.cdi;
+package io.mpreg.api.cdi.definition;
 
 import java.io.Serializable;
 import java.lang.annotation.Annotation;
@@ -16,10 +16,11 @@ import org.jspecify.annotations.Nullable;
  * An annotation that is made at run time. Members that are not given have the defaults of the
  * annotation's declaration. Equality and hash code follow {@link Annotation}.
  */
-record AnnotationInstance(Class<? extends Annotation> type, Map<String, Object> members)
+public record AnnotationInstance(Class<? extends Annotation> type, Map<String, Object> members)
         implements InvocationHandler, Serializable {
 
-    static <A extends Annotation> A of(Class<A> type, Map<String, Object> given) {
+    /** Creates an annotation with the given members. */
+    public static <A extends Annotation> A of(Class<A> type, Map<String, Object> given) {
         Map<String, Object> members = new TreeMap<>();
         for (Method member : type.getDeclaredMethods()) {
             String name = member.getName();

@@ -1,0 +1,9 @@
+/**
+ * The schedules that an application declares by annotation, and their announcement to its node.
+ * Used by the served methods, not by applications. Start at {@link
+ * io.mpreg.api.cdi.schedule.DeclaredSchedule}.
+ */
+@NullMarked
+package io.mpreg.api.cdi.schedule;
+
+import org.jspecify.annotations.NullMarked;
