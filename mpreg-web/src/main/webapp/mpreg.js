@@ -1019,9 +1019,9 @@ export class Mpreg {
       /** Returns the number of invalidated entries. @param {string | {key?: string, pattern?: string, tag?: string, dependency?: string}} what a key, or a selector */
       invalidate: async (what) =>
         (await ask("invalidate", typeof what === "string" ? { key: what } : what)).invalidated,
-      /** @param {string} key @param {string} operation @param {{expected?: any, value?: any}} [operands] */
+      /** @param {string} key @param {string} operation @param {{expected?: any, value?: any, ttlMs?: number}} [operands] `ttlMs` is the lifetime of a new entry */
       atomic: (key, operation, operands = {}) => ask("atomic", { ...operands, key, operation }),
-      /** @param {string} key @param {string} type @param {string} operation @param {Record<string, any>} [operands] */
+      /** @param {string} key @param {string} type @param {string} operation @param {{ttlMs?: number, [argument: string]: any}} [operands] `ttlMs` is the lifetime of a new entry */
       structure: (key, type, operation, operands = {}) => ask("structure", { ...operands, key, type, operation }),
       /** @param {{pattern?: string, limit?: number, cursor?: string}} [options] */
       scan: (options = {}) => ask("scan", options),

@@ -11,6 +11,7 @@ import io.mpreg.engine.pubsub.spi.PubSubSettings;
 import io.mpreg.engine.route.RouterSettings;
 import io.mpreg.engine.rpc.spi.DurableSettings;
 import io.mpreg.engine.rpc.spi.RpcSettings;
+import io.mpreg.wire.DurationText;
 import java.time.Duration;
 import java.util.EnumMap;
 import java.util.Map;
@@ -149,7 +150,10 @@ final class SystemKeys {
                 keys.duration(
                         "mpreg.cache.analytics-interval", preset.analyticsInterval(), SHORT, DAY),
                 keys.duration("mpreg.cache.check-timeout", preset.checkTimeout(), SHORT, DAY),
-                keys.duration("mpreg.cache.quorum-time", preset.quorumTime(), INSTANT, YEAR));
+                keys.optional(
+                        "mpreg.cache.quorum-time",
+                        "0 or a duration from 1ms to 365d, such as 500ms, 30s or PT1M",
+                        text -> ValueParser.within(DurationText.of(text), INSTANT, YEAR)));
     }
 
     MonitorSettings monitor() {

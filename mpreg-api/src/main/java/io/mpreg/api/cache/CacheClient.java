@@ -3,6 +3,7 @@ package io.mpreg.api.cache;
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.Value;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -154,9 +155,9 @@ public interface CacheClient {
      * Changes an entry atomically, keeping its time to live, tags and dependencies. JSON is
      * compared by value: 1 equals 1.0, and field order does not matter.
      *
-     * <p>In a replicated region the change is linearizable across the cluster. It fails with {@code
-     * UNAVAILABLE}, without effect, on a node that reaches no majority, and with {@code TIMED_OUT}
-     * if its effect is unknown.
+     * <p>Unless the region is {@code LOCAL}, the change is linearizable across the cluster. It
+     * fails with {@code UNAVAILABLE}, without effect, on a node that reaches no majority (see
+     * {@link RegionSpec.WithoutMajority}), and with {@code TIMED_OUT} if its effect is unknown.
      *
      * @param expected the expected value, for operations that compare
      * @param value the value to write or add
@@ -166,6 +167,26 @@ public interface CacheClient {
             AtomicOperation operation,
             @Nullable Object expected,
             @Nullable Object value);
+
+    /**
+     * Works like {@link #atomic(String, AtomicOperation, Object, Object)}, and gives an entry that
+     * it creates a lifetime. An existing entry keeps its own.
+     *
+     * <pre>{@code
+     * long calls = limits.atomic(user, INCREMENT, null, 1, Duration.ofMinutes(1))
+     *         .newValue().as(Long.class);
+     * }</pre>
+     *
+     * @param timeToLive the lifetime, instead of the region's; 0 for no limit
+     */
+    default AtomicResult atomic(
+            String key,
+            AtomicOperation operation,
+            @Nullable Object expected,
+            @Nullable Object value,
+            Duration timeToLive) {
+        throw noLifetime();
+    }
 
     /**
      * Works like {@link #atomic}, but does not send the old and new values back over a connection.
@@ -190,6 +211,29 @@ public interface CacheClient {
      */
     StructureResult structure(
             String key, StructureType type, String operation, Map<String, ?> arguments);
+
+    /**
+     * Works like {@link #structure(String, StructureType, String, Map)}, and gives an entry that it
+     * creates a lifetime. An existing entry keeps its own.
+     *
+     * @param timeToLive the lifetime, instead of the region's; 0 for no limit
+     */
+    default StructureResult structure(
+            String key,
+            StructureType type,
+            String operation,
+            Map<String, ?> arguments,
+            Duration timeToLive) {
+        throw noLifetime();
+    }
+
+    private MpregException noLifetime() {
+        return MpregException.of(
+                ErrorCode.BAD_REQUEST,
+                "this cache cannot give the entry of an atomic operation a lifetime; set that of region '"
+                        + region()
+                        + "'");
+    }
 
     /**
      * Returns a page of keys in sorted order. A key that exists throughout the scan appears exactly

@@ -21,6 +21,7 @@ import java.util.function.Consumer;
  * @param refreshAfter the age at which {@link CacheClient#getOrLoad} reloads an entry in the
  *     background and returns the old value meanwhile; 0 for never
  * @param chosen the settings that were set by their methods, or differ from {@link #defaults}
+ * @param withoutMajority the rule for atomic operations on a node that reaches no majority
  * @since 0.1
  */
 public record RegionSpec(
@@ -32,7 +33,8 @@ public record RegionSpec(
         Optional<Duration> maxIdle,
         Conflict conflict,
         Optional<Duration> refreshAfter,
-        Set<Choice> chosen) {
+        Set<Choice> chosen,
+        WithoutMajority withoutMajority) {
     /** A setting that takes the node's default unless it is chosen. */
     public enum Choice {
         /** The mode; otherwise {@code mpreg.cache.mode}. */
@@ -100,6 +102,19 @@ public record RegionSpec(
         MANUAL
     }
 
+    /** The rule for the atomic operations of a node that reaches no majority of its cluster. */
+    public enum WithoutMajority {
+        /** Like SERVE in a cluster of two nodes, and like REFUSE in a larger one. */
+        AUTO,
+        /** They fail without effect, so one of two nodes cannot go on alone. */
+        REFUSE,
+        /**
+         * They go on, so each side of a cut has its own counter or lock. Their writes lose against
+         * those of the majority when the sides merge.
+         */
+        SERVE
+    }
+
     /** Creates settings with the default conflict rule and no refresh. */
     public RegionSpec(
             Mode mode,
@@ -141,6 +156,30 @@ public record RegionSpec(
                 Set.of());
     }
 
+    /** Creates settings with {@link WithoutMajority#AUTO}. */
+    public RegionSpec(
+            Mode mode,
+            Policy policy,
+            OptionalLong maxEntries,
+            OptionalLong maxBytes,
+            Optional<Duration> timeToLive,
+            Optional<Duration> maxIdle,
+            Conflict conflict,
+            Optional<Duration> refreshAfter,
+            Set<Choice> chosen) {
+        this(
+                mode,
+                policy,
+                maxEntries,
+                maxBytes,
+                timeToLive,
+                maxIdle,
+                conflict,
+                refreshAfter,
+                chosen,
+                WithoutMajority.AUTO);
+    }
+
     public RegionSpec {
         Objects.requireNonNull(mode, "mode");
         Objects.requireNonNull(policy, "policy");
@@ -150,6 +189,7 @@ public record RegionSpec(
         Objects.requireNonNull(maxIdle, "maxIdle");
         Objects.requireNonNull(conflict, "conflict");
         Objects.requireNonNull(refreshAfter, "refreshAfter");
+        Objects.requireNonNull(withoutMajority, "withoutMajority");
         chosen = mode == Mode.INVALIDATION ? Set.copyOf(chosen) : plus(chosen, Choice.MODE);
         chosen = policy == Policy.W_TINY_LFU ? chosen : plus(chosen, Choice.POLICY);
         chosen = conflict == Conflict.VECTOR_CLOCK ? chosen : plus(chosen, Choice.CONFLICT);
@@ -210,6 +250,10 @@ public record RegionSpec(
         return with(next -> next.refreshAfter = Optional.of(age));
     }
 
+    public RegionSpec withoutMajority(WithoutMajority rule) {
+        return with(next -> next.withoutMajority = rule);
+    }
+
     private static Set<Choice> plus(Set<Choice> chosen, Choice choice) {
         Set<Choice> all = EnumSet.of(choice);
         all.addAll(chosen);
@@ -228,7 +272,8 @@ public record RegionSpec(
                 next.maxIdle,
                 next.conflict,
                 next.refreshAfter,
-                next.chosen);
+                next.chosen,
+                next.withoutMajority);
     }
 
     /** A mutable copy of the components that the copy methods change. */
@@ -242,5 +287,6 @@ public record RegionSpec(
         Conflict conflict = conflict();
         Optional<Duration> refreshAfter = refreshAfter();
         Set<Choice> chosen = chosen();
+        WithoutMajority withoutMajority = withoutMajority();
     }
 }

@@ -37,6 +37,7 @@ import io.mpreg.wire.cache.InRegion;
 import io.mpreg.wire.cache.RegionForms;
 import io.mpreg.wire.form.Nothing;
 import io.mpreg.wire.form.Operation;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -304,7 +305,21 @@ public final class RemoteCache implements CacheClient {
             AtomicOperation operation,
             @Nullable Object expected,
             @Nullable Object value) {
-        AtomicForms.Outcome outcome = atomic(key, operation, expected, value, Returned.BOTH);
+        return result(atomic(key, operation, expected, value, Returned.BOTH, Optional.empty()));
+    }
+
+    @Override
+    public AtomicResult atomic(
+            String key,
+            AtomicOperation operation,
+            @Nullable Object expected,
+            @Nullable Object value,
+            Duration timeToLive) {
+        return result(
+                atomic(key, operation, expected, value, Returned.BOTH, Optional.of(timeToLive)));
+    }
+
+    private AtomicResult result(AtomicForms.Outcome outcome) {
         return new AtomicResult(
                 outcome.success(),
                 new Value(outcome.oldValue().orElse(Payload.NULL), codec),
@@ -318,7 +333,7 @@ public final class RemoteCache implements CacheClient {
             AtomicOperation operation,
             @Nullable Object expected,
             @Nullable Object value) {
-        return atomic(key, operation, expected, value, Returned.NONE).success();
+        return atomic(key, operation, expected, value, Returned.NONE, Optional.empty()).success();
     }
 
     private AtomicForms.Outcome atomic(
@@ -326,7 +341,8 @@ public final class RemoteCache implements CacheClient {
             AtomicOperation operation,
             @Nullable Object expected,
             @Nullable Object value,
-            Returned returned) {
+            Returned returned,
+            Optional<Duration> timeToLive) {
         return call(
                 AtomicForms.ATOMIC,
                 new AtomicForms.Atomic(
@@ -334,16 +350,32 @@ public final class RemoteCache implements CacheClient {
                         operation,
                         Optional.ofNullable(expected).map(codec::encode),
                         Optional.ofNullable(value).map(codec::encode),
-                        Optional.of(returned)));
+                        Optional.of(returned),
+                        timeToLive));
     }
 
     @Override
     public StructureResult structure(
             String key, StructureType type, String operation, Map<String, ?> arguments) {
-        AtomicForms.StructureOutcome outcome =
-                call(
-                        AtomicForms.STRUCTURE,
-                        new AtomicForms.Structure(key, type, operation, encoded(arguments)));
+        return structure(
+                new AtomicForms.Structure(
+                        key, type, operation, Optional.empty(), encoded(arguments)));
+    }
+
+    @Override
+    public StructureResult structure(
+            String key,
+            StructureType type,
+            String operation,
+            Map<String, ?> arguments,
+            Duration timeToLive) {
+        return structure(
+                new AtomicForms.Structure(
+                        key, type, operation, Optional.of(timeToLive), encoded(arguments)));
+    }
+
+    private StructureResult structure(AtomicForms.Structure request) {
+        AtomicForms.StructureOutcome outcome = call(AtomicForms.STRUCTURE, request);
         return new StructureResult(new Value(outcome.result(), codec), outcome.size());
     }
 

@@ -10,6 +10,7 @@ import io.mpreg.wire.form.Form;
 import io.mpreg.wire.form.Operation;
 import io.mpreg.wire.json.Json;
 import io.mpreg.wire.json.RawJson;
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -33,7 +34,8 @@ public final class AtomicForms {
             AtomicOperation operation,
             Optional<Payload> expected,
             Optional<Payload> value,
-            Optional<Returned> returned) {}
+            Optional<Returned> returned,
+            Optional<Duration> timeToLive) {}
 
     /**
      * The result of an atomic operation.
@@ -49,13 +51,17 @@ public final class AtomicForms {
 
     /** An operation on a data structure. Each argument is a field of the request. */
     public record Structure(
-            String key, StructureType type, String operation, Map<String, Payload> arguments) {}
+            String key,
+            StructureType type,
+            String operation,
+            Optional<Duration> timeToLive,
+            Map<String, Payload> arguments) {}
 
     /** The result of an operation on a data structure, and the size of the structure after it. */
     public record StructureOutcome(Payload result, long size) {}
 
     private static final Set<String> NO_ARGUMENTS =
-            Set.of("op", "id", "region", "key", "type", "operation", "correlationId");
+            Set.of("op", "id", "region", "key", "type", "operation", "ttlMs", "correlationId");
 
     private static final Form<Map<String, Payload>> ARGUMENTS =
             Form.byHand(
@@ -72,7 +78,12 @@ public final class AtomicForms {
     public static final Operation<InRegion<Atomic>, Correlated<Outcome>> ATOMIC =
             Operation.of(
                     "cache.atomic",
-                    InRegion.form(Form.builder(Atomic.class).rename("returned", "return").build()),
+                    InRegion.form(
+                            Form.builder(Atomic.class)
+                                    .rename("returned", "return")
+                                    .rename("timeToLive", "ttlMs")
+                                    .as("timeToLive", RegionForms.LIMIT)
+                                    .build()),
                     Correlated.form(
                             Form.builder(Outcome.class).omitPreset("truncated", "reason").build(),
                             List.of("success", "truncated", "oldValue", "newValue")));
@@ -80,7 +91,11 @@ public final class AtomicForms {
     public static final Operation<InRegion<Structure>, Correlated<StructureOutcome>> STRUCTURE =
             InRegion.operation(
                     "cache.structure",
-                    Form.builder(Structure.class).inline("arguments", ARGUMENTS).build(),
+                    Form.builder(Structure.class)
+                            .rename("timeToLive", "ttlMs")
+                            .as("timeToLive", RegionForms.LIMIT)
+                            .inline("arguments", ARGUMENTS)
+                            .build(),
                     Form.of(StructureOutcome.class));
 
     private AtomicForms() {}

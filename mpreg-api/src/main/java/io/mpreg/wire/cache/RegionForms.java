@@ -63,6 +63,8 @@ public final class RegionForms {
                     .preset("mode", RegionSpec.Mode.INVALIDATION)
                     .preset("policy", RegionSpec.Policy.W_TINY_LFU)
                     .preset("conflict", RegionSpec.Conflict.VECTOR_CLOCK)
+                    .preset("withoutMajority", RegionSpec.WithoutMajority.AUTO)
+                    .omitPreset("withoutMajority")
                     .atLeast("maxEntries", 1)
                     .atLeast("maxBytes", 1)
                     .rename("timeToLive", "ttlMs")

@@ -309,14 +309,9 @@ public final class CacheEngine implements AutoCloseable {
                 .map(place -> new LoadReservation(place, cascade));
     }
 
-    /** Says goodbye to the peers while the links are still up. */
+    /** Lets the peers fetch the entries that they lack, while the links are still up. */
     public void leave() {
         core.keys().leave();
-    }
-
-    /** Takes back {@link #leave}. */
-    public void stay() {
-        core.keys().stay();
     }
 
     @Override

@@ -279,6 +279,11 @@ public final class Cluster implements AutoCloseable {
         return future.join();
     }
 
+    /** Waits for a future that depends on other members, up to a limit. */
+    public void await(CompletableFuture<?> future, Duration limit) {
+        group.await(future, limit);
+    }
+
     /**
      * Adds a listener for members that enter the view. Such a member discards frames until it has
      * the view too, which is certain once its catalog entries arrive.

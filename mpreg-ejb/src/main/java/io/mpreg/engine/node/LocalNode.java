@@ -303,7 +303,7 @@ public final class LocalNode implements MpregNode, AutoCloseable {
         systems.replicas().stay();
         systems.queues().ownership().stay();
         systems.exchange().stay();
-        systems.cache().stay();
+
         sessions.resume();
     }
 

@@ -146,6 +146,17 @@ public final class SimulatedGroup implements Group {
     }
 
     @Override
+    public void await(CompletableFuture<?> future, Duration limit) {
+        if (!Thread.currentThread().equals(driver)) {
+            Group.super.await(future, limit);
+            return;
+        }
+        for (long left = limit.toMillis(); left > 0 && !future.isDone(); left--) {
+            network.advance(Duration.ofMillis(1));
+        }
+    }
+
+    @Override
     public void close() {
         dead = true;
         network.agreeAfter(Duration.ofMillis(20));

@@ -12,11 +12,13 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A node that slept or was cut off does not take the silence for "nothing was invalidated". */
 class CacheAfterAnAbsenceTest {
@@ -68,15 +70,58 @@ class CacheAfterAnAbsenceTest {
         assertThat(hot.contains("k")).isTrue();
     }
 
-    @Test
-    void aRequestNoticesTheSleepBeforeTheTimerDoes() {
-        fill(RegionSpec.Mode.INVALIDATION);
+    @ParameterizedTest
+    @ValueSource(ints = {250, 6000})
+    void everyKindOfReadNoticesAPauseBeforeTheTimerDoes(int millis) {
+        CacheClient hot = on("c");
         CacheClient request =
                 ((SessionClient) nodes.client("c")).cache("r", Optional.of("request"));
-        nodes.network().pause("c");
-        pass(6000);
+        List<BooleanSupplier> reads =
+                List.of(
+                        () -> hot.get("k").isPresent(),
+                        () -> hot.get("k", String.class).isPresent(),
+                        () -> hot.getOrReserve("k", PutOptions.NONE).value().isPresent(),
+                        () -> hot.entry("k").isPresent(),
+                        () -> request.get("k").isPresent());
+        for (BooleanSupplier read : reads) {
+            hot.put("k", "old");
+            for (int i = 0; i < 100; i++) {
+                assertThat(read.getAsBoolean()).isTrue();
+            }
+            nodes.network().pause("c");
+            on("a").invalidate("k");
+            pass(millis);
 
-        assertThat(request.get("k")).isEmpty();
+            // The node's timers and links are still at rest.
+            assertThat(read.getAsBoolean()).isFalse();
+
+            nodes.network().resume("c");
+            pass(3000);
+        }
+    }
+
+    @Test
+    void aReadAfterAShortPauseWaitsForTheOthersAndFindsItsEntry() {
+        fill(RegionSpec.Mode.INVALIDATION);
+        CacheClient hot = on("c");
+        nodes.network().pause("c");
+        pass(500);
+        nodes.network().time().schedule(Duration.ofMillis(1), () -> nodes.network().resume("c"));
+
+        assertThat(hot.get("k", String.class)).contains("old");
+    }
+
+    @Test
+    void aSilentPeerDoesNotKeepTheEntriesAwayAfterAShortPause() {
+        fill(RegionSpec.Mode.INVALIDATION);
+        List.of("a", "c").forEach(nodes.network()::pause);
+        pass(300);
+        nodes.network().resume("c");
+        assertThat(on("c").contains("k")).isFalse();
+
+        pass(1200);
+
+        assertThat(on("c").contains("k")).isTrue();
     }
 
     @ParameterizedTest

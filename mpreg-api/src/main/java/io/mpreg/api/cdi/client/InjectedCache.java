@@ -22,6 +22,7 @@ import io.mpreg.api.cdi.node.AttachedNode;
 import io.mpreg.api.cdi.node.NodeTracker;
 import io.mpreg.api.cdi.transaction.CacheWork;
 import io.mpreg.api.transaction.DeferredOperation.Scope;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -176,6 +177,16 @@ final class InjectedCache implements CacheClient {
     }
 
     @Override
+    public AtomicResult atomic(
+            String key,
+            AtomicOperation operation,
+            @Nullable Object expected,
+            @Nullable Object value,
+            Duration timeToLive) {
+        return cache().atomic(key, operation, expected, value, timeToLive);
+    }
+
+    @Override
     public boolean change(
             String key,
             AtomicOperation operation,
@@ -188,6 +199,16 @@ final class InjectedCache implements CacheClient {
     public StructureResult structure(
             String key, StructureType type, String operation, Map<String, ?> arguments) {
         return cache().structure(key, type, operation, arguments);
+    }
+
+    @Override
+    public StructureResult structure(
+            String key,
+            StructureType type,
+            String operation,
+            Map<String, ?> arguments,
+            Duration timeToLive) {
+        return cache().structure(key, type, operation, arguments, timeToLive);
     }
 
     @Override

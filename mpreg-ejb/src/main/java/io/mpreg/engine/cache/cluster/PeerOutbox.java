@@ -63,6 +63,10 @@ public final class PeerOutbox {
         return clock;
     }
 
+    long provisional() {
+        return peers.provisional();
+    }
+
     long time() {
         return peers.time();
     }

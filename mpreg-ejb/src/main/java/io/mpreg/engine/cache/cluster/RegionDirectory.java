@@ -26,6 +26,8 @@ import java.util.concurrent.ConcurrentHashMap;
  * <p><b>Threads.</b> Thread-safe. Lock order: {@code applying}, the locks of the regions, this.
  */
 final class RegionDirectory {
+    private static final System.Logger LOG = System.getLogger(RegionDirectory.class.getName());
+
     /** The number of removals that a returning peer can learn of. */
     private static final int MAX_REMOVALS = 4096;
 
@@ -43,6 +45,9 @@ final class RegionDirectory {
     private final Map<String, DatedDefinition> present = new ConcurrentHashMap<>();
     private final Set<DatedDefinition> removed = RecentMap.setOfLastAdded(MAX_REMOVALS);
 
+    /** Whether the node was in touch with its cluster at the latest tick. */
+    private boolean wasInTouch;
+
     RegionDirectory(Regions regions, InvalidationCascade cascade, PeerOutbox outbox) {
         this.regions = regions;
         this.cascade = cascade;
@@ -55,7 +60,7 @@ final class RegionDirectory {
         if (known != null) {
             return known.definition();
         }
-        enter(new DatedDefinition(wanted, outbox.time(), outbox.self()));
+        enter(new DatedDefinition(wanted, outbox.time(), outbox.self(), outbox.provisional() != 0));
         return wanted;
     }
 
@@ -127,6 +132,7 @@ final class RegionDirectory {
 
     /** Completes the changes that found no room, or met a caller's removal. */
     void tick() {
+        confirm();
         Set<String> names = new HashSet<>(present.keySet());
         for (Region region : regions.all()) {
             if (!names.remove(region.name())) {
@@ -138,6 +144,15 @@ final class RegionDirectory {
                 reconcile(name, "");
             }
         }
+    }
+
+    /* From one tick to the next, the peers have sent their definitions. */
+    private synchronized void confirm() {
+        boolean inTouch = outbox.provisional() == 0;
+        if (inTouch && wasInTouch) {
+            present.replaceAll((name, known) -> known.provisional() ? known.confirmed() : known);
+        }
+        wasInTouch = inTouch;
     }
 
     private void reconcile(String name, String from) {
@@ -154,20 +169,36 @@ final class RegionDirectory {
     /** Returns whether a definition is new and wins. */
     private synchronized boolean enter(DatedDefinition received) {
         DatedDefinition known = present.get(received.name());
-        if (removed.contains(received)
+        if (removed.contains(received.confirmed())
                 || (known != null && DatedDefinition.PRECEDENCE.compare(known, received) <= 0)) {
             return false;
+        }
+        if (known != null && known.definition().configured()) {
+            report(known.definition(), received.definition());
         }
         present.put(received.name(), received);
         outbox.broadcast(new PeerMessage.Definitions(List.of(received), List.of(), false));
         return true;
     }
 
+    private void report(RegionDefinition lost, RegionDefinition won) {
+        Map<String, ?> differs = regions.settings().differences(won.spec(), lost.spec());
+        if (!differs.isEmpty()) {
+            LOG.log(
+                    System.Logger.Level.WARNING,
+                    "region ''{0}'' exists in the cluster, with other settings than asked for: {1}",
+                    won.name(),
+                    differs);
+        }
+    }
+
     /** Records a removal, and returns whether it ends a present region. */
     private synchronized boolean bury(DatedDefinition gone) {
-        removed.add(gone);
-        boolean ends = present.remove(gone.name(), gone);
+        removed.add(gone.confirmed());
+        DatedDefinition known = present.get(gone.name());
+        boolean ends = known != null && known.confirmed().equals(gone.confirmed());
         if (ends) {
+            present.remove(gone.name());
             outbox.broadcast(new PeerMessage.Definitions(List.of(), List.of(gone), false));
         }
         return ends;

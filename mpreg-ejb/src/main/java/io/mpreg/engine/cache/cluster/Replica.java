@@ -66,7 +66,9 @@ final class Replica {
         try {
             KeyState before = records.of(record.key());
             Siblings merged =
-                    before == null ? Siblings.of(record) : before.siblings().merge(record);
+                    before == null
+                            ? Siblings.of(record)
+                            : before.siblings().merge(keepingDeadline(record, before.visible()));
             if (before != null && merged == before.siblings()) {
                 return false;
             }
@@ -97,6 +99,23 @@ final class Replica {
         }
         announce(record, after.siblings(), visible, gone, known);
         return true;
+    }
+
+    /*
+     * A deadline travels as remaining time, so each trip adds its duration. An entry that the nodes change in turn would outlive its lifetime by all of them.
+     */
+    private static WriteRecord keepingDeadline(WriteRecord record, @Nullable RegionEntry present) {
+        WriteContent content = record.content();
+        if (content == null
+                || present == null
+                || !present.attributes().endBefore(content.attributes())) {
+            return record;
+        }
+        return WriteRecord.live(
+                record.key(),
+                record.stamp(),
+                new WriteContent(
+                        content.value(), content.attributes().endingWith(present.attributes())));
     }
 
     private void announce(

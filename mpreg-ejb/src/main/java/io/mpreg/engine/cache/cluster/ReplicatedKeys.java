@@ -182,13 +182,7 @@ public final class ReplicatedKeys {
         if (entry != null && (ballot != null || !region.isReplicated())) {
             entry.markShared(outbox.time());
         }
-        replicate(key, entry, ballot != null ? ballot.provisional() : inheritedProvisional(key));
-    }
-
-    /* A lone node that releases its provisional lock must not release the cluster's. */
-    private long inheritedProvisional(String key) {
-        WriteTable.KeyState held = outbox.alone() ? records.of(key) : null;
-        return held == null ? 0 : records.winningStamp(held).provisional();
+        replicate(key, entry, ballot != null ? ballot.provisional() : outbox.provisional());
     }
 
     private void replicate(String key, @Nullable RegionEntry entry, long provisional) {

@@ -12,12 +12,17 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The recovery of a node that was out of touch, and may have missed invalidations.
  *
  * <pre>
  * event                              effect
+ * the clock jumps a little: a nap    withhold all entries, ask for greetings; readers wait
+ * all have greeted, or the nap's     end the nap
+ *   limit has passed
  * the clock jumps: the node slept    withhold all entries, ask for greetings, recover
  * a peer that had left returns       recover
  * all members have greeted           end; drop the copies if a peer of that time is gone
@@ -30,7 +35,12 @@ import java.util.Set;
  * <p><b>Threads.</b> Thread-safe. Its lock comes before those of the cache.
  */
 final class AbsenceWatch {
-    private static final Duration BEAT = Duration.ofSeconds(1);
+    private static final Duration BEAT = Duration.ofMillis(100);
+
+    /** The pause between two beats that counts as a nap; less than a writer waits for this node. */
+    private static final long NAP_NANOS = DeliveryBarrier.PATIENCE.minusMillis(25).toNanos();
+
+    private static final Duration NAP_LIMIT = Duration.ofSeconds(1);
 
     /** The pause between two beats that counts as sleep; less than the time to an exclusion. */
     private static final long SLEEP_NANOS = Duration.ofSeconds(2).toNanos();
@@ -52,11 +62,17 @@ final class AbsenceWatch {
 
     private volatile long awakeAt;
     private volatile boolean closed;
+    private volatile boolean backFromSleep;
+
+    /** The future that readers wait for after a nap; null if they are not to wait. */
+    private volatile @Nullable CompletableFuture<Void> waking;
 
     // Guarded by this.
     private final Set<String> ungreeted = new HashSet<>();
     private final Map<String, Long> goneAt = RecentMap.lastAdded(MAX_GONE);
     private boolean recovering;
+    private boolean napping;
+    private long napDeadline;
     private long absentSince;
     private long deadline;
 
@@ -77,32 +93,88 @@ final class AbsenceWatch {
         }
     }
 
-    /** Notices a sleep that has just ended, before the timer does. */
+    /**
+     * Notices a pause that has just ended, before the timer does. After a nap it waits for the
+     * peers, because all reads that the nap has held up would otherwise miss.
+     */
     void check() {
-        if (clock.nanos() - awakeAt >= SLEEP_NANOS) {
+        if (clock.nanos() - awakeAt >= NAP_NANOS) {
             review();
+        }
+        CompletableFuture<Void> awake = waking;
+        if (awake != null) {
+            peers.cluster().await(awake, DeliveryBarrier.PATIENCE);
+            stopWaiting(awake);
         }
     }
 
+    /** Returns whether the node has slept, and has not yet recovered from that. */
+    boolean isBackFromSleep() {
+        review();
+        return backFromSleep;
+    }
+
     private void review() {
+        boolean paused;
         synchronized (this) {
             long now = clock.nanos();
             long before = awakeAt;
             boolean slept =
                     now - before >= SLEEP_NANOS
                             && (!peers.others().isEmpty() || goneSince(before).isPresent());
-            if (slept) {
+            paused =
+                    slept
+                            || (now - before >= NAP_NANOS
+                                    && !peers.others().isEmpty()
+                                    && regions.all().stream().anyMatch(Region::isShared));
+            if (paused) {
                 regions.all().forEach(region -> region.contents().withhold(region.isShared()));
                 ungreeted.addAll(peers.others());
+            }
+            if (slept) {
+                backFromSleep = true;
+                peers.electorate().acquainted(false);
                 recover(before);
+            } else if (paused) {
+                nap(now);
             }
             // Last, so that a concurrent check waits for the lock until the entries are withheld.
             awakeAt = now;
-            if (!slept) {
-                return;
+            if (napping && now - napDeadline >= 0) {
+                endNap();
             }
         }
-        peers.askForGreetings();
+        if (paused) {
+            peers.askForGreetings();
+        }
+    }
+
+    private void nap(long now) {
+        napping = true;
+        napDeadline = now + NAP_LIMIT.toNanos();
+        if (waking == null) {
+            waking = new CompletableFuture<>();
+        }
+    }
+
+    private void endNap() {
+        napping = false;
+        release();
+        Optional.ofNullable(waking).ifPresent(this::stopWaiting);
+    }
+
+    @SuppressWarnings("ReferenceEquality") // each nap has its own future
+    private synchronized void stopWaiting(CompletableFuture<Void> awake) {
+        if (waking == awake) {
+            waking = null;
+        }
+        awake.complete(null);
+    }
+
+    private void release() {
+        if (!napping && !backFromSleep) {
+            regions.all().forEach(region -> region.contents().withhold(false));
+        }
     }
 
     synchronized void joined(String peer) {
@@ -115,6 +187,9 @@ final class AbsenceWatch {
 
     synchronized void greeted(String peer) {
         ungreeted.remove(peer);
+        if (napping && ungreeted.isEmpty()) {
+            endNap();
+        }
     }
 
     synchronized void left(String peer) {
@@ -158,9 +233,8 @@ final class AbsenceWatch {
             if (recovering) {
                 schedulePoll();
             } else {
-                for (Region region : regions.all()) {
-                    region.contents().withhold(false);
-                }
+                backFromSleep = false;
+                release();
             }
         }
     }

@@ -59,6 +59,9 @@ public final class ClusterPeers implements CachePeers {
 
         void joined(String peer);
 
+        /** Called before a peer that has left the view is forgotten. */
+        void leaving();
+
         /** Called when requests of a peer were lost, or the peer itself. */
         void lost(String peer, boolean left);
     }
@@ -66,6 +69,7 @@ public final class ClusterPeers implements CachePeers {
     private final Cluster cluster;
     private final Timers timers;
     private final String self;
+    private final Electorate electorate;
     private final MemoryAccount memory;
     private final LongAdder dropped = new LongAdder();
     private final Map<String, Peer> peers = new ConcurrentHashMap<>();
@@ -133,6 +137,7 @@ public final class ClusterPeers implements CachePeers {
         this.cluster = cluster;
         this.timers = timers;
         this.self = cluster.self().toString();
+        this.electorate = new Electorate(cluster);
         this.memory = memory.account("cache.cluster");
     }
 
@@ -182,6 +187,9 @@ public final class ClusterPeers implements CachePeers {
 
     private void lost(Member member, Listener listener) {
         boolean left = !cluster.members().contains(member);
+        if (left) {
+            listener.leaving();
+        }
         Peer peer = left ? peers.remove(member.toString()) : peers.get(member.toString());
         if (peer != null) {
             listener.lost(peer.id, left);
@@ -193,6 +201,10 @@ public final class ClusterPeers implements CachePeers {
 
     Cluster cluster() {
         return cluster;
+    }
+
+    Electorate electorate() {
+        return electorate;
     }
 
     /** Returns the number of messages and transfers that found no room. */
@@ -220,6 +232,15 @@ public final class ClusterPeers implements CachePeers {
     @Override
     public long time() {
         return cluster.clock().next();
+    }
+
+    @Override
+    public long provisional() {
+        // A minority is not current for long, so only a node without peers needs to count.
+        boolean inTouch =
+                cluster.standing().isCurrent()
+                        && (!peers.isEmpty() || electorate.isMajority(List.of(self)));
+        return inTouch ? 0 : electorate.rank();
     }
 
     @Override

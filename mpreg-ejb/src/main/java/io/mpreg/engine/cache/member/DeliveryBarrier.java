@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * <p><b>Threads.</b> Thread-safe. Futures complete outside the lock.
  */
 final class DeliveryBarrier {
-    private static final Duration PATIENCE = Duration.ofMillis(250);
+    static final Duration PATIENCE = Duration.ofMillis(250);
 
     private final Supplier<CompletableFuture<?>> roundTrip;
     private final Timers timers;

@@ -3,116 +3,72 @@ package io.mpreg.engine.cache.member;
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.engine.cache.spi.CachePeers;
-import io.mpreg.engine.time.Clock;
-import java.time.Duration;
+import io.mpreg.engine.cluster.Cluster;
+import io.mpreg.engine.cluster.spi.Standing;
 import java.util.Collection;
-import java.util.HashMap;
-import java.util.HashSet;
-import java.util.Map;
-import java.util.NavigableSet;
 import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * The nodes of which an atomic operation needs a majority: the peers, and those that were lost
- * recently without a goodbye. Exactly half is a majority if it includes the first name.
+ * The nodes of which the cache needs a majority: the voters of the registry.
  *
- * <p>A node that has met nobody yet, or has outwaited the majority, serves <em>provisionally</em>:
- * its writes lose when the cluster merges.
+ * <p>A node without that majority writes <em>provisionally</em>, with a rank. The lowest rank wins
+ * a merge: that of the majority is 0, then come the nodes that have lost their peers, and last
+ * those that have met nobody since their start or a sleep. Among equals the older node wins.
  *
  * <p><b>Threads.</b> Thread-safe.
  */
 final class Electorate {
-    private final String self;
+    /** A rank above every time of the hybrid clock. */
+    private static final long STRANGER = 1L << 62;
+
+    private final Cluster cluster;
     private final long started;
-    private final Clock clock;
-    private final long quorumNanos;
+    private volatile boolean acquainted;
 
-    /** The ids of the present voters. */
-    private final Set<String> present = new HashSet<>();
-
-    /** The time at which each absent node was lost, by its name. */
-    private final Map<String, Long> lost = new HashMap<>();
-
-    private boolean provisional = true;
-
-    /** Creates the electorate of one node, which started at a time of the hybrid clock. */
-    Electorate(String self, long started, Clock clock, Duration quorumTime) {
-        this.self = self;
-        this.started = started;
-        present.add(self);
-        this.clock = clock;
-        this.quorumNanos = quorumTime.toNanos();
+    Electorate(Cluster cluster) {
+        this.cluster = cluster;
+        this.started = cluster.clock().next();
     }
 
-    synchronized void joined(String id) {
-        present.add(id);
-        provisional &= id.equals(self);
+    /** Records whether a peer has greeted this node since its start or its latest sleep. */
+    void acquainted(boolean now) {
+        acquainted = now;
     }
 
-    /** Returns the time of this node's start while it serves provisionally, and otherwise 0. */
-    synchronized long provisional() {
-        return provisional ? started : 0;
+    /** Returns the rank of this node's provisional writes. */
+    long rank() {
+        return acquainted ? started : STRANGER + started;
     }
 
-    /** Removes a node that leaves in an orderly way. Its goodbye leaves a majority a majority. */
-    synchronized void resigned(String id) {
-        if (isMajority(present)) {
-            lost.clear();
-        }
-        present.remove(id);
-        lost.remove(CachePeers.node(id));
+    boolean isMajority(Collection<String> ids) {
+        Set<String> voters = cluster.standing().voters();
+        return 2 * votes(ids, voters).size() > voters.size();
     }
 
-    synchronized void lost(String id) {
-        expire();
-        if (present.remove(id)) {
-            lost.put(CachePeers.node(id), clock.nanos());
-        }
+    /** Returns whether the cluster has at most two nodes, apart from those stopped in order. */
+    boolean isPair() {
+        Standing standing = cluster.standing();
+        int voters = standing.voters().size();
+        return cluster.members().size() + standing.missing().size() <= 2
+                && (voters == 0 ? cluster.discovery().expected() : voters) <= 2;
     }
 
-    /**
-     * Checks that nodes are a majority.
-     *
-     * @throws MpregException {@link ErrorCode#UNAVAILABLE} if they are not
-     */
-    synchronized void requireMajority(Collection<String> ids) {
-        expire();
-        if (!isMajority(ids)) {
-            throw MpregException.of(
-                    ErrorCode.UNAVAILABLE,
-                    "the nodes "
-                            + votes(ids, voters())
-                            + " are no majority of "
-                            + voters()
-                            + "; use another node, or wait for the others or for mpreg.cache.quorum-time");
-        }
-    }
-
-    private boolean isMajority(Collection<String> ids) {
-        NavigableSet<String> voters = voters();
-        Set<String> votes = votes(ids, voters);
-        int margin = 2 * votes.size() - voters.size();
-        return margin > 0 || (margin == 0 && (voters.isEmpty() || votes.contains(voters.first())));
-    }
-
-    private NavigableSet<String> voters() {
-        NavigableSet<String> voters = new TreeSet<>(lost.keySet());
-        present.forEach(id -> voters.add(CachePeers.node(id)));
-        return voters;
+    /** Returns the failure of an operation whose nodes are no majority. */
+    MpregException refusal(Collection<String> ids) {
+        Set<String> voters = new TreeSet<>(cluster.standing().voters());
+        return MpregException.of(
+                ErrorCode.UNAVAILABLE,
+                "the nodes "
+                        + votes(ids, voters)
+                        + " are no majority of "
+                        + voters
+                        + "; use another node, wait for the others, or use a region whose withoutMajority is SERVE");
     }
 
     private static Set<String> votes(Collection<String> ids, Set<String> voters) {
         Set<String> votes = new TreeSet<>();
         ids.stream().map(CachePeers::node).filter(voters::contains).forEach(votes::add);
         return votes;
-    }
-
-    private void expire() {
-        long now = clock.nanos();
-        if (lost.values().stream().anyMatch(since -> now - since >= quorumNanos)) {
-            provisional |= !isMajority(present);
-            lost.values().removeIf(since -> now - since >= quorumNanos);
-        }
     }
 }

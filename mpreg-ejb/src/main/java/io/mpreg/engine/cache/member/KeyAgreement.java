@@ -48,7 +48,8 @@ final class KeyAgreement<R> {
             ClusterPeers peers,
             ClusterLeases leases,
             KeyPromises promises,
-            Electorate electorate,
+            MajorityRule majority,
+            AbsenceWatch absences,
             Platform platform,
             Duration timeout) {}
 
@@ -80,7 +81,7 @@ final class KeyAgreement<R> {
 
     private void attempt() {
         try {
-            services.electorate().requireMajority(services.peers().all());
+            admit(services.peers().all());
         } catch (MpregException minority) {
             fail(minority);
             return;
@@ -102,8 +103,18 @@ final class KeyAgreement<R> {
                                 });
     }
 
+    private long admit(List<String> nodes) {
+        return services.majority().admit(region.spec().withoutMajority(), nodes);
+    }
+
     private CompletableFuture<RegionWriter.Changed<R>> prepare() {
         List<String> nodes = services.peers().all();
+        long provisional = admit(nodes);
+        if (provisional != 0 && services.absences().isBackFromSleep()) {
+            throw MpregException.of(
+                    ErrorCode.UNAVAILABLE,
+                    "the node has been paused, and looks for the others, which may have gone on");
+        }
         ReplicatedKeys keys = PeerCluster.keys(region);
         long time = services.peers().time();
         long fingerprint = keys.fingerprint(id.key());
@@ -121,7 +132,7 @@ final class KeyAgreement<R> {
                                                             time,
                                                             fingerprint != 0,
                                                             rewrites,
-                                                            services.electorate().provisional()))
+                                                            provisional))
                                             .orElseThrow(KeyPromises::overtaken);
                             wrote = changed.written() != null;
                             return services.promises()

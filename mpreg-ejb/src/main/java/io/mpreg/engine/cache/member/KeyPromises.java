@@ -68,17 +68,13 @@ final class KeyPromises {
         }
     }
 
-    private record Prepare(KeyRef id, long ballot, long fingerprint, List<String> nodes) {
+    private record Prepare(KeyRef id, long ballot, long fingerprint) {
         void write(BinaryWriter out) {
-            WriteRecordCodec.write(out, id).fixed(ballot).fixed(fingerprint).texts(nodes);
+            WriteRecordCodec.write(out, id).fixed(ballot).fixed(fingerprint);
         }
 
         static Prepare read(BinaryReader in) {
-            return new Prepare(
-                    WriteRecordCodec.keyRef(in),
-                    in.fixed(),
-                    in.fixed(),
-                    in.list(BinaryReader::text));
+            return new Prepare(WriteRecordCodec.keyRef(in), in.fixed(), in.fixed());
         }
     }
 
@@ -101,15 +97,10 @@ final class KeyPromises {
     private final Map<KeyRef, Long> promised = RecentMap.lastAdded(MAX_PROMISES);
 
     /** Creates the promises of a node, which waits up to a timeout for each answer of another. */
-    KeyPromises(
-            ClusterPeers peers,
-            Regions regions,
-            Electorate electorate,
-            Clock clock,
-            Duration timeout) {
+    KeyPromises(ClusterPeers peers, Regions regions, Clock clock, Duration timeout) {
         this.peers = peers;
         this.regions = regions;
-        this.electorate = electorate;
+        this.electorate = peers.electorate();
         BodyCodec<Promise> promise =
                 BodyCodec.binary(
                         (one, out) -> one.write(out, clock.nanos()),
@@ -149,7 +140,7 @@ final class KeyPromises {
     /** Asks nodes for their promises; fails unless all give one. */
     CompletableFuture<List<Promise>> prepare(
             List<String> nodes, KeyRef id, long ballot, long fingerprint) {
-        Prepare request = new Prepare(id, ballot, fingerprint, nodes);
+        Prepare request = new Prepare(id, ballot, fingerprint);
         return each(nodes, node -> peers.ask(node, prepare, request));
     }
 
@@ -174,13 +165,17 @@ final class KeyPromises {
                             + "' has the entry, but lags behind the invalidations; try again");
         }
         Optional<ReplicatedKeys> keys = keys(id);
-        keys.ifPresent(found -> found.share(id.key(), electorate.provisional()));
+        keys.ifPresent(
+                found ->
+                        found.share(
+                                id.key(),
+                                electorate.isMajority(peers.all()) ? 0 : electorate.rank()));
         return keys.map(found -> found.writes(id.key())).orElse(List.of());
     }
 
     /**
      * Waits for all nodes; fails unless a majority has kept its promise and has the write, if there
-     * is one.
+     * is one. Nodes that are no majority must all agree.
      */
     CompletableFuture<Void> confirm(List<String> nodes, KeyRef id, long ballot, boolean wrote) {
         Confirm request = new Confirm(id, ballot, wrote);
@@ -189,7 +184,12 @@ final class KeyPromises {
                         node ->
                                 peers.ask(node, confirm, request)
                                         .handle((reply, failure) -> failure == null ? node : ""))
-                .thenAccept(electorate::requireMajority);
+                .thenAccept(
+                        agreed -> {
+                            if (!agreed.equals(nodes) && !electorate.isMajority(agreed)) {
+                                throw electorate.refusal(agreed);
+                            }
+                        });
     }
 
     private static <T> CompletableFuture<List<T>> each(
@@ -202,8 +202,7 @@ final class KeyPromises {
     private Promise answerPrepare(Prepare request) {
         KeyRef id = request.id;
         long fingerprint = request.fingerprint;
-        // A requester that has just started does not know of the nodes that are cut off.
-        electorate.requireMajority(request.nodes);
+
         boolean unfinished = promise(id, request.ballot);
         // Before the writes: a copy that is shared meanwhile is then among them.
         boolean hasCopy = keys(id).filter(keys -> keys.hasCopy(id.key())).isPresent();

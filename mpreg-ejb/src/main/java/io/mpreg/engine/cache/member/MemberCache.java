@@ -3,6 +3,7 @@ package io.mpreg.engine.cache.member;
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.Payload;
+import io.mpreg.api.cache.RegionSpec.WithoutMajority;
 import io.mpreg.concurrent.Futures;
 import io.mpreg.engine.cache.cluster.PeerCluster;
 import io.mpreg.engine.cache.region.InFlightLoad;
@@ -21,9 +22,9 @@ import io.mpreg.engine.cluster.spi.MemberQuestion;
 import io.mpreg.engine.cluster.spi.Standing;
 import io.mpreg.engine.time.Platform;
 import io.mpreg.engine.time.Timers;
-import io.mpreg.wire.form.FieldTypes;
 import io.mpreg.wire.form.Nothing;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -42,15 +43,15 @@ public final class MemberCache implements KeyCoordination {
     private static final Duration STARTING = Duration.ofMinutes(1);
 
     private static final Duration GOODBYE_TIME = Duration.ofSeconds(1);
-    private static final MemberQuestion<Boolean, Nothing> VOTES =
-            ClusterPeers.question(
-                            FrameType.CACHE_VOTER, BodyCodec.of(FieldTypes.FLAG), BodyCodec.NOTHING)
+    private static final Duration GOODBYE_POLL = Duration.ofMillis(10);
+    private static final MemberQuestion<Nothing, Nothing> LEAVE =
+            ClusterPeers.question(FrameType.CACHE_LEAVE, BodyCodec.NOTHING, BodyCodec.NOTHING)
                     .within(GOODBYE_TIME);
 
     private final ClusterPeers peers;
     private final Timers timers;
     private final Duration joinTime;
-    private final Electorate electorate;
+    private final MajorityRule majority;
     private final AbsenceWatch absences;
     private final ClusterLeases leases;
     private final ClusterLoads loads;
@@ -74,28 +75,24 @@ public final class MemberCache implements KeyCoordination {
         this.peers = peers;
         timers = platform.timers();
         joinTime = settings.checkTimeout();
-        electorate =
-                new Electorate(peers.self(), peers.time(), platform.clock(), settings.quorumTime());
+        majority = new MajorityRule(peers.electorate(), platform.clock(), settings.quorumTime());
         absences = new AbsenceWatch(peers, coordinators, regions, platform);
         leases = new ClusterLeases(peers);
         loads = new ClusterLoads(peers, leases, regions, shared);
         localLoads = new LocalLoadQueue(timers);
         Duration stepTime = settings.checkTimeout().multipliedBy(2);
-        KeyPromises promises =
-                new KeyPromises(peers, regions, electorate, platform.clock(), stepTime);
+        KeyPromises promises = new KeyPromises(peers, regions, platform.clock(), stepTime);
         agreement =
-                new KeyAgreement.Services(peers, leases, promises, electorate, platform, stepTime);
+                new KeyAgreement.Services(
+                        peers, leases, promises, majority, absences, platform, stepTime);
         timers.schedule(STARTING, () -> joined.complete(false));
         peers.answer(
-                VOTES,
-                (from, votes) -> {
-                    if (votes) {
-                        electorate.joined(from.toString());
-                    } else {
-                        electorate.resigned(from.toString());
-                    }
-                    return CompletableFuture.completedFuture(Nothing.VALUE);
-                });
+                LEAVE,
+                (from, nothing) ->
+                        peers.cluster()
+                                .workers()
+                                .until(() -> !coordinators.isBehind(), GOODBYE_TIME, GOODBYE_POLL)
+                                .thenApply(caughtUp -> nothing));
         peers.open(new PeerEvents(coordinators));
     }
 
@@ -113,6 +110,7 @@ public final class MemberCache implements KeyCoordination {
 
         @Override
         public void greeted(String peer) {
+            peers.electorate().acquainted(true);
             absences.greeted(peer);
             joined.complete(true);
         }
@@ -120,13 +118,17 @@ public final class MemberCache implements KeyCoordination {
         @Override
         public void joined(String peer) {
             absences.joined(peer);
-            electorate.joined(peer);
+        }
+
+        @Override
+        public void leaving() {
+            majority.peerLost();
         }
 
         @Override
         public void lost(String peer, boolean left) {
             if (left) {
-                electorate.lost(peer);
+
                 absences.left(peer);
             }
             leases.lost(peer);
@@ -144,9 +146,9 @@ public final class MemberCache implements KeyCoordination {
     }
 
     @Override
-    public void awaitJoin() {
+    public void awaitJoin(WithoutMajority rule) {
         Standing standing = peers.cluster().standing();
-        if (!standing.isCurrent()) {
+        if (!standing.isCurrent() && !majority.isWaived(rule)) {
             CompletableFuture<Void> current = standing.whenCurrent().copy();
             await(
                     current,
@@ -230,18 +232,12 @@ public final class MemberCache implements KeyCoordination {
 
     @Override
     public void leave() {
-        peers.cluster().await(announce(false));
-    }
-
-    @Override
-    public void stay() {
-        var unused = announce(true);
-    }
-
-    private CompletableFuture<Void> announce(boolean votes) {
-
-        return Futures.forAll(peers.all(), node -> peers.ask(node, VOTES, votes))
-                .exceptionally(silent -> null);
+        peers.cluster()
+                .await(
+                        Futures.forAll(
+                                        List.copyOf(peers.others()),
+                                        node -> peers.ask(node, LEAVE, Nothing.VALUE))
+                                .exceptionally(silent -> null));
     }
 
     @Override

@@ -11,6 +11,7 @@ import io.mpreg.api.cache.StructureResult;
 import io.mpreg.api.cache.StructureType;
 import io.mpreg.engine.cache.region.Region;
 import io.mpreg.engine.cache.region.RegionWriter;
+import io.mpreg.engine.cache.store.EntryAttributes;
 import io.mpreg.engine.cache.store.RegionEntry;
 import io.mpreg.engine.cache.structure.AtomicOutcome;
 import io.mpreg.engine.cache.structure.JsonTrees;
@@ -55,7 +56,11 @@ final class AtomicUpdates {
     /** Lets a node catch up with its cluster before it creates or changes a region. */
     void awaitJoin(@Nullable Region region) {
         if (blocks(region)) {
-            core.keys().awaitJoin();
+            core.keys()
+                    .awaitJoin(
+                            region == null
+                                    ? RegionSpec.WithoutMajority.AUTO
+                                    : region.spec().withoutMajority());
         }
     }
 
@@ -77,7 +82,8 @@ final class AtomicUpdates {
             String key,
             AtomicOperation operation,
             @Nullable Object expected,
-            @Nullable Object value) {
+            @Nullable Object value,
+            PutOptions created) {
         Payload wanted = context.encode(expected);
         Payload given = context.encode(value);
         return change(
@@ -90,7 +96,7 @@ final class AtomicUpdates {
                             .ifPresent(
                                     payload -> {
                                         context.gate().admitPayload(payload);
-                                        writer.write(payload);
+                                        writer.write(payload, attributes(region, before, created));
                                     });
                     Value former = value(old == null ? Payload.NULL : old);
                     return new AtomicResult(
@@ -112,7 +118,8 @@ final class AtomicUpdates {
             String key,
             StructureType type,
             String operation,
-            Map<String, ?> arguments) {
+            Map<String, ?> arguments,
+            PutOptions created) {
         StructureArguments given = StructureArguments.encode(operation, arguments, context);
         if (present == null) {
             StructureOutcome step = new MutableStructure(type, null).apply(operation, given);
@@ -136,7 +143,7 @@ final class AtomicUpdates {
                         if (!inPlace) {
                             context.gate().admitPayload(live.payload());
                         }
-                        writer.write(live);
+                        writer.write(live, attributes(region, before, created));
                     }
                     return result;
                 };
@@ -152,6 +159,11 @@ final class AtomicUpdates {
                                                                 : before,
                                                         writer)))
                 : change(region, key, apply);
+    }
+
+    private static EntryAttributes attributes(
+            Region region, @Nullable RegionEntry before, PutOptions created) {
+        return before == null ? region.writer().attributes(created) : before.attributes();
     }
 
     /*

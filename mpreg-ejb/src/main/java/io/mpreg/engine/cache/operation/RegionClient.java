@@ -33,6 +33,7 @@ import io.mpreg.engine.cache.spi.RegionDifferences;
 import io.mpreg.engine.cache.store.RegionEntry;
 import io.mpreg.engine.gate.Action;
 import io.mpreg.engine.gate.ClientContext;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -97,9 +98,10 @@ public final class RegionClient implements CacheClient, RegionDifferences, Clust
     public Optional<Value> get(String key) {
         // No check for a closed cache is needed here: it has no hot slots.
         Region region = readsHot ? known : null;
+        checkAwake(region);
         Payload hot = region == null ? null : region.readHot(key);
         if (region == null || hot == null) {
-            RegionEntry entry = read(key);
+            RegionEntry entry = read(key, region);
             return entry == null ? Optional.empty() : Optional.of(value(entry.value()));
         }
         countHotRead(region, key);
@@ -280,27 +282,68 @@ public final class RegionClient implements CacheClient, RegionDifferences, Clust
             AtomicOperation operation,
             @Nullable Object expected,
             @Nullable Object value) {
+        return atomic(key, operation, expected, value, PutOptions.NONE);
+    }
+
+    @Override
+    public AtomicResult atomic(
+            String key,
+            AtomicOperation operation,
+            @Nullable Object expected,
+            @Nullable Object value,
+            Duration timeToLive) {
+        return atomic(key, operation, expected, value, PutOptions.NONE.timeToLive(timeToLive));
+    }
+
+    private AtomicResult atomic(
+            String key,
+            AtomicOperation operation,
+            @Nullable Object expected,
+            @Nullable Object value,
+            PutOptions created) {
         rights.read();
         core.ensureOpen();
         CacheNames.key(key);
+        CacheNames.options(created);
         updates.awaitJoin(known());
-        return updates.atomic(obtain(), key, operation, expected, value);
+        return updates.atomic(obtain(), key, operation, expected, value, created);
     }
 
     @Override
     public StructureResult structure(
             String key, StructureType type, String operation, Map<String, ?> arguments) {
+        return structure(key, type, operation, arguments, PutOptions.NONE);
+    }
+
+    @Override
+    public StructureResult structure(
+            String key,
+            StructureType type,
+            String operation,
+            Map<String, ?> arguments,
+            Duration timeToLive) {
+        return structure(key, type, operation, arguments, PutOptions.NONE.timeToLive(timeToLive));
+    }
+
+    private StructureResult structure(
+            String key,
+            StructureType type,
+            String operation,
+            Map<String, ?> arguments,
+            PutOptions created) {
         core.ensureOpen();
         CacheNames.key(key);
+        CacheNames.options(created);
         rights.structure(operation);
         if (!RegionRights.onlyReads(operation)) {
             updates.awaitJoin(known());
         }
-        return updates.structure(this::obtain, find(key), key, type, operation, arguments);
+        return updates.structure(this::obtain, find(key), key, type, operation, arguments, created);
     }
 
     @Override
     public ScanPage scan(String pattern, int limit, Optional<String> cursor) {
+
         return whole().scan(pattern, limit, cursor);
     }
 
@@ -365,15 +408,25 @@ public final class RegionClient implements CacheClient, RegionDifferences, Clust
         return core.cascade().invalidate(name, invalidation, cause.orCurrent());
     }
 
-    private @Nullable RegionEntry read(String key) {
-        rights.read();
-        core.ensureOpen();
-        if (correlated) {
-            // A request may have waited in its socket while the node slept. Other reads rely on the
-            // timer.
+    /* A pause can end at any read, before the timer runs, so only the clock can tell. */
+    private void checkAwake(@Nullable Region region) {
+        if (region != null && region.isShared()) {
             core.keys().checkAwake();
         }
+    }
+
+    private @Nullable RegionEntry read(String key) {
+        return read(key, null);
+    }
+
+    /** Reads an entry; {@code checked} is a region for which {@link #checkAwake} has just run. */
+    private @Nullable RegionEntry read(String key, @Nullable Region checked) {
+        rights.read();
+        core.ensureOpen();
         Region region = known();
+        if (region != checked) {
+            checkAwake(region);
+        }
         RegionEntry entry = region == null ? null : region.read(key);
         if (region == null || entry == null) {
             return missed(region, key);
@@ -421,8 +474,9 @@ public final class RegionClient implements CacheClient, RegionDifferences, Clust
         rights.read();
         core.ensureOpen();
         CacheNames.key(key);
-        core.keys().checkAwake();
-        return known();
+        Region region = known();
+        checkAwake(region);
+        return region;
     }
 
     private @Nullable Region known() {

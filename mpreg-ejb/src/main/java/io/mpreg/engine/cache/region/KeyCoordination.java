@@ -1,6 +1,7 @@
 package io.mpreg.engine.cache.region;
 
 import io.mpreg.api.Payload;
+import io.mpreg.api.cache.RegionSpec.WithoutMajority;
 import io.mpreg.engine.cache.store.RegionEntry;
 import java.time.Duration;
 import java.util.Optional;
@@ -26,13 +27,17 @@ public interface KeyCoordination {
     }
 
     /**
-     * Blocks until {@link #isJoining} is false and the node is current.
+     * Blocks until {@link #isJoining} is false, and the node is current if a region's rule needs
+     * that.
      *
      * @throws io.mpreg.api.MpregException {@code UNAVAILABLE} if it does not become current in time
      */
-    default void awaitJoin() {}
+    default void awaitJoin(WithoutMajority rule) {}
 
-    /** Withholds the entries if the node has just slept. It reads the clock. */
+    /**
+     * Withholds the entries if the node has just been paused, and after a short pause waits briefly
+     * for the invalidations that it has missed. It reads the clock.
+     */
     default void checkAwake() {}
 
     /** Runs {@link Region#change}; in a shared region, on the latest entry of all nodes. */
@@ -60,13 +65,10 @@ public interface KeyCoordination {
     }
 
     /**
-     * Sends the waiting messages and says goodbye, so that the peers need no majority with this
-     * node. It blocks briefly.
+     * Waits briefly until the peers have the entries that they still fetch, which may exist only
+     * here.
      */
     default void leave() {}
-
-    /** Counts for majorities again after {@link #leave}. */
-    default void stay() {}
 
     /** Ends all waits for other nodes. */
     default void close() {}

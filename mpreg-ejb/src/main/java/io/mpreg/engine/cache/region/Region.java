@@ -32,6 +32,7 @@ public final class Region implements RegionEntry.Owner {
     private final RegionTopics topics;
     private final RegionEventFilter eventFilter;
     private final boolean publishesReads;
+    private final boolean isShared;
     private final CacheCluster.RegionListener listener;
     private final RegionCounters counters = new RegionCounters();
     private final RegionCapacity capacity;
@@ -59,6 +60,9 @@ public final class Region implements RegionEntry.Owner {
         this.capacity = new RegionCapacity(settings.bytesOf(spec), shared);
         // A coordinator may already use the fields above, but not the entries.
         this.listener = coordination.apply(this);
+        this.isShared =
+                spec.mode() != RegionSpec.Mode.LOCAL
+                        && listener != CacheCluster.RegionListener.NONE;
         this.contents = new RegionContents(spec, settings, shared, capacity, counters, listener);
         this.store = contents.store();
         this.writer =
@@ -84,7 +88,7 @@ public final class Region implements RegionEntry.Owner {
 
     /** Returns whether changes of entries go to other nodes. */
     public boolean isShared() {
-        return spec.mode() != RegionSpec.Mode.LOCAL && listener != CacheCluster.RegionListener.NONE;
+        return isShared;
     }
 
     public RegionContents contents() {

@@ -60,6 +60,7 @@ public final class RegionWriter {
                                 options.weight().orElse(EntryAttributes.BY_SIZE),
                                 options.quality(),
                                 false,
+                                0,
                                 0);
         Optional<Duration> life =
                 options.timeToLive().isPresent()
@@ -88,16 +89,13 @@ public final class RegionWriter {
     /** The result of a change, and the entry it wrote, if any. */
     public record Changed<R>(R result, @Nullable RegionEntry written) {}
 
-    /** Writes a key's next entry with the attributes of its current one. */
+    /** Writes a key's next entry. */
     public interface NextEntry {
 
-        void write(Payload value);
-
-        /** Writes a value with other attributes. */
         RegionEntry write(Payload value, EntryAttributes attributes);
 
         /** Writes a data structure, which must fit the region. */
-        void write(MutableStructure value);
+        void write(MutableStructure value, EntryAttributes attributes);
     }
 
     /** Returns whether there is room for a value of that many bytes. */
@@ -115,17 +113,12 @@ public final class RegionWriter {
         keyLock.lock();
         try {
             RegionEntry before = contents.access(key);
-            EntryAttributes attributes =
-                    before == null ? attributes(PutOptions.NONE) : before.attributes();
+
             RegionEntry[] written = new RegionEntry[1];
             R result =
                     change.apply(
                             before,
                             new NextEntry() {
-                                @Override
-                                public void write(Payload value) {
-                                    write(value, attributes);
-                                }
 
                                 @Override
                                 public RegionEntry write(Payload value, EntryAttributes given) {
@@ -134,7 +127,8 @@ public final class RegionWriter {
                                 }
 
                                 @Override
-                                public void write(MutableStructure value) {
+                                public void write(
+                                        MutableStructure value, EntryAttributes attributes) {
                                     capacity.admit(name, key, value.bytes());
                                     written[0] = wrote(place(key, value, attributes));
                                 }

@@ -29,6 +29,14 @@ public interface CachePeers {
     /** Returns the next stamp of the node's hybrid clock. */
     long time();
 
+    /**
+     * Returns 0 while this node is in touch with its cluster, and otherwise the rank with which its
+     * writes lose a merge. It is cheap enough for each write.
+     */
+    default long provisional() {
+        return 0;
+    }
+
     /** Sends a message to a peer. The message is lost if the peer has left. */
     void send(String peer, Payload message);
 

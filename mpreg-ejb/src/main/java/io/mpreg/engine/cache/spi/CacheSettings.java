@@ -101,6 +101,11 @@ public record CacheSettings(
         if (asked.conflict() != unset.conflict()) {
             all.put("conflict", new Difference(has.conflict(), asked.conflict()));
         }
+        if (asked.withoutMajority() != unset.withoutMajority()) {
+            all.put(
+                    "withoutMajority",
+                    new Difference(has.withoutMajority(), asked.withoutMajority()));
+        }
         asked.maxEntries()
                 .ifPresent(value -> all.put("maxEntries", new Difference(entriesOf(has), value)));
         asked.maxBytes()

@@ -4,6 +4,7 @@ import static io.mpreg.engine.SettingRanges.atLeast;
 import static io.mpreg.engine.SettingRanges.positive;
 
 import java.time.Duration;
+import java.util.Optional;
 
 /**
  * Settings for coordination with peers and for periodic work.
@@ -14,7 +15,8 @@ import java.time.Duration;
  * @param gossipInterval the interval between digests, and between maintenance ticks
  * @param analyticsInterval the interval between metric publications
  * @param checkTimeout the longest wait for a peer's reply
- * @param quorumTime how long a lost node counts for the majority of atomic operations
+ * @param quorumTime the time after the loss of a node from which a minority serves atomic
+ *     operations in regions that leave this open; empty for never
  */
 public record CoordinationSettings(
         ConflictResolver resolver,
@@ -23,7 +25,7 @@ public record CoordinationSettings(
         Duration gossipInterval,
         Duration analyticsInterval,
         Duration checkTimeout,
-        Duration quorumTime) {
+        Optional<Duration> quorumTime) {
 
     public CoordinationSettings {
         atLeast("maxTombstones", maxTombstones, 1);
@@ -41,6 +43,6 @@ public record CoordinationSettings(
                 Duration.ofSeconds(1),
                 Duration.ofSeconds(5),
                 Duration.ofSeconds(5),
-                Duration.ofMinutes(5));
+                Optional.empty());
     }
 }

@@ -14,6 +14,7 @@ import java.util.Set;
  * @param quality its rank in a conflict
  * @param expires whether the deadline applies
  * @param deadline the expiry time on the monotonic clock, in nanoseconds
+ * @param lifetime the identity of the deadline on all nodes: its value on the node that set it
  */
 public record EntryAttributes(
         Set<String> tags,
@@ -22,14 +23,15 @@ public record EntryAttributes(
         int weight,
         double quality,
         boolean expires,
-        long deadline) {
+        long deadline,
+        long lifetime) {
 
     /** The weight that stands for the size of the value. */
     public static final int BY_SIZE = -1;
 
     /** The default attributes: no tags, inputs or deadline. */
     public static final EntryAttributes PLAIN =
-            new EntryAttributes(Set.of(), Set.of(), Duration.ZERO, BY_SIZE, 0, false, 0);
+            new EntryAttributes(Set.of(), Set.of(), Duration.ZERO, BY_SIZE, 0, false, 0, 0);
 
     /** Returns the remaining nanoseconds, at least 0; {@link Long#MAX_VALUE} without a deadline. */
     public long lifeAt(long now) {
@@ -38,7 +40,22 @@ public record EntryAttributes(
 
     /** Returns a copy with a deadline. */
     public EntryAttributes expiringAfter(Duration life, long now) {
-        return new EntryAttributes(tags, inputs, cost, weight, quality, true, now + nanos(life));
+        long end = now + nanos(life);
+        return new EntryAttributes(tags, inputs, cost, weight, quality, true, end, end);
+    }
+
+    /** Returns whether these have the lifetime of others, but an earlier deadline. */
+    public boolean endBefore(EntryAttributes other) {
+        return expires
+                && other.expires
+                && lifetime == other.lifetime
+                && deadline - other.deadline < 0;
+    }
+
+    /** Returns a copy with the deadline of others. */
+    public EntryAttributes endingWith(EntryAttributes other) {
+        return new EntryAttributes(
+                tags, inputs, cost, weight, quality, other.expires, other.deadline, other.lifetime);
     }
 
     /** Converts a duration to nanoseconds, capped at a hundred years. */

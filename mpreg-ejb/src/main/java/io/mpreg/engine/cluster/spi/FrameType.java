@@ -96,7 +96,7 @@ public enum FrameType {
     CACHE_FETCH(95),
     CACHE_PREPARE(96),
     CACHE_CONFIRM(97),
-    CACHE_VOTER(98),
+    CACHE_LEAVE(98),
     CACHE_SHARE(130),
     CACHE_GREET(131),
 

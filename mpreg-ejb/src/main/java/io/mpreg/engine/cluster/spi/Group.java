@@ -1,8 +1,12 @@
 package io.mpreg.engine.cluster.spi;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 
 /**
  * The port to group communication: agreed views of the members, and reliable messages between them.
@@ -44,6 +48,17 @@ public interface Group extends AutoCloseable {
      */
     default void await(CompletableFuture<?> future) {
         future.handle((value, failure) -> true).join();
+    }
+
+    /** Works like {@link #await(CompletableFuture)}, but returns after a limit or an interrupt. */
+    default void await(CompletableFuture<?> future, Duration limit) {
+        try {
+            future.get(limit.toNanos(), TimeUnit.NANOSECONDS);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        } catch (ExecutionException | TimeoutException e) {
+            // The caller asks the future.
+        }
     }
 
     /** Returns how far the nodes that the configuration names are found. */

@@ -25,6 +25,14 @@ public interface Standing {
     /** Returns the ids of all nodes of the cluster, running or not, this one included. */
     Set<String> nodes();
 
+    /**
+     * Returns the nodes of which the cluster needs a majority, running or not; none while this node
+     * knows of no registry.
+     */
+    default Set<String> voters() {
+        return nodes();
+    }
+
     /** Returns the nodes that are not in the view. They may hold what no member has. */
     Set<String> away();
 

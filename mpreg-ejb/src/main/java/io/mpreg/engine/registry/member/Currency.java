@@ -139,6 +139,11 @@ public final class Currency implements Standing {
     }
 
     @Override
+    public Set<String> voters() {
+        return new TreeSet<>(context.copy.agreed().voters());
+    }
+
+    @Override
     public Set<String> away() {
         Set<String> nodes = new TreeSet<>(context.copy.agreed().nodes().keySet());
         context.cluster.members().forEach(member -> nodes.remove(member.node()));

@@ -32,12 +32,12 @@ final class AtomicOperations {
 
     static Outcome atomic(CacheClient cache, Atomic asked) {
         AtomicOperation operation = asked.operation();
+        Payload expected = asked.expected().orElse(null);
+        Payload value = asked.value().orElse(null);
         AtomicResult result =
-                cache.atomic(
-                        asked.key(),
-                        operation,
-                        asked.expected().orElse(null),
-                        asked.value().orElse(null));
+                asked.timeToLive()
+                        .map(life -> cache.atomic(asked.key(), operation, expected, value, life))
+                        .orElseGet(() -> cache.atomic(asked.key(), operation, expected, value));
         Payload before = result.oldValue().payload();
         Payload after = result.newValue().payload();
         boolean truncated =
@@ -59,7 +59,15 @@ final class AtomicOperations {
 
     static StructureOutcome structure(CacheClient cache, Structure asked) {
         StructureResult result =
-                cache.structure(asked.key(), asked.type(), asked.operation(), asked.arguments());
+                asked.timeToLive().isPresent()
+                        ? cache.structure(
+                                asked.key(),
+                                asked.type(),
+                                asked.operation(),
+                                asked.arguments(),
+                                asked.timeToLive().get())
+                        : cache.structure(
+                                asked.key(), asked.type(), asked.operation(), asked.arguments());
         return new StructureOutcome(result.result().payload(), result.size());
     }
 

@@ -53,7 +53,8 @@ class PeerMessageCodecTest {
                                 EntryAttributes.BY_SIZE,
                                 -0.5,
                                 true,
-                                deadline)));
+                                deadline,
+                                7)));
     }
 
     private static List<PeerMessage> messages() {
@@ -69,7 +70,8 @@ class PeerMessageCodecTest {
                         Optional.of(Duration.ofNanos(1)),
                         EnumSet.allOf(RegionSpec.Choice.class));
         DatedDefinition definition =
-                new DatedDefinition(new RegionDefinition("r", spec, "ann", true), 1L << 60, "a#1");
+                new DatedDefinition(
+                        new RegionDefinition("r", spec, "ann", true), 1L << 60, "a#1", true);
         return List.of(
                 new PeerMessage.Invalidate("r", 1, 2, "KEY", KEY, 1L << 60),
                 new PeerMessage.Sweep("r", 2, "TAG", KEY, 0),

@@ -8,16 +8,27 @@ import java.util.Comparator;
  *
  * @param time the hybrid clock at its creation
  * @param node the id of the node that created it
+ * @param provisional whether it was made apart from the cluster, which may have another one
  */
-public record DatedDefinition(RegionDefinition definition, long time, String node) {
-    /** The order in which rival definitions win: configured ones first, then older ones. */
+public record DatedDefinition(
+        RegionDefinition definition, long time, String node, boolean provisional) {
+    /**
+     * The order in which rival definitions win: the cluster's, then configured ones, then older
+     * ones.
+     */
     public static final Comparator<DatedDefinition> PRECEDENCE =
-            Comparator.<DatedDefinition, Boolean>comparing(one -> !one.definition.configured())
+            Comparator.<DatedDefinition, Boolean>comparing(DatedDefinition::provisional)
+                    .thenComparing(one -> !one.definition.configured())
                     .thenComparingLong(DatedDefinition::time)
                     .thenComparing(DatedDefinition::node);
 
     public String name() {
         return definition.name();
+    }
+
+    /** Returns this definition as one of the cluster. */
+    public DatedDefinition confirmed() {
+        return new DatedDefinition(definition, time, node, false);
     }
 
     /** Returns a hash that is equal on all nodes. */

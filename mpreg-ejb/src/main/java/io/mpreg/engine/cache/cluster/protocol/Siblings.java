@@ -54,8 +54,8 @@ public record Siblings(List<WriteRecord> records) {
     }
 
     /**
-     * Returns the visible write. A provisional write does not compete with a value of the majority,
-     * or of a node that has run longer.
+     * Returns the visible write. Where an atomic operation is among the writes, a provisional one
+     * does not compete with a value of a lower rank, such as the majority's.
      */
     public WriteRecord winner(ConflictResolver resolver) {
         if (records.size() == 1) {
@@ -65,9 +65,10 @@ public record Siblings(List<WriteRecord> records) {
                 resolver == ConflictResolver.HIGHEST_QUALITY
                         ? WriteStamp.BY_QUALITY
                         : WriteStamp.BY_TIME;
+        boolean ranked = records.stream().anyMatch(record -> record.stamp().agreed());
         long firmest =
                 records.stream()
-                        .filter(record -> record.state() != WriteRecord.State.GONE)
+                        .filter(record -> ranked && record.state() != WriteRecord.State.GONE)
                         .mapToLong(record -> record.stamp().provisional())
                         .min()
                         .orElse(Long.MAX_VALUE);

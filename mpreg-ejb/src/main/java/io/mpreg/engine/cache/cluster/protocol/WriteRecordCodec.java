@@ -105,7 +105,7 @@ public final class WriteRecordCodec {
                 .number(Integer.toUnsignedLong(attributes.weight()))
                 .fixed(Double.doubleToLongBits(attributes.quality()));
         if (attributes.expires()) {
-            out.number(attributes.lifeAt(now));
+            out.number(attributes.lifeAt(now)).fixed(attributes.lifetime());
         }
     }
 
@@ -121,6 +121,7 @@ public final class WriteRecordCodec {
                         (int) in.number(),
                         Double.longBitsToDouble(in.fixed()),
                         expires,
-                        expires ? now + in.number() : 0));
+                        expires ? now + in.number() : 0,
+                        expires ? in.fixed() : 0));
     }
 }

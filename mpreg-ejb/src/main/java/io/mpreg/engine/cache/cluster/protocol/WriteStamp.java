@@ -12,8 +12,8 @@ import java.util.Comparator;
  * @param time the writer's hybrid clock, later than all those earlier writes
  * @param quality the quality that the writer gave the value
  * @param agreed whether an atomic operation wrote it under the promises of a majority
- * @param provisional 0, unless an atomic operation wrote it apart from the cluster's majority: then
- *     the time at which its node started
+ * @param provisional 0, unless it was written apart from the cluster's majority: then the rank of
+ *     its node
  */
 public record WriteStamp(
         String owner,

@@ -1,0 +1,64 @@
+package io.mpreg.engine.cache.member;
+
+import io.mpreg.api.MpregException;
+import io.mpreg.api.cache.RegionSpec.WithoutMajority;
+import io.mpreg.engine.time.Clock;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.Optional;
+
+/**
+ * The decision whether an atomic operation may do without a majority.
+ *
+ * <pre>
+ * the region's rule   a node without a majority serves
+ * REFUSE              never
+ * SERVE               always
+ * AUTO                as one of two, if it is current; or after the quorum time, if there is one
+ * </pre>
+ *
+ * <p><b>Threads.</b> Thread-safe.
+ */
+final class MajorityRule {
+    private final Electorate electorate;
+    private final Clock clock;
+    private final Optional<Duration> quorumTime;
+    private volatile long lostAt;
+
+    MajorityRule(Electorate electorate, Clock clock, Optional<Duration> quorumTime) {
+        this.electorate = electorate;
+        this.clock = clock;
+        this.quorumTime = quorumTime;
+        this.lostAt = clock.nanos();
+    }
+
+    /** Begins the quorum time again. */
+    void peerLost() {
+        lostAt = clock.nanos();
+    }
+
+    /** Returns whether this node serves although it may be neither current nor in a majority. */
+    boolean isWaived(WithoutMajority rule) {
+        return switch (rule) {
+            case REFUSE -> false;
+            case SERVE -> true;
+            case AUTO ->
+                    quorumTime.filter(time -> clock.nanos() - lostAt >= time.toNanos()).isPresent();
+        };
+    }
+
+    /**
+     * Returns the rank of a write among some nodes, which is 0 if they are a majority.
+     *
+     * @throws MpregException {@code UNAVAILABLE} if they may not write
+     */
+    long admit(WithoutMajority rule, Collection<String> ids) {
+        if (electorate.isMajority(ids)) {
+            return 0;
+        }
+        if (isWaived(rule) || (rule == WithoutMajority.AUTO && electorate.isPair())) {
+            return electorate.rank();
+        }
+        throw electorate.refusal(ids);
+    }
+}
