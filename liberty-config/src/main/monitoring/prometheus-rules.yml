@@ -36,7 +36,7 @@ groups:
         labels: {severity: critical}
         annotations: {summary: "{{ $labels.instance }} has critical alerts; see /mpreg/api/v1/alerts"}
       - alert: MpregQueueStalled
-        expr: max by (job, queue) (mpreg_queue_oldest_seconds{queue!~"mpreg[.].*"} unless on (job, instance, queue) mpreg_stream_next_offset) > 300
+        expr: max by (job, queue) ((mpreg_queue_standstill_seconds or mpreg_queue_oldest_seconds{queue!~"mpreg[.].*"}) unless on (job, instance, queue) mpreg_stream_next_offset) > 300
         for: 5m
         keep_firing_for: 2m
         labels: {severity: warning}

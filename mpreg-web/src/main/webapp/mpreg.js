@@ -43,7 +43,7 @@ const LOCK_RETRY_MS = 1000;
 const DRAIN_POLL_MS = 20;
 const ACK_RETRY_MS = 1000;
 /** The features of a node without which it would ignore an option. */
-const FEATURES = ["streams", "shared"];
+const FEATURES = ["streams", "shared", "throttle"];
 
 /** The correlation id of the running code; see {@link correlated}. */
 let correlation;
@@ -278,8 +278,13 @@ function demandOf(op, fields) {
   if (op === "subscribe" && fields.shared) {
     return { field: "shared", feature: "shared", what: "shared names" };
   }
-  const retains = op === "queue.create" || op === "queue.configure";
-  const field = retains
+  const defines = op === "queue.create" || op === "queue.configure";
+  // An older node has no limit to remove.
+  const limit = defines && ["ratePerSecond", "maxInFlight"].find((name) => (fields[name] ?? 0) !== 0);
+  if (limit) {
+    return { field: limit, feature: "throttle", what: "limits of deliveries" };
+  }
+  const field = defines
     ? ["retainMs", "retainBytes"].find((name) => fields[name] != null)
     : op === "queue.consume" && (fields.from ?? "NEXT") !== "NEXT" && "from";
   return field ? { field, feature: "streams", what: "streams" } : undefined;
@@ -833,9 +838,10 @@ export class Mpreg {
 
   /**
    * Creates a queue; false if it exists already. Either of the settings `retainMs` and `retainBytes` makes it a stream.
+   * `ratePerSecond` and `maxInFlight` limit its deliveries over all consumers.
    *
    * @param {string} queue
-   * @param {Record<string, any>} [settings] see `queue.create`
+   * @param {{ratePerSecond?: number, maxInFlight?: number} & Record<string, any>} [settings] see `queue.create`
    * @returns {Promise<boolean>}
    */
   async createQueue(queue, settings = {}) {

@@ -151,8 +151,10 @@ test("a queue is paged, configured, and purged only with its name", async () => 
   await see("page 2");
   await press("Configure…");
   await page.getByLabel("maxDepth").fill("4321");
+  await page.getByLabel("ratePerSecond").fill("765.5");
   await press("Configure");
   await see("4321");
+  await see("765.5");
   await press("Purge…");
   await press("Purge");
   await see("Type mail to confirm.", dialog.getByRole("status"));

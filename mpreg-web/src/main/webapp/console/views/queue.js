@@ -18,13 +18,14 @@ const settingsOf = (data) => ({ ...(isStream(data) && { retainMs: undefined, ret
 
 function configure(data, address) {
   const { queue, etag } = data;
-  const settings = settingsOf(data);
+  const { ratePerSecond, maxInFlight } = data.settings;
+  const settings = { ...settingsOf(data), ratePerSecond, maxInFlight };
   const input = ([name, value]) =>
     typeof value === "boolean"
       ? choice(name, name, [`${value}`, `${!value}`])
-      : field(name, name, { defaultValue: value, required: value !== undefined, type: typeof value === "string" ? "text" : "number" });
+      : field(name, name, { defaultValue: value, required: value !== undefined, type: typeof value === "string" ? "text" : "number", ...(name === "ratePerSecond" && { step: "any" }) });
   return action("Configure", {
-    question: `Changes the settings of ${queue}.`,
+    question: `Changes the settings of ${queue}. A ratePerSecond or maxInFlight of 0 removes that limit.`,
     fields: Object.entries(settings).map(input),
     run: async (values) => {
       await request("PATCH", address, changedSettings(settings, values), { "If-Match": etag });
@@ -67,6 +68,7 @@ function toolbar(data, address) {
   return html`<p class="bar">${may.includes("send") && send}${may.includes("administer") && administration}
     <span class="note">
       ${paused && html`<b class="warn">paused</b> · `}
+      ${data.throttled && "held back by its limits · "}
       ${isStream(data) && "stream "}
       ${data.replicas.length > 1 ? `replicated on ${list(data.replicas)}; ${data.node} leads` : `on ${data.node}`}
       ${data.bindings.length > 0 && ` · bound to ${list(data.bindings)}`}

@@ -8,6 +8,8 @@ import io.mpreg.api.Message;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.Payload;
 import io.mpreg.api.codec.ApplicationCodec;
+import io.mpreg.api.queue.ConsumerSpec;
+import io.mpreg.api.queue.QueueClient;
 import io.mpreg.api.queue.QueueMessage;
 import io.mpreg.api.queue.QueueSpec;
 import io.mpreg.api.queue.QueueStats;
@@ -39,6 +41,7 @@ import java.util.Random;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -48,6 +51,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** The Java client and a node, in the binary form of the protocol and in JSON. */
 class BinaryClientTest {
@@ -136,6 +141,34 @@ class BinaryClientTest {
                                     e -> assertThat(e.code()).isEqualTo(ErrorCode.FORBIDDEN));
                 }
             }
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource(Dialect.class)
+    void aQueueWithARateFillsNoBufferBehindABusyListener(Dialect dialect) throws Exception {
+        try (RemoteMpregClient client = client(dialect)) {
+            QueueClient queues = client.queues();
+            queues.create(QueueSpec.builder("q").ratePerSecond(49).build());
+            for (int i = 0; i < 14; i++) {
+                queues.send("q", Payload.NULL);
+            }
+            CountDownLatch busy = new CountDownLatch(1);
+            CountDownLatch stall = new CountDownLatch(1);
+            queues.consume(
+                    ConsumerSpec.of("q").prefetch(10),
+                    Payload.class,
+                    any -> {
+                        busy.countDown();
+                        stall.await();
+                    });
+            assertThat(busy.await(TIMEOUT_S, TimeUnit.SECONDS)).isTrue();
+            // This listener settles nothing, so only its receipts bring it more than its half.
+            CountDownLatch rest = new CountDownLatch(10);
+            queues.consume(
+                    ConsumerSpec.of("q").prefetch(20), Payload.class, any -> rest.countDown());
+            assertThat(rest.await(TIMEOUT_S, TimeUnit.SECONDS)).isTrue();
+            stall.countDown();
         }
     }
 

@@ -112,6 +112,19 @@ class OlderNodeTest {
         }
     }
 
+    @Test
+    void aLimitOfDeliveriesIsNotAskedOfANodeThatWouldIgnoreIt() {
+        try (RemoteMpregClient client = connect(ClientSettings.of("test"))) {
+            QueueSpec rate = QueueSpec.builder("q").ratePerSecond(0.5).build();
+            QueueSpec inFlight = QueueSpec.builder("q").maxInFlight(2).build();
+            assertThatThrownBy(() -> client.queues().create(rate))
+                    .hasMessageStartingWith("ratePerSecond: the node is too old");
+            assertThatThrownBy(() -> client.queues().configure(inFlight))
+                    .hasMessageStartingWith("maxInFlight: the node is too old");
+            assertThat(asked).containsOnly("hello", "ping");
+        }
+    }
+
     private List<Object> reconnection(RemoteMpregClient client) {
         asked.clear();
         cut.run();

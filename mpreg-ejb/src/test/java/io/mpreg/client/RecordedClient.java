@@ -17,6 +17,8 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.Callable;
@@ -37,7 +39,14 @@ final class RecordedClient implements Connector, ClientThreads {
      * empty.
      */
     private static final Set<String> ADDED =
-            Set.of("retainTime", "retainBytes", "offset", "stream", "held");
+            Set.of(
+                    "retainTime",
+                    "retainBytes",
+                    "offset",
+                    "stream",
+                    "held",
+                    "ratePerSecond",
+                    "maxInFlight");
 
     private final Recording recording;
     private final RecordedNodes nodes;
@@ -121,7 +130,12 @@ final class RecordedClient implements Connector, ClientThreads {
 
     private static boolean isAddedAndEmpty(RecordComponent part, Record record) {
         return ADDED.contains(part.getName())
-                && Set.of(Optional.empty(), OptionalLong.empty(), Map.of())
+                && Set.of(
+                                Optional.empty(),
+                                OptionalInt.empty(),
+                                OptionalLong.empty(),
+                                OptionalDouble.empty(),
+                                Map.of())
                         .contains(read(part, record));
     }
 

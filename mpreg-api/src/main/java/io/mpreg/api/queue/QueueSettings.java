@@ -2,6 +2,8 @@ package io.mpreg.api.queue;
 
 import java.time.Duration;
 import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.OptionalInt;
 import java.util.OptionalLong;
 
 /**
@@ -26,7 +28,46 @@ public record QueueSettings(
         Duration delay,
         int replicas,
         Optional<Duration> retainTime,
-        OptionalLong retainBytes) {
+        OptionalLong retainBytes,
+        OptionalDouble ratePerSecond,
+        OptionalInt maxInFlight) {
+
+    /** Creates the settings of a queue whose deliveries have no limits. */
+    public QueueSettings(
+            QueueType type,
+            int maxDepth,
+            int maxRetries,
+            Duration ackTimeout,
+            Optional<Duration> timeToLive,
+            Duration backoff,
+            Dedupe dedupe,
+            Duration dedupeWindow,
+            boolean deadLetter,
+            Durability durability,
+            boolean singleActive,
+            Duration delay,
+            int replicas,
+            Optional<Duration> retainTime,
+            OptionalLong retainBytes) {
+        this(
+                type,
+                maxDepth,
+                maxRetries,
+                ackTimeout,
+                timeToLive,
+                backoff,
+                dedupe,
+                dedupeWindow,
+                deadLetter,
+                durability,
+                singleActive,
+                delay,
+                replicas,
+                retainTime,
+                retainBytes,
+                OptionalDouble.empty(),
+                OptionalInt.empty());
+    }
 
     /** Creates the settings of a queue that is no stream. */
     public QueueSettings(
@@ -136,7 +177,9 @@ public record QueueSettings(
                 delay,
                 nodes,
                 retainTime,
-                retainBytes);
+                retainBytes,
+                ratePerSecond,
+                maxInFlight);
     }
 
     /** Returns these settings with another retention; with none, the queue is no stream. */
@@ -156,7 +199,36 @@ public record QueueSettings(
                 delay,
                 replicas,
                 time,
-                bytes);
+                bytes,
+                ratePerSecond,
+                maxInFlight);
+    }
+
+    /** Returns these settings with other limits of the deliveries. */
+    public QueueSettings withThrottle(OptionalDouble rate, OptionalInt inFlight) {
+        return new QueueSettings(
+                type,
+                maxDepth,
+                maxRetries,
+                ackTimeout,
+                timeToLive,
+                backoff,
+                dedupe,
+                dedupeWindow,
+                deadLetter,
+                durability,
+                singleActive,
+                delay,
+                replicas,
+                retainTime,
+                retainBytes,
+                rate,
+                inFlight);
+    }
+
+    /** Returns whether the queue has a {@link #ratePerSecond} or a {@link #maxInFlight}. */
+    public boolean isThrottled() {
+        return ratePerSecond.isPresent() || maxInFlight.isPresent();
     }
 
     /** Returns whether the queue has a retention. {@link #maxDepth} does not apply to it then. */

@@ -5,6 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalDouble;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 
@@ -38,6 +39,9 @@ import java.util.OptionalLong;
  *     disk, and has no {@code maxDepth}
  * @param retainBytes the size on disk above which a stream drops its oldest messages; at least 1.
  *     Whole files go, and the newest one stays
+ * @param ratePerSecond the most deliveries per second, over all consumers, groups and nodes, and
+ *     with redeliveries; they are spaced evenly. 0.000001 to 1,000,000, or zero for no limit
+ * @param maxInFlight the most unsettled deliveries, likewise; zero for no limit
  * @since 0.1
  */
 public record QueueSpec(
@@ -56,7 +60,9 @@ public record QueueSpec(
         Optional<Duration> delay,
         OptionalInt replicas,
         Optional<Duration> retainTime,
-        OptionalLong retainBytes) {
+        OptionalLong retainBytes,
+        OptionalDouble ratePerSecond,
+        OptionalInt maxInFlight) {
 
     public QueueSpec {
         Objects.requireNonNull(name, "name");
@@ -75,6 +81,47 @@ public record QueueSpec(
         Objects.requireNonNull(durability, "durability");
         Objects.requireNonNull(retainTime, "retainTime");
         Objects.requireNonNull(retainBytes, "retainBytes");
+        Objects.requireNonNull(ratePerSecond, "ratePerSecond");
+        Objects.requireNonNull(maxInFlight, "maxInFlight");
+    }
+
+    /** Creates settings without limits of the deliveries. */
+    public QueueSpec(
+            String name,
+            Optional<QueueType> order,
+            OptionalInt maxDepth,
+            OptionalInt maxRetries,
+            Optional<Duration> ackTimeout,
+            Optional<Duration> timeToLive,
+            Optional<Duration> backoff,
+            Optional<Dedupe> duplicates,
+            Optional<Duration> dedupeWindow,
+            Optional<Boolean> keepsDead,
+            Optional<Durability> durability,
+            Optional<Boolean> oneActive,
+            Optional<Duration> delay,
+            OptionalInt replicas,
+            Optional<Duration> retainTime,
+            OptionalLong retainBytes) {
+        this(
+                name,
+                order,
+                maxDepth,
+                maxRetries,
+                ackTimeout,
+                timeToLive,
+                backoff,
+                duplicates,
+                dedupeWindow,
+                keepsDead,
+                durability,
+                oneActive,
+                delay,
+                replicas,
+                retainTime,
+                retainBytes,
+                OptionalDouble.empty(),
+                OptionalInt.empty());
     }
 
     /** Creates settings without a retention. */
@@ -266,6 +313,12 @@ public record QueueSpec(
                 "retainBytes",
                 has.retainBytes().orElse(0),
                 retainBytes.stream().boxed().findAny());
+        differ(
+                all,
+                "ratePerSecond",
+                has.ratePerSecond().orElse(0),
+                ratePerSecond.stream().boxed().findAny());
+        differ(all, "maxInFlight", has.maxInFlight().orElse(0), boxed(maxInFlight));
         return all;
     }
 
@@ -282,7 +335,7 @@ public record QueueSpec(
     /**
      * A setting whose actual value differs from the requested one.
      *
-     * @param has the actual value; zero for no time to live, and for no limit of a retention
+     * @param has the actual value; zero for no time to live, and for no limit
      * @param asked the requested value
      */
     public record Difference(Object has, Object asked) {
@@ -321,6 +374,8 @@ public record QueueSpec(
         private Optional<Duration> delay = Optional.empty();
         private Optional<Duration> retainTime = Optional.empty();
         private OptionalLong retainBytes = OptionalLong.empty();
+        private OptionalDouble ratePerSecond = OptionalDouble.empty();
+        private OptionalInt maxInFlight = OptionalInt.empty();
 
         private Builder(String name) {
             this.name = name;
@@ -403,6 +458,18 @@ public record QueueSpec(
             return this;
         }
 
+        /** Limits the deliveries per second; zero removes the limit. */
+        public Builder ratePerSecond(double deliveries) {
+            ratePerSecond = OptionalDouble.of(deliveries);
+            return this;
+        }
+
+        /** Limits the unsettled deliveries; zero removes the limit. */
+        public Builder maxInFlight(int deliveries) {
+            maxInFlight = OptionalInt.of(deliveries);
+            return this;
+        }
+
         public QueueSpec build() {
             return new QueueSpec(
                     name,
@@ -420,7 +487,9 @@ public record QueueSpec(
                     delay,
                     replicas,
                     retainTime,
-                    retainBytes);
+                    retainBytes,
+                    ratePerSecond,
+                    maxInFlight);
         }
     }
 }

@@ -67,6 +67,7 @@ final class QueueJson {
                 push.has("offset")
                         ? new StreamMark(
                                 push.whole("offset"), push.whole("epoch"), push.whole("missed"))
-                        : null);
+                        : null,
+                push.flag("receipt"));
     }
 }

@@ -199,6 +199,7 @@ final class RemoteConsumer<T> implements Consumer, Restorable {
             logRejection(e);
             settled(delivery.nack(reason(e)));
         } finally {
+            delivery.passed();
             Correlation.leave(before);
         }
     }

@@ -48,6 +48,13 @@ final class RemoteDelivery<T> implements Delivery<T> {
         return headers().correlationId().<Object>map(id -> id).orElse(messageId());
     }
 
+    /** Tells a queue with a rate that the listener is free again. A settlement says so too. */
+    void passed() {
+        if (pushed.receipt() && !settled.get()) {
+            connection.request(Request.of(ConsumerForms.PASSED, id()).onLink(link));
+        }
+    }
+
     boolean isStale() {
         return link != connection.epoch();
     }

@@ -62,7 +62,7 @@ public final class RemoteQueues implements QueueClient {
     private final ValueCodec codec;
     private final RegistrationIds ids;
     private final RetryAdvice advice;
-    private final StreamOptions streams;
+    private final NewerOptions newer;
     private final Map<String, RemoteConsumer<?>> live = new ConcurrentHashMap<>();
 
     public RemoteQueues(Connection connection, ValueCodec codec, RegistrationIds ids) {
@@ -70,7 +70,7 @@ public final class RemoteQueues implements QueueClient {
         this.connection = connection;
         this.codec = codec;
         this.ids = ids;
-        this.streams = new StreamOptions(connection);
+        this.newer = new NewerOptions(connection);
     }
 
     @Override
@@ -100,7 +100,7 @@ public final class RemoteQueues implements QueueClient {
     }
 
     private <R> R define(Operation<QueueSpec, R> operation, QueueSpec spec) {
-        Request request = streams.checked(Request.of(operation, spec), spec);
+        Request request = newer.checked(Request.of(operation, spec), spec);
         return operation
                 .reply()
                 .read(
@@ -253,7 +253,7 @@ public final class RemoteQueues implements QueueClient {
                         new QueueListener<>(codec, type, listener),
                         connection,
                         live::remove);
-        Request request = streams.checked(made.request(), spec);
+        Request request = newer.checked(made.request(), spec);
         RemoteConsumer<?> before = live.put(id, made);
         try {
             made.started(connection.await(request));
@@ -279,7 +279,11 @@ public final class RemoteQueues implements QueueClient {
 
     /** Handles a delivery in JSON. */
     public void delivery(Fields push) {
-        delivery(QueueJson.delivery(push));
+        QueueCodec.Pushed pushed = QueueJson.delivery(push);
+        if (pushed.receipt()) {
+            newer.offerReceipts();
+        }
+        delivery(pushed);
     }
 
     public void delivery(QueueCodec.Pushed push) {

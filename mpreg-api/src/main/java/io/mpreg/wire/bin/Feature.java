@@ -41,6 +41,12 @@ public final class Feature {
     /** The option {@code shared} of a subscription. */
     public static final String SHARED = "shared";
 
+    /** The limits of a queue's deliveries. */
+    public static final String THROTTLE = "throttle";
+
+    /** The client reports when its listener has had a delivery from a queue with a rate. */
+    public static final String RECEIPTS = "receipts";
+
     /** All features of this version. */
     public static final List<String> ALL =
             List.of(
@@ -54,7 +60,9 @@ public final class Feature {
                     ROLES,
                     LEAVING,
                     STREAMS,
-                    SHARED);
+                    SHARED,
+                    THROTTLE,
+                    RECEIPTS);
 
     private Feature() {}
 }

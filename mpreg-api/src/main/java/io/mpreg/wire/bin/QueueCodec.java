@@ -32,6 +32,7 @@ public final class QueueCodec {
     private static final int HAS_GUARANTEE = 8;
     private static final int HAS_TOPIC = 16;
     private static final int HAS_MARK = 32;
+    private static final int WANTS_RECEIPT = 64;
     private static final int HAS_CORRELATION = 1;
     private static final int IS_DUPLICATE = 2;
     private static final int IS_PARKED = 4;
@@ -57,6 +58,8 @@ public final class QueueCodec {
      * @param delivery the id of the delivery
      * @param mark its place in a stream; null for another queue, and for a client without {@link
      *     Feature#STREAMS}
+     * @param receipt true if the node waits for {@code queue.passed}; only with {@link
+     *     Feature#RECEIPTS}
      */
     public record Pushed(
             String consumer,
@@ -68,7 +71,8 @@ public final class QueueCodec {
             Headers headers,
             int attempt,
             Instant timestamp,
-            @Nullable StreamMark mark) {}
+            @Nullable StreamMark mark,
+            boolean receipt) {}
 
     /** Returns whether the binary form can express all options of a message. */
     public static boolean fits(QueueMessage message) {
@@ -190,7 +194,8 @@ public final class QueueCodec {
         out.begin(MessageType.DELIVERY)
                 .octet(
                         flags(pushed.topic(), pushed.headers(), pushed.payload())
-                                | (mark == null ? 0 : HAS_MARK))
+                                | (mark == null ? 0 : HAS_MARK)
+                                | (pushed.receipt() ? WANTS_RECEIPT : 0))
                 .text(pushed.consumer())
                 .text(pushed.queue())
                 .text(pushed.delivery())
@@ -226,7 +231,8 @@ public final class QueueCodec {
                 headers,
                 attempt,
                 timestamp,
-                mark);
+                mark,
+                (flags & WANTS_RECEIPT) != 0);
     }
 
     /** Writes an acknowledgement: the request id, then the delivery id. */

@@ -72,5 +72,11 @@ public final class ConsumerForms {
                             .build(),
                     Nothing.FORM);
 
+    /**
+     * The receipt for a delivery that has left the client's buffer, and that its listener has had.
+     */
+    public static final Operation<String, Nothing> PASSED =
+            Operation.of("queue.passed", TEXT.in("delivery"), Nothing.FORM);
+
     private ConsumerForms() {}
 }

@@ -92,7 +92,8 @@ class QueueCodecTest {
                                 Instant.ofEpochMilli(random.nextInt() & 0x7FFFFFFF),
                                 random.nextBoolean()
                                         ? new StreamMark(id, random.nextInt(300), random.nextInt(3))
-                                        : null);
+                                        : null,
+                                random.nextBoolean());
                 QueueCodec.delivery(out, pushed);
                 return pushed;
             }

@@ -10,6 +10,12 @@ public enum Metric {
     QUEUE_MESSAGES(Type.GAUGE, "Messages in a queue", "queue", "state"),
     QUEUE_OLDEST_SECONDS(Type.GAUGE, "Age of the oldest ready message", "queue"),
     QUEUE_CONSUMERS(Type.GAUGE, "Consumers of a queue", "queue"),
+    QUEUE_THROTTLED_SECONDS(
+            Type.COUNTER, "Time for which the limits of a queue have held consumers back", "queue"),
+    QUEUE_STANDSTILL_SECONDS(
+            Type.GAUGE,
+            "Time without a delivery that the rate of a queue does not explain",
+            "queue"),
     QUEUE_SENT(Type.COUNTER, "Messages accepted by a queue", "queue"),
     QUEUE_ACKNOWLEDGED(Type.COUNTER, "Deliveries acknowledged", "queue"),
     QUEUE_REDELIVERED(Type.COUNTER, "Deliveries returned for redelivery", "queue"),

@@ -19,7 +19,9 @@ public final class MetricSnapshot {
                 .merge(
                         series.labels(),
                         series,
-                        metric == Metric.QUEUE_OLDEST_SECONDS || metric == Metric.STREAM_LAG
+                        metric == Metric.QUEUE_OLDEST_SECONDS
+                                        || metric == Metric.QUEUE_STANDSTILL_SECONDS
+                                        || metric == Metric.STREAM_LAG
                                 ? Series::max
                                 : Series::plus);
     }

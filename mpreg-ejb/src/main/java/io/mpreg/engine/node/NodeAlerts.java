@@ -100,7 +100,12 @@ final class NodeAlerts implements AutoCloseable {
         streams.keySet().retainAll(queues.keySet());
         queues.forEach(
                 (name, queue) -> {
-                    double waited = queue.oldestMs() / 1e3;
+                    // Messages wait in a throttled queue on purpose.
+                    double waited =
+                            queue.throttling()
+                                            .map(QueueGauges.Throttling::standstillMs)
+                                            .orElse(queue.oldestMs())
+                                    / 1e3;
                     if (queue.stream().isPresent()) {
                         // A group that reads old messages is not in trouble while it makes
                         // progress.

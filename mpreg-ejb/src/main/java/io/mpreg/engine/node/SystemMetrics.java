@@ -83,6 +83,15 @@ final class SystemMetrics {
         out.value(Metric.QUEUE_DEAD, queue.counts().dead(), name);
         out.value(Metric.QUEUE_EXPIRED, queue.counts().expired(), name);
         out.histogram(Metric.QUEUE_WORK_SECONDS, queue.work(), name);
+        queue.throttling()
+                .ifPresent(
+                        limits -> {
+                            out.value(Metric.QUEUE_THROTTLED_SECONDS, limits.heldMs() / 1e3, name);
+                            out.value(
+                                    Metric.QUEUE_STANDSTILL_SECONDS,
+                                    limits.standstillMs() / 1e3,
+                                    name);
+                        });
     }
 
     private static void region(MetricSink out, String name, CacheStats stats) {

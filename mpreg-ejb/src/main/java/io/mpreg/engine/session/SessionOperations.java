@@ -13,12 +13,17 @@ import io.mpreg.wire.Fields;
 import io.mpreg.wire.bin.Feature;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** The operations {@code hello}, {@code ping} and {@code credit}. */
 final class SessionOperations {
+
+    /** The features of a client that a session heeds in JSON too. */
+    private static final Set<String> IN_JSON = Set.of(Feature.LEAVING, Feature.RECEIPTS);
 
     private SessionOperations() {}
 
@@ -34,8 +39,10 @@ final class SessionOperations {
         if (session.isBinary()) {
             session.features(
                     Set.copyOf(fields.texts("features")), fields.integer("packFrom", 0, 0));
-        } else if (fields.texts("features").contains(Feature.LEAVING)) {
-            session.features(Set.of(Feature.LEAVING), 0);
+        } else if (!Collections.disjoint(known(fields), IN_JSON)) {
+            session.features(
+                    known(fields).stream().filter(IN_JSON::contains).collect(Collectors.toSet()),
+                    0);
         }
         List<@Nullable Object> reply = new ArrayList<>(Arrays.asList(greeting(session)));
         // Earlier JSON clients list only "leaving", and their reply stays as it was.

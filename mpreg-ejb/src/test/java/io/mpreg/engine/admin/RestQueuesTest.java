@@ -2,6 +2,8 @@ package io.mpreg.engine.admin;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.mpreg.api.Payload;
+import io.mpreg.api.queue.ConsumerSpec;
 import java.nio.charset.Charset;
 import java.time.Duration;
 import java.util.List;
@@ -309,5 +311,34 @@ maxDepth PATCH /queues/q {'maxDepth':-1}
         assertThat(only("/alerts?filter=queue_age")).containsEntry("subject", "q");
         assertThat(scrape())
                 .anyMatch(line -> line.matches("mpreg_alerts.severity=.warning.. [1-9]"));
+    }
+
+    @Test
+    void aThrottledQueueRaisesNoAlertWhileItsConsumerWaitsForTheRate() {
+        send(200, "PATCH /queues/q {'ratePerSecond':0.001,'maxInFlight':2}");
+        assertThat(get("/queues/q").row("settings"))
+                .containsEntry("ratePerSecond", 0.001)
+                .containsEntry("maxInFlight", 2L);
+        for (int i = 0; i < 3; i++) {
+            send(200, "POST /queues/q/messages {'payload':1}");
+        }
+        var consumer =
+                nodes.client("a")
+                        .queues()
+                        .consume(ConsumerSpec.of("q").autoAck(true), Payload.class, any -> {});
+        pass(Duration.ofMinutes(6).toMillis());
+        assertThat(get("/queues/q")).containsEntry("throttled", true);
+        assertThat(get("/alerts").list("items")).isEmpty();
+        assertThat(scrape())
+                .anyMatch(
+                        line ->
+                                line.matches(
+                                        "mpreg_queue_throttled_seconds_total.queue=.q.. 3[56].*"));
+
+        consumer.close();
+        pass(Duration.ofMinutes(1).toMillis());
+        assertThat(only("/alerts?filter=queue_age")).containsEntry("subject", "q");
+        send(200, "PATCH /queues/q {'ratePerSecond':0,'maxInFlight':0}");
+        assertThat(get("/queues/q")).doesNotContainKey("throttled");
     }
 }

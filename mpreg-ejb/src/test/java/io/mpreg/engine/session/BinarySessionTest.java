@@ -22,6 +22,7 @@ import io.mpreg.wire.bin.PublishCodec;
 import io.mpreg.wire.bin.QueueCodec;
 import io.mpreg.wire.bin.StringCache;
 import io.mpreg.wire.json.Json;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
@@ -418,5 +419,24 @@ class BinarySessionTest {
         node.settle();
         ask("1", "ping");
         assertThat(wire.objects).hasSize(1);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aQueueWithARateAwaitsReceiptsOnlyFromAClientThatSendsThem(boolean knows) {
+        ask("0", "hello", "features", knows ? Feature.ALL : List.of(Feature.ACKS));
+        ask("1", "queue.create", "queue", "q", "ratePerSecond", 10);
+        ask("2", "queue.consume", "queue", "q", "consumer", "c");
+        for (int i = 3; i < 6; i++) {
+            ask("" + i, "queue.send", "queue", "q", "payload", i);
+        }
+        for (int i = 0; i < 5; i++) {
+            node.time.advance(Duration.ofMillis(100));
+            node.settle();
+        }
+        assertThat(wire.deliveries).hasSize(knows ? 1 : 3).allMatch(one -> one.receipt() == knows);
+
+        ask("6", "queue.passed", "delivery", wire.deliveries.get(0).delivery());
+        assertThat(wire.deliveries).hasSize(knows ? 2 : 3);
     }
 }

@@ -19,6 +19,7 @@ import io.mpreg.api.queue.Delivery;
 import io.mpreg.api.queue.DeliveryListener;
 import io.mpreg.api.queue.MpregConsumer;
 import io.mpreg.api.queue.MpregReplicas;
+import io.mpreg.api.queue.MpregThrottle;
 import io.mpreg.api.queue.QueueClient;
 import io.mpreg.api.queue.QueueSpec;
 import io.mpreg.api.schedule.MpregSchedule;
@@ -81,6 +82,12 @@ record ConsumerMethod(
             if (found.has(MpregReplicas.class) && !scheduled) {
                 problems.add(MpregReplicas.class, method, "the method is no @MpregConsumer");
             }
+            if (found.has(MpregThrottle.class)) {
+                problems.add(
+                        MpregThrottle.class,
+                        method,
+                        "the method is no @MpregConsumer; add that annotation, which names the queue");
+            }
             if (found.has(MpregStream.class)) {
                 problems.add(
                         MpregStream.class,
@@ -103,6 +110,15 @@ record ConsumerMethod(
                     MpregStream.class,
                     method,
                     () -> queues.addStream(consumer, stream, DefinitionErrors.name(method)));
+        }
+        MpregThrottle throttle = found.read(MpregThrottle.class);
+        if (throttle != null) {
+            problems.check(
+                    MpregThrottle.class,
+                    method,
+                    () ->
+                            queues.addThrottle(
+                                    consumer.queue(), throttle, DefinitionErrors.name(method)));
         }
         if (consumer.concurrency() < 1) {
             problems.add(

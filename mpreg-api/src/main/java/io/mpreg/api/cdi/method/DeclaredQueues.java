@@ -4,6 +4,7 @@ import io.mpreg.api.MpregRequestException;
 import io.mpreg.api.queue.ConsumerSpec;
 import io.mpreg.api.queue.MpregConsumer;
 import io.mpreg.api.queue.MpregReplicas;
+import io.mpreg.api.queue.MpregThrottle;
 import io.mpreg.api.queue.QueueClient;
 import io.mpreg.api.queue.QueueInfo;
 import io.mpreg.api.queue.QueueSettings;
@@ -12,6 +13,7 @@ import io.mpreg.api.stream.MpregStream;
 import io.mpreg.api.stream.StreamPosition;
 import io.mpreg.wire.DurationText;
 import io.mpreg.wire.Millis;
+import io.mpreg.wire.queue.ThrottleLimits;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -69,6 +71,26 @@ final class DeclaredQueues {
         spec.dedupeWindow().ifPresent(value -> declare.accept("dedupeWindow", value));
         if (spec.maxDepth().isPresent()) {
             refuseDepthOfStream(spec.name());
+        }
+    }
+
+    /** Checks the limits of a consumer's queue, also against earlier annotations for it. */
+    void addThrottle(String queue, MpregThrottle annotation, String method) {
+        double rate = annotation.ratePerSecond();
+        int inFlight = annotation.maxInFlight();
+        if (rate == UNSET && inFlight == UNSET) {
+            throw MpregRequestException.field(
+                    "ratePerSecond", "the annotation sets no limit; give this or maxInFlight");
+        }
+        if (rate != UNSET) {
+            declare(
+                    new Setting(queue, "ratePerSecond"),
+                    new Declaration(ThrottleLimits.rate(rate).orElse(0), method));
+        }
+        if (inFlight != UNSET) {
+            declare(
+                    new Setting(queue, "maxInFlight"),
+                    new Declaration(ThrottleLimits.inFlight(inFlight).orElse(0), method));
         }
     }
 
@@ -142,6 +164,8 @@ final class DeclaredQueues {
         QueueSpec.Builder settings = changeable(annotation);
         value(new Setting(queue, "retainTime"), Duration.class).ifPresent(settings::retainTime);
         value(new Setting(queue, "retainBytes"), Long.class).ifPresent(settings::retainBytes);
+        value(new Setting(queue, "ratePerSecond"), Double.class).ifPresent(settings::ratePerSecond);
+        value(new Setting(queue, "maxInFlight"), Integer.class).ifPresent(settings::maxInFlight);
         QueueSpec change = settings.build();
         value(new Setting(queue, "replicas"), Integer.class).ifPresent(settings::replicas);
         QueueSpec spec = settings.build();

@@ -38,7 +38,7 @@ public final class QueueCommands extends BaseCommand {
                             row -> row.text("consumers") + " " + row.text("applications"));
     private static final String SETTINGS =
             "As in 'queue info', such as maxRetries=3 or ttlMs=5m. Either of retainMs=7d and"
-                    + " retainBytes=10GiB makes a stream.";
+                    + " retainBytes=10GiB makes a stream. ratePerSecond=0.5 and maxInFlight=4 limit the deliveries; 0 removes a limit.";
 
     public QueueCommands(Connector connector) {
         super(connector);
@@ -66,7 +66,8 @@ public final class QueueCommands extends BaseCommand {
         return name
                 + (name.startsWith("mpreg.") ? " on " + queue.text("node") : "")
                 + (StreamCommands.isStream(queue) ? " (stream)" : "")
-                + (queue.text("paused").equals("true") ? " (paused)" : "");
+                + (queue.text("paused").equals("true") ? " (paused)" : "")
+                + (queue.text("throttled").equals("true") ? " (throttled)" : "");
     }
 
     @Command(

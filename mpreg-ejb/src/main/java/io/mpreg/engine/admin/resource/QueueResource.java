@@ -126,6 +126,7 @@ final class QueueResource {
                         .with("acknowledgedPerSecond", gauges.counts().acknowledgedPerSecond())
                         .with("may", may(in, name, queues.maker(name)));
         gauges.stream().ifPresent(stream -> row.putAll(StreamResource.figures(stream.info())));
+        gauges.throttling().ifPresent(limits -> row.with("throttled", limits.active()));
         return in.given().flag("curves")
                 ? row.with("curve", history.queueCurves(name).points("ready"))
                 : row;

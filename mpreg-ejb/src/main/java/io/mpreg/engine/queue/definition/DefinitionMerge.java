@@ -13,12 +13,15 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.stream.DoubleStream;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
  * The rule for two queues of one name that were made apart. The result has the groups and bindings
  * of both, and the home of the one whose fixed settings apply. A setting that somebody has chosen
- * wins against a default. If either is a stream, so is the result, unless that would cost replicas.
+ * wins against a default, and the lower limit of the deliveries against the higher. If either is a
+ * stream, so is the result, unless that would cost replicas.
  *
  * @param defaults the settings of a queue that a send creates
  */
@@ -74,19 +77,26 @@ record DefinitionMerge(QueueSettings defaults) implements DefinitionKind.Merger 
 
     private QueueSettings settings(QueueSettings one, QueueSettings other) {
         return new QueueSettings(
-                one.type(),
-                chosen(one, other, QueueSettings::maxDepth),
-                chosen(one, other, QueueSettings::maxRetries),
-                chosen(one, other, QueueSettings::ackTimeout),
-                chosen(one, other, QueueSettings::timeToLive),
-                chosen(one, other, QueueSettings::backoff),
-                chosen(one, other, QueueSettings::dedupe),
-                chosen(one, other, QueueSettings::dedupeWindow),
-                chosen(one, other, QueueSettings::deadLetter),
-                one.durability(),
-                one.singleActive(),
-                chosen(one, other, QueueSettings::delay),
-                one.replicas());
+                        one.type(),
+                        chosen(one, other, QueueSettings::maxDepth),
+                        chosen(one, other, QueueSettings::maxRetries),
+                        chosen(one, other, QueueSettings::ackTimeout),
+                        chosen(one, other, QueueSettings::timeToLive),
+                        chosen(one, other, QueueSettings::backoff),
+                        chosen(one, other, QueueSettings::dedupe),
+                        chosen(one, other, QueueSettings::dedupeWindow),
+                        chosen(one, other, QueueSettings::deadLetter),
+                        one.durability(),
+                        one.singleActive(),
+                        chosen(one, other, QueueSettings::delay),
+                        one.replicas())
+                .withThrottle(
+                        DoubleStream.concat(
+                                        one.ratePerSecond().stream(),
+                                        other.ratePerSecond().stream())
+                                .min(),
+                        IntStream.concat(one.maxInFlight().stream(), other.maxInFlight().stream())
+                                .min());
     }
 
     private <T> T chosen(

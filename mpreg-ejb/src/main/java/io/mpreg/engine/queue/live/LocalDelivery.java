@@ -286,4 +286,16 @@ public final class LocalDelivery extends DeliveryState implements NodeDelivery {
         return CompletableFuture.completedFuture(
                 consumer.live.call(s -> s.deliveries().keepAlive(this, time)));
     }
+
+    @Override
+    public boolean buffer() {
+        return consumer.live.settings().ratePerSecond().isPresent()
+                && hasCopy()
+                && consumer.live.call(s -> s.deliveries().buffer(this));
+    }
+
+    @Override
+    public void passed() {
+        consumer.live.run(s -> s.deliveries().passed(this));
+    }
 }

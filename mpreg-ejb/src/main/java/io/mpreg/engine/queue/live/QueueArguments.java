@@ -9,6 +9,7 @@ import io.mpreg.api.queue.QueueSpec;
 import io.mpreg.api.queue.QueueType;
 import io.mpreg.engine.time.Deadlines;
 import io.mpreg.wire.name.NameGrammar;
+import io.mpreg.wire.queue.ThrottleLimits;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -74,7 +75,9 @@ public final class QueueArguments {
                 wanted.delay(),
                 current.replicas(),
                 retention.retainTime(),
-                retention.retainBytes());
+                retention.retainBytes(),
+                wanted.ratePerSecond(),
+                wanted.maxInFlight());
     }
 
     private static void requireUnchanged(
@@ -107,20 +110,29 @@ public final class QueueArguments {
                         : defaults.timeToLive();
         QueueSettings settings =
                 new QueueSettings(
-                        type,
-                        maxDepth,
-                        maxRetries,
-                        positive("ackTimeoutMs", spec.ackTimeout().orElse(defaults.ackTimeout())),
-                        life,
-                        notNegative("backoffMs", spec.backoff().orElse(defaults.backoff())),
-                        spec.duplicates().orElse(defaults.dedupe()),
-                        notNegative(
-                                "dedupeWindowMs",
-                                spec.dedupeWindow().orElse(defaults.dedupeWindow())),
-                        spec.keepsDead().orElse(defaults.deadLetter()),
-                        spec.durability().orElse(defaults.durability()),
-                        singleActive,
-                        notNegative("delayMs", spec.delay().orElse(defaults.delay())));
+                                type,
+                                maxDepth,
+                                maxRetries,
+                                positive(
+                                        "ackTimeoutMs",
+                                        spec.ackTimeout().orElse(defaults.ackTimeout())),
+                                life,
+                                notNegative("backoffMs", spec.backoff().orElse(defaults.backoff())),
+                                spec.duplicates().orElse(defaults.dedupe()),
+                                notNegative(
+                                        "dedupeWindowMs",
+                                        spec.dedupeWindow().orElse(defaults.dedupeWindow())),
+                                spec.keepsDead().orElse(defaults.deadLetter()),
+                                spec.durability().orElse(defaults.durability()),
+                                singleActive,
+                                notNegative("delayMs", spec.delay().orElse(defaults.delay())))
+                        .withThrottle(
+                                spec.ratePerSecond().isPresent()
+                                        ? ThrottleLimits.rate(spec.ratePerSecond().getAsDouble())
+                                        : defaults.ratePerSecond(),
+                                spec.maxInFlight().isPresent()
+                                        ? ThrottleLimits.inFlight(spec.maxInFlight().getAsInt())
+                                        : defaults.maxInFlight());
         return spec.isStream() || defaults.isStream() ? stream(spec, settings, defaults) : settings;
     }
 

@@ -9,6 +9,7 @@ import io.mpreg.engine.queue.capacity.QueueMemory;
 import io.mpreg.engine.queue.spi.QueueEngineSettings;
 import io.mpreg.engine.queue.spi.QueueStore;
 import io.mpreg.engine.queue.spi.subscription.DroppedMessage;
+import io.mpreg.engine.queue.state.QueueState;
 import io.mpreg.engine.route.Router;
 import io.mpreg.engine.time.Platform;
 import io.mpreg.engine.time.Scheduler;
@@ -159,6 +160,7 @@ public final class QueueContext {
 
     /** Reports a queue that may have had consumers at another owner, or in an earlier life. */
     public void tookOver(LiveQueue queue) {
+        queue.run(QueueState::tookOver);
         takeOverWatchers.forEach(watcher -> watcher.accept(queue));
     }
 

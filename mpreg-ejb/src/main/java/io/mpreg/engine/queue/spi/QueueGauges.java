@@ -12,6 +12,7 @@ import java.util.Optional;
  * @param oldestMs the age of the oldest message that is next in a group
  * @param work the times from delivery to acknowledgement
  * @param stream present for a stream, to which no limit of depth applies
+ * @param throttling present if the deliveries have limits
  */
 public record QueueGauges(
         boolean paused,
@@ -23,7 +24,18 @@ public record QueueGauges(
         int consumers,
         Counts counts,
         DurationHistogram work,
-        Optional<Stream> stream) {
+        Optional<Stream> stream,
+        Optional<Throttling> throttling) {
+
+    /**
+     * The figures of a queue whose deliveries have limits.
+     *
+     * @param active true if the limits have held a consumer back within the last second
+     * @param heldMs the time for which they have done so, since this node began to apply them
+     * @param standstillMs the longest time for which a group with messages has had no delivery,
+     *     unless it waits only for the rate
+     */
+    public record Throttling(boolean active, long heldMs, long standstillMs) {}
 
     /**
      * The figures of a stream.

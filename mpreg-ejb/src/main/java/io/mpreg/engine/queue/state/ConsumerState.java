@@ -25,6 +25,8 @@ public abstract class ConsumerState {
         IDLE,
         /** Waits for credit. */
         STALLED,
+        /** Waits for its turn at the {@link Throttle}. */
+        HELD,
         /** Waits until its executor accepts tasks again. */
         REFUSED
     }
@@ -67,6 +69,9 @@ public abstract class ConsumerState {
 
     Activity activity = Activity.BUSY;
     int unsettled;
+
+    /** The deliveries at a rate that wait in a buffer on the way to the listener. */
+    int buffered;
 
     /** The bytes that further unsettled deliveries may have; the last one may exceed them. */
     protected long bytesLeft = Long.MAX_VALUE;

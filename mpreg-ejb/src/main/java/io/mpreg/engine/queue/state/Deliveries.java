@@ -30,6 +30,9 @@ public final class Deliveries {
 
     final AckTimeouts inFlight = new AckTimeouts();
 
+    /** Null unless the deliveries have limits. */
+    @Nullable Throttle throttle;
+
     private final CopyLifecycle copies;
     private final ConsumerGroups groups;
     private final FanOutRules fanOut;
@@ -66,6 +69,18 @@ public final class Deliveries {
             inFlight.select(any -> true).forEach(d -> inFlight.extend(d, d.deadline));
         }
         redelivery = new RedeliveryPolicy(changed, maxBackoff);
+        limit(changed);
+    }
+
+    /** Sets, changes or removes the throttle. */
+    void limit(QueueSettings settings) {
+        if (settings.isThrottled()) {
+            throttle = throttle == null ? new Throttle(groups, inFlight, step) : throttle;
+            throttle.configure(settings);
+        } else if (throttle != null) {
+            throttle.lift();
+            throttle = null;
+        }
     }
 
     /** Gives a FIRE_AND_FORGET message to one consumer in each group that can take it now. */
@@ -91,9 +106,32 @@ public final class Deliveries {
      *     woken
      */
     public int take(ConsumerState consumer, DeliveryState[] into) {
+        return throttle == null
+                ? take(consumer, into, into.length)
+                : takeInTurn(consumer, into, throttle);
+    }
+
+    private int takeInTurn(ConsumerState consumer, DeliveryState[] into, Throttle turns) {
+        if (!groups.hasDeliverable(consumer)) {
+            turns.leave(consumer);
+            return take(consumer, into, 0);
+        }
+        int allowed = turns.admit(consumer);
+        if (allowed == 0) {
+            groups.hold(consumer);
+            return 0;
+        }
+        int count = take(consumer, into, Math.min(allowed, into.length));
+        if (count > 0) {
+            turns.took(consumer.group, count);
+        }
+        return count;
+    }
+
+    private int take(ConsumerState consumer, DeliveryState[] into, int limit) {
         int count = 0;
         DeliveryState urgent;
-        while (count < into.length && (urgent = pollUrgent(consumer)) != null) {
+        while (count < limit && (urgent = pollUrgent(consumer)) != null) {
             counters.delivered(step.now());
             into[count++] = urgent;
         }
@@ -101,7 +139,7 @@ public final class Deliveries {
         if (!groups.isPaused() && !consumer.gone) {
             boolean active = groups.isActive(consumer);
             int members = group.consumers.size();
-            int max = Math.min(into.length, count + consumer.credit());
+            int max = Math.min(limit, count + consumer.credit());
             int fair = members == 1 ? max : count + group.ready.deliverable() / (2 * members) + 1;
             while (count < max && consumer.bytesLeft > 0) {
                 Copy copy = consumer.ready.take();
@@ -157,6 +195,23 @@ public final class Deliveries {
         inFlight.add(delivery);
         step.tickBy(delivery.deadline);
         return delivery;
+    }
+
+    /** Records that a delivery waits in a buffer, until it has {@link #passed} or is settled. */
+    public boolean buffer(DeliveryState delivery) {
+        if (!delivery.settled && !delivery.buffered) {
+            delivery.buffered = true;
+            delivery.consumer().buffered++;
+        }
+        return delivery.buffered;
+    }
+
+    /** Records that a delivery has left its buffer. */
+    public void passed(DeliveryState delivery) {
+        if (delivery.buffered) {
+            delivery.buffered = false;
+            delivery.consumer().buffered--;
+        }
     }
 
     // Settling. Each command returns false if the delivery is already settled or has no copy.
@@ -286,6 +341,7 @@ public final class Deliveries {
         }
         delivery.settled = true;
         inFlight.remove(delivery);
+        passed(delivery);
         delivery.consumer().unsettled--;
         delivery.consumer().bytesLeft += delivery.copy().size;
         groups.credited(delivery.consumer());

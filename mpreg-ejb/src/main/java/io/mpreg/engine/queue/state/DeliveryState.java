@@ -14,6 +14,9 @@ public abstract class DeliveryState {
 
     volatile boolean settled;
 
+    /** True while it counts among the {@link ConsumerState#buffered} ones. */
+    boolean buffered;
+
     /** The monotonic time before which it does not time out. */
     long aliveUntil = Long.MIN_VALUE;
 

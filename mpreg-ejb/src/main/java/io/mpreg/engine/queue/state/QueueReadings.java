@@ -60,7 +60,12 @@ public final class QueueReadings {
                 state.groups.consumers().size(),
                 state.counters.counts(state.step.now()),
                 state.counters.work,
-                stream(state).map(info -> streamGauges(state, info)));
+                stream(state).map(info -> streamGauges(state, info)),
+                throttling(state, oldest));
+    }
+
+    private static Optional<QueueGauges.Throttling> throttling(QueueState state, long oldest) {
+        return Optional.ofNullable(state.deliveries().throttle).map(one -> one.gauges(oldest));
     }
 
     private static QueueGauges.Stream streamGauges(QueueState state, StreamInfo info) {

@@ -97,6 +97,7 @@ public final class QueueState {
                 queue.subscription()
                         .map(terms -> new SubscriptionRules(name, terms, this, capacity))
                         .orElse(null);
+        deliveries.limit(settings);
         step.begin(now, 0);
     }
 
@@ -112,6 +113,9 @@ public final class QueueState {
 
     /** Ends the step and returns its effects. */
     public QueueEffects end() {
+        if (deliveries.throttle != null) {
+            deliveries.throttle.advance();
+        }
         return step.end();
     }
 
@@ -190,6 +194,15 @@ public final class QueueState {
         return earlier;
     }
 
+    /**
+     * Records that another owner, or an earlier life of this node, may have delivered until now.
+     */
+    public void tookOver() {
+        if (deliveries.throttle != null) {
+            deliveries.throttle.tookOver();
+        }
+    }
+
     /** Begins to wait for the consumers of a former owner; see {@link ConsumerGroups}. */
     public void beginRollCall() {
         groups.beginRollCall();
@@ -216,6 +229,9 @@ public final class QueueState {
         consumer.gone = true;
         consumer.mayReturn = end.mayReturn;
         groups.detach(consumer);
+        if (deliveries.throttle != null) {
+            deliveries.throttle.leave(consumer);
+        }
         deliveries.takeBack(consumer, delivery -> !end.settles || delivery.handedAt() < 0);
         deliveries.dropUrgent(consumer);
         fanOut.detached(consumer);

@@ -17,11 +17,19 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 
 /** The record format of a queue definition. */
 final class QueueRecord {
+
+    /**
+     * The version with limits of the deliveries, which an older node must not ignore. It has the
+     * fields of a stream too.
+     */
+    private static final int THROTTLED = 5;
 
     /** The version with a durable name. Only its queue has it, so that an older node refuses it. */
     private static final int SUBSCRIPTION = 4;
@@ -56,9 +64,13 @@ final class QueueRecord {
                         .text(s.durability().name())
                         .bits8(s.singleActive() ? 1 : 0)
                         .number(s.delay().toMillis());
-        if (s.isStream()) {
+        if (s.isStream() || s.isThrottled()) {
             out.number(s.retainTime().map(Duration::toMillis).orElse(-1L))
                     .number(s.retainBytes().orElse(-1));
+        }
+        if (s.isThrottled()) {
+            out.bits64(Double.doubleToLongBits(s.ratePerSecond().orElse(0)))
+                    .number(s.maxInFlight().orElse(0));
         }
         queue.subscription().ifPresent(subscription -> write(out, subscription));
         out.number(queue.groups().size());
@@ -97,8 +109,8 @@ final class QueueRecord {
     static StoredQueue read(ByteBuffer record) {
         FieldReader in = new FieldReader(record);
         int version = in.bits8();
-        if (version < EARLIER || version > SUBSCRIPTION) {
-            FieldReader.checkVersion("queue", version, SUBSCRIPTION);
+        if (version < EARLIER || version > THROTTLED) {
+            FieldReader.checkVersion("queue", version, THROTTLED);
         }
         int number = (int) in.number();
         String name = in.text();
@@ -122,13 +134,21 @@ final class QueueRecord {
                         Durability.valueOf(in.text()),
                         in.bits8() != 0,
                         Duration.ofMillis(version == EARLIER ? 0 : in.number()));
-        if (version == STREAM) {
+        if (version == STREAM || version == THROTTLED) {
             long time = in.number();
             long bytes = in.number();
             settings =
                     settings.withRetention(
                             time < 0 ? Optional.empty() : Optional.of(Duration.ofMillis(time)),
                             bytes < 0 ? OptionalLong.empty() : OptionalLong.of(bytes));
+        }
+        if (version == THROTTLED) {
+            double rate = Double.longBitsToDouble(in.bits64());
+            int inFlight = (int) in.number();
+            settings =
+                    settings.withThrottle(
+                            rate == 0 ? OptionalDouble.empty() : OptionalDouble.of(rate),
+                            inFlight == 0 ? OptionalInt.empty() : OptionalInt.of(inFlight));
         }
         Optional<QueueSubscription> subscription =
                 version == SUBSCRIPTION
@@ -178,6 +198,9 @@ final class QueueRecord {
     private static int version(StoredQueue queue) {
         if (queue.subscription().isPresent()) {
             return SUBSCRIPTION;
+        }
+        if (queue.settings().isThrottled()) {
+            return THROTTLED;
         }
         return queue.settings().isStream() ? STREAM : VERSION;
     }

@@ -262,12 +262,14 @@ final class ConsumerFeed implements DeliverySink<NodeDelivery> {
         private final NodeDelivery delivery;
         private final String handle;
         private final int size;
+        private final boolean buffered;
         private volatile boolean written;
 
         DeliveryPush(ConsumerFeed feed, NodeDelivery delivery, String handle) {
             this.handle = handle;
             this.feed = feed;
             this.delivery = delivery;
+            this.buffered = delivery.buffer();
             this.size =
                     ENVELOPE
                             + delivery.queue().length()
@@ -308,6 +310,9 @@ final class ConsumerFeed implements DeliverySink<NodeDelivery> {
                     out.field("missed", mark.missed());
                 }
             }
+            if (buffered) {
+                out.field("receipt", true);
+            }
             out.end();
         }
 
@@ -327,7 +332,13 @@ final class ConsumerFeed implements DeliverySink<NodeDelivery> {
                             delivery.headers(),
                             delivery.attempt(),
                             delivery.timestamp(),
-                            mark != null && feed.session.supports(Feature.STREAMS) ? mark : null));
+                            mark != null && feed.session.supports(Feature.STREAMS) ? mark : null,
+                            awaitsReceipt()));
+        }
+
+        /* Other clients do not tell when their listeners are free. */
+        private boolean awaitsReceipt() {
+            return buffered && feed.session.supports(Feature.RECEIPTS);
         }
 
         @Override
@@ -353,6 +364,8 @@ final class ConsumerFeed implements DeliverySink<NodeDelivery> {
                                             LogText.of(failure));
                                     return false;
                                 });
+            } else if (buffered && !awaitsReceipt()) {
+                delivery.passed();
             }
         }
     }

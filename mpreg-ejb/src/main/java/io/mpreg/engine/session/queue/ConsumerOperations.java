@@ -48,6 +48,7 @@ public final class ConsumerOperations {
         OperationRows<ConsumerOperations> finishing = rows.breaker(UNLESS_FORCED);
         finishing.addVoid(ConsumerForms.CANCEL, CONSUME, WORKER, ConsumerOperations::cancel);
         finishing.addByHand("queue.ack", CONSUME, READER, ConsumerOperations::ack);
+        finishing.addVoid(ConsumerForms.PASSED, CONSUME, READER, ConsumerOperations::passed);
         finishing.addAsync(ConsumerForms.NACK, CONSUME, READER, ConsumerOperations::nack);
         finishing.addAsync(ConsumerForms.EXTEND, CONSUME, READER, ConsumerOperations::extend);
     }
@@ -213,6 +214,15 @@ public final class ConsumerOperations {
                             }
                             return Nothing.VALUE;
                         });
+    }
+
+    /* The delivery may have been settled meanwhile. */
+    private void passed(String id) {
+        ConsumerFeed feed = deliveries.get(id);
+        NodeDelivery delivery = feed == null ? null : feed.find(id);
+        if (delivery != null) {
+            delivery.passed();
+        }
     }
 
     private NodeDelivery find(String id) {

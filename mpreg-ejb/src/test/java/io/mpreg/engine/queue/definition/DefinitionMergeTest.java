@@ -11,10 +11,12 @@ import io.mpreg.engine.queue.spi.StoredQueue;
 import io.mpreg.engine.registry.spi.Definition;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.OptionalInt;
 import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
 
-/** The merge of two queues of one name, of which at least one is a stream. */
+/** The merge of two queues of one name. */
 class DefinitionMergeTest {
     private static final QueueSettings PLAIN = QueueEngineSettings.defaults().queue();
     private static final QueueSettings BY_SIZE =
@@ -54,5 +56,14 @@ class DefinitionMergeTest {
         QueueSettings byAge =
                 PLAIN.withRetention(Optional.of(Duration.ofHours(1)), OptionalLong.empty());
         assertThat(merge(BY_SIZE, byAge).settings()).isEqualTo(BY_SIZE);
+    }
+
+    @Test
+    void theLowerLimitsOfDeliveriesWin() {
+        QueueSettings one = PLAIN.withThrottle(OptionalDouble.of(5), OptionalInt.empty());
+        QueueSettings other = PLAIN.withThrottle(OptionalDouble.of(9), OptionalInt.of(2));
+        assertThat(merge(other, one).settings())
+                .isEqualTo(PLAIN.withThrottle(OptionalDouble.of(5), OptionalInt.of(2)));
+        assertThat(merge(BY_SIZE, one).settings().ratePerSecond()).hasValue(5);
     }
 }

@@ -15,6 +15,8 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.OptionalInt;
 import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
 
@@ -22,12 +24,15 @@ class QueueRecordTest {
     private static final QueueSettings PLAIN = QueueEngineSettings.defaults().queue();
 
     @Test
-    void eachRetentionIsReadAsItWasWritten() {
+    void eachRetentionAndLimitIsReadAsItWasWritten() {
         Optional<Duration> week = Optional.of(Duration.ofDays(7));
         for (QueueSettings settings :
                 List.of(
                         PLAIN,
                         PLAIN.withRetention(week, OptionalLong.empty()),
+                        PLAIN.withThrottle(OptionalDouble.of(0.1), OptionalInt.empty()),
+                        PLAIN.withRetention(week, OptionalLong.empty())
+                                .withThrottle(OptionalDouble.empty(), OptionalInt.of(3)),
                         PLAIN.withRetention(Optional.empty(), OptionalLong.of(1)),
                         PLAIN.withRetention(week, OptionalLong.of(Long.MAX_VALUE)))) {
             StoredQueue queue = StoredQueue.fresh("q", settings, "ann").numbered(3).identified(9);
@@ -37,10 +42,12 @@ class QueueRecordTest {
     }
 
     @Test
-    void onlyAStreamHasAVersionThatAReleasedNodeRefuses() {
+    void onlyAStreamOrAThrottledQueueHasAVersionThatAReleasedNodeRefuses() {
         QueueSettings stream = PLAIN.withRetention(Optional.empty(), OptionalLong.of(1));
         assertThat(QueueRecord.write(StoredQueue.fresh("q", PLAIN, ""))[0]).isEqualTo((byte) 2);
         assertThat(QueueRecord.write(StoredQueue.fresh("q", stream, ""))[0]).isEqualTo((byte) 3);
+        QueueSettings limited = PLAIN.withThrottle(OptionalDouble.empty(), OptionalInt.of(1));
+        assertThat(QueueRecord.write(StoredQueue.fresh("q", limited, ""))[0]).isEqualTo((byte) 5);
     }
 
     @Test

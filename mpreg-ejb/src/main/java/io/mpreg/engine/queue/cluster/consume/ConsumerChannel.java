@@ -25,6 +25,7 @@ final class ConsumerChannel {
     static final int NACK = 5;
     static final int EXTEND = 6;
     static final int KEEP_ALIVE = 7;
+    static final int PASSED = 15;
 
     // To the consumer. Each entry begins with the attachment or the ticket.
     static final int DELIVERY = 8;

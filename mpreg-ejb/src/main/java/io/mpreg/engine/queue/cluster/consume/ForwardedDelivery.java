@@ -56,11 +56,18 @@ public final class ForwardedDelivery implements NodeDelivery {
     private final AtomicBoolean settled;
     private volatile @Nullable Object body;
 
+    /** True if the owner waits to hear that the delivery has passed. */
+    private final boolean receipt;
+
+    /** True if the listener has put it into a further buffer. Used by the listener's thread. */
+    private boolean buffered;
+
     ForwardedDelivery(RemoteAttachment attachment, BinaryReader in) {
         this.attachment = attachment;
         this.arrivedAt = attachment.now();
         this.number = in.number();
         this.timeout = in.number();
+        this.receipt = in.flag();
         this.messageId = in.ulid();
         this.attempt = (int) in.number();
         this.sentAt = in.number();
@@ -74,9 +81,15 @@ public final class ForwardedDelivery implements NodeDelivery {
     }
 
     static void write(
-            BinaryWriter out, long number, long timeout, Delivery<?> delivery, Payload payload) {
+            BinaryWriter out,
+            long number,
+            long timeout,
+            boolean receipt,
+            Delivery<?> delivery,
+            Payload payload) {
         out.number(number)
                 .number(timeout)
+                .flag(receipt)
                 .ulid(delivery.messageId())
                 .number(delivery.attempt())
                 .number(delivery.timestamp().toEpochMilli())
@@ -142,7 +155,24 @@ public final class ForwardedDelivery implements NodeDelivery {
                 nack(LocalConsumer.reason(e));
             }
         } finally {
+            if (!buffered) {
+                passed();
+            }
             Correlation.leave(before);
+        }
+    }
+
+    @Override
+    public boolean buffer() {
+        buffered = true;
+        return receipt;
+    }
+
+    @Override
+    public void passed() {
+        if (receipt && !isSettled()) {
+            attachment.link.tell(
+                    ConsumerChannel.PASSED, attachment.number, out -> out.number(number));
         }
     }
 

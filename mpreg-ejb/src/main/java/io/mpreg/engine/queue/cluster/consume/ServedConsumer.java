@@ -99,10 +99,11 @@ final class ServedConsumer {
                         ? Deadlines.millis(delivery.consumer().live.settings().ackTimeout())
                         : 0;
         Payload payload = delivery.payload();
+        boolean receipt = delivery.buffer();
         channel.write(
                 ConsumerChannel.DELIVERY,
                 attachment,
-                out -> ForwardedDelivery.write(out, number, timeout, delivery, payload));
+                out -> ForwardedDelivery.write(out, number, timeout, receipt, delivery, payload));
         delivery.unload();
     }
 

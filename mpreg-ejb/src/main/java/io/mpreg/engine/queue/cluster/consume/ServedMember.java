@@ -131,6 +131,10 @@ final class ServedMember {
         if (delivery == null) {
             return NO;
         }
+        if (entry == ConsumerChannel.PASSED) {
+            delivery.passed();
+            return YES;
+        }
         Duration time = Duration.ofMillis(in.number());
         return switch (entry) {
             case ConsumerChannel.NACK ->

@@ -21,6 +21,18 @@ public interface NodeDelivery extends Delivery<Object> {
     default void unload() {}
 
     /**
+     * Tells the queue that the delivery waits in a buffer before its listener. Call it within
+     * {@link DeliverySink#onDelivery}.
+     *
+     * @return true if the queue has a rate, and holds later deliveries back until this one has
+     *     {@link #passed} or is settled
+     */
+    boolean buffer();
+
+    /** Tells the queue that the listener has had a buffered delivery. */
+    void passed();
+
+    /**
      * Acknowledges a batch that begins with this delivery; call it through {@link #ackAll}. The
      * default acknowledges each delivery singly.
      */
