@@ -239,11 +239,13 @@ public class MpregExtension implements Extension {
 
     void stopped(@Observes BeforeShutdown shutdown) {
         stop();
+        client.locks().release();
         node.close();
     }
 
     private void stop() {
         if (stopped.compareAndSet(false, true)) {
+            client.locks().resign();
             methods.stop(node);
             transactions.stop();
         }

@@ -5,8 +5,10 @@ import io.mpreg.api.Guarantee;
 import io.mpreg.api.MpregClient;
 import io.mpreg.api.NodeInfo;
 import io.mpreg.api.cache.CacheClient;
+import io.mpreg.api.cdi.lock.InjectedLocks;
 import io.mpreg.api.cdi.node.NodeTracker;
 import io.mpreg.api.cdi.transaction.ApplicationTransactions;
+import io.mpreg.api.counter.CounterClient;
 import io.mpreg.api.federation.FederationClient;
 import io.mpreg.api.jta.MpregTransactions;
 import io.mpreg.api.jta.TransactionMode;
@@ -36,13 +38,16 @@ public final class InjectedClient implements MpregClient, Serializable {
     private final transient InjectedRpc rpc;
     private final transient InjectedTopics topics;
     private final transient InjectedQueues queues;
+    private final transient InjectedLocks locks;
     private final transient @Nullable BeanManager beans;
 
     public InjectedClient(NodeTracker node, ApplicationTransactions transactions) {
-        this(node, new Joining(transactions, null), null);
+        this(node, new InjectedLocks(node), new Joining(transactions, null), null);
     }
 
-    private InjectedClient(NodeTracker node, Joining joining, @Nullable BeanManager beans) {
+    private InjectedClient(
+            NodeTracker node, InjectedLocks locks, Joining joining, @Nullable BeanManager beans) {
+        this.locks = locks;
         this.beans = beans;
         this.joining = joining;
         this.node = node;
@@ -107,6 +112,16 @@ public final class InjectedClient implements MpregClient, Serializable {
     }
 
     @Override
+    public InjectedLocks locks() {
+        return locks;
+    }
+
+    @Override
+    public CounterClient counters() {
+        return new InjectedCounters(node);
+    }
+
+    @Override
     public ScheduleClient schedules() {
         return Forwarding.to(ScheduleClient.class, () -> node.client().schedules());
     }
@@ -142,7 +157,7 @@ public final class InjectedClient implements MpregClient, Serializable {
     }
 
     private InjectedClient with(@Nullable TransactionMode mode, @Nullable BeanManager manager) {
-        return new InjectedClient(node, new Joining(joining.transactions(), mode), manager);
+        return new InjectedClient(node, locks, new Joining(joining.transactions(), mode), manager);
     }
 
     private Object writeReplace() throws NotSerializableException {

@@ -2,6 +2,8 @@ package io.mpreg.api.cdi.method;
 
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
+import io.mpreg.api.cdi.bean.BeanInvoker;
+import io.mpreg.api.cdi.bean.CallsInFlight;
 import io.mpreg.api.cdi.node.NodeTracker;
 import io.mpreg.api.cdi.security.Callers;
 import io.mpreg.api.queue.Delivery;

@@ -1,6 +1,7 @@
 package io.mpreg.api.cdi.method;
 
 import io.mpreg.api.Ulid;
+import io.mpreg.api.cdi.bean.CallsInFlight;
 import io.mpreg.api.cdi.transaction.MethodNotCalledException;
 import io.mpreg.api.cdi.transaction.Outage;
 import io.mpreg.api.cdi.transaction.RootCause;

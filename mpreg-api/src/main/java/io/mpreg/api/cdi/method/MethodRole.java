@@ -9,7 +9,8 @@ enum MethodRole {
     STREAM_CONSUMER("stream consumer"),
     GROUPED_SUBSCRIBER("grouped subscriber"),
     SHARED_SUBSCRIBER("shared subscriber"),
-    SCHEDULE("schedule");
+    SCHEDULE("schedule"),
+    LEADER("leader");
 
     private final String noun;
 

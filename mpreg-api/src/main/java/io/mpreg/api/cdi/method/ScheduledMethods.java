@@ -4,6 +4,7 @@ import io.mpreg.api.MpregConfigException;
 import io.mpreg.api.MpregRequestException;
 import io.mpreg.api.Payload;
 import io.mpreg.api.Registration;
+import io.mpreg.api.cdi.bean.BeanMethod;
 import io.mpreg.api.cdi.config.ApplicationSettings;
 import io.mpreg.api.cdi.config.Placeholders;
 import io.mpreg.api.cdi.definition.DefinitionErrors;

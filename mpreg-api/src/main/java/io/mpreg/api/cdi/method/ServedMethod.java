@@ -1,5 +1,7 @@
 package io.mpreg.api.cdi.method;
 
+import io.mpreg.api.cdi.bean.BeanInvoker;
+import io.mpreg.api.cdi.bean.CallsInFlight;
 import io.mpreg.api.cdi.definition.MethodSignature;
 import io.mpreg.api.cdi.node.NodeTracker;
 import io.mpreg.api.cdi.node.TrackedRegistration;

@@ -1,6 +1,11 @@
 package io.mpreg.api.cdi.method;
 
+import io.mpreg.api.cdi.bean.BeanInvoker;
+import io.mpreg.api.cdi.bean.BeanMethod;
+import io.mpreg.api.cdi.bean.CallsInFlight;
+import io.mpreg.api.cdi.bean.RequestScope;
 import io.mpreg.api.cdi.definition.DefinitionErrors;
+import io.mpreg.api.cdi.lock.LeaderMethods;
 import io.mpreg.api.cdi.node.NodeTracker;
 import io.mpreg.api.cdi.node.TrackedRegistration;
 import io.mpreg.api.cdi.security.MethodGuard;
@@ -8,12 +13,10 @@ import io.mpreg.api.cdi.transaction.ApplicationTransactions;
 import io.mpreg.api.cdi.transaction.ConsumerTransaction;
 import io.mpreg.api.topic.OnTopic;
 import io.mpreg.wire.name.TopicGrammar;
-import jakarta.enterprise.inject.spi.AnnotatedMethod;
 import jakarta.enterprise.inject.spi.AnnotatedType;
 import jakarta.enterprise.inject.spi.Bean;
 import jakarta.enterprise.inject.spi.BeanManager;
 import jakarta.enterprise.inject.spi.ObserverMethod;
-import java.lang.reflect.Method;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -41,6 +44,7 @@ public final class ServedMethods {
     private final DefinitionErrors problems = new DefinitionErrors();
     private final DeclaredQueues queues = new DeclaredQueues();
     private final ScheduledMethods schedules;
+    private final LeaderMethods leaders = new LeaderMethods();
     private final CallsInFlight running = new CallsInFlight();
     private final List<BeanInvoker> invokers = new ArrayList<>();
     private final List<TrackedRegistration<?>> receivers = new ArrayList<>();
@@ -54,13 +58,14 @@ public final class ServedMethods {
 
     /** Collects and validates the annotated methods of a bean. */
     public void inspect(Bean<?> bean, AnnotatedType<?> type) {
-        for (AnnotatedMethod<?> annotated : type.getMethods()) {
-            Method method = annotated.getJavaMember();
-            if (method.isBridge()) {
-                // The compiler copies annotations to bridge methods.
-                continue;
-            }
-            BeanMethod one = new BeanMethod(bean, type, annotated);
+        List<BeanMethod> methods =
+                type.getMethods().stream()
+                        // The compiler copies annotations to bridge methods.
+                        .filter(annotated -> !annotated.getJavaMember().isBridge())
+                        .map(annotated -> new BeanMethod(bean, type, annotated))
+                        .toList();
+        leaders.inspect(methods, problems);
+        for (BeanMethod one : methods) {
             FunctionMethod.of(one, problems).ifPresent(found::add);
             SubscriberMethod.of(one, problems).ifPresent(found::add);
             ConsumerMethod.of(one, queues, transactions, observed, problems).ifPresent(found::add);
@@ -108,7 +113,7 @@ public final class ServedMethods {
     }
 
     public boolean isEmpty() {
-        return found.isEmpty() && observers.isEmpty() && schedules.isEmpty();
+        return found.isEmpty() && observers.isEmpty() && schedules.isEmpty() && leaders.isEmpty();
     }
 
     /** Registers the methods as soon as there is a node. */
@@ -134,6 +139,7 @@ public final class ServedMethods {
         // Those that may wait for the cluster's registry come last, so that they delay no others.
         List<TrackedRegistration<?>> all = new ArrayList<>(receivers);
         all.removeAll(persistent);
+        all.addAll(leaders.start(manager, requests));
         all.addAll(persistent);
         all.addAll(consumers);
         TrackedRegistration<?> announcement = schedules.tracked(node);
@@ -145,13 +151,10 @@ public final class ServedMethods {
     private void logStart(String application) {
         StartLine line = new StartLine(application);
         observers.forEach(observer -> line.add(MethodRole.OBSERVER, observer.name()));
-        for (ServedMethod served : found) {
-            line.add(
-                    served.role(),
-                    served.bean().getBeanClass().getSimpleName()
-                            + "."
-                            + served.signature().method().getName());
-        }
+        found.forEach(
+                served -> line.add(served.role(), served.bean(), served.signature().method()));
+        leaders.beginnings()
+                .forEach(begin -> line.add(MethodRole.LEADER, begin.bean(), begin.method()));
         String brief = line.brief();
         LOG.log(System.Logger.Level.INFO, brief);
         String full = line.full();
@@ -165,13 +168,14 @@ public final class ServedMethods {
      * last, after the calls in flight have settled their deliveries.
      *
      * <p>No request is sent over a connection: the node may be stopping too, and registrations end
-     * with the connection.
+     * with the connection. Only a leader releases its lock, which would outlast the connection.
      */
     public void stop(NodeTracker node) {
         running.stop();
         Consumer<TrackedRegistration<?>> end =
                 node.isDirect() ? TrackedRegistration::close : TrackedRegistration::detach;
         receivers.forEach(end);
+        leaders.stop(STOP_TIMEOUT);
         int left = running.await(STOP_TIMEOUT);
         if (left > 0) {
             LOG.log(

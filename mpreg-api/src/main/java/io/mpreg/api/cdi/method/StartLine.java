@@ -1,5 +1,7 @@
 package io.mpreg.api.cdi.method;
 
+import jakarta.enterprise.inject.spi.Bean;
+import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
@@ -27,6 +29,10 @@ final class StartLine {
     /** Returns a method's readable name without package, outer class and parameters. */
     static String shortName(String readable) {
         return readable.replaceFirst("^(?:.*[.$])?([^.$]+\\.[^.(]+)\\(.*", "$1");
+    }
+
+    void add(MethodRole role, Bean<?> bean, Method method) {
+        add(role, bean.getBeanClass().getSimpleName() + "." + method.getName());
     }
 
     void add(MethodRole role, String name) {

@@ -1,6 +1,9 @@
 package io.mpreg.api.cdi.method;
 
 import io.mpreg.api.Message;
+import io.mpreg.api.cdi.bean.BeanInvoker;
+import io.mpreg.api.cdi.bean.BeanMethod;
+import io.mpreg.api.cdi.bean.CallsInFlight;
 import io.mpreg.api.cdi.definition.DefinitionErrors;
 import io.mpreg.api.cdi.definition.MethodSignature;
 import io.mpreg.api.cdi.node.NodeTracker;

@@ -1,6 +1,8 @@
 package io.mpreg.api.cdi.method;
 
 import io.mpreg.api.Message;
+import io.mpreg.api.cdi.bean.CallsInFlight;
+import io.mpreg.api.cdi.bean.RequestScope;
 import io.mpreg.api.cdi.client.InjectedTopics;
 import io.mpreg.api.cdi.definition.MethodSignature;
 import io.mpreg.api.cdi.node.TrackedRegistration;

@@ -1,5 +1,6 @@
 package io.mpreg.api.cdi.transaction;
 
+import io.mpreg.api.cdi.definition.Annotations;
 import jakarta.enterprise.inject.Stereotype;
 import jakarta.enterprise.inject.spi.AnnotatedMethod;
 import jakarta.enterprise.inject.spi.AnnotatedType;
@@ -36,7 +37,7 @@ public final class Demarcation {
     }
 
     /** Returns whether a method runs on another thread, and need not return a future for that. */
-    static boolean leavesThread(AnnotatedType<?> type, AnnotatedMethod<?> method) {
+    public static boolean leavesThread(AnnotatedType<?> type, AnnotatedMethod<?> method) {
         return leavesThread(annotations(stereotypes(type), type, method));
     }
 
@@ -107,15 +108,6 @@ public final class Demarcation {
     }
 
     private static Optional<String> value(List<Annotation> annotations, String name) {
-        return find(annotations, name).map(Demarcation::value);
-    }
-
-    private static String value(Annotation annotation) {
-        try {
-            return String.valueOf(
-                    annotation.annotationType().getMethod("value").invoke(annotation));
-        } catch (ReflectiveOperationException e) {
-            throw new IllegalStateException("cannot read " + annotation, e);
-        }
+        return find(annotations, name).map(Annotations::value);
     }
 }

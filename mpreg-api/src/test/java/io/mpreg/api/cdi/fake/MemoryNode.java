@@ -5,6 +5,7 @@ import io.mpreg.api.MpregClient;
 import io.mpreg.api.NodeInfo;
 import io.mpreg.api.cache.CacheClient;
 import io.mpreg.api.codec.ValueCodec;
+import io.mpreg.api.lock.LockClient;
 import io.mpreg.api.queue.QueueClient;
 import io.mpreg.api.rpc.RpcClient;
 import io.mpreg.api.schedule.ScheduleClient;
@@ -31,6 +32,7 @@ public final class MemoryNode implements MpregNode, AutoCloseable {
     public final MemoryTransactions transactions = new MemoryTransactions();
     public final MemoryRpc rpc = new MemoryRpc(this);
     public final MemoryTopics topics = new MemoryTopics(this);
+    public final MemoryLocks locks = new MemoryLocks(this);
     public final MemoryQueues queues = new MemoryQueues(this);
 
     /** The lists of schedules that applications have declared. */
@@ -143,6 +145,10 @@ public final class MemoryNode implements MpregNode, AutoCloseable {
 
         TransactionClient transactions() {
             return transactions.client();
+        }
+
+        LockClient locks() {
+            return Partial.of(LockClient.class, locks);
         }
 
         ScheduleClient schedules() {

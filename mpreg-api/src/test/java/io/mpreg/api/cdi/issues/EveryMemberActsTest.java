@@ -18,6 +18,8 @@ import io.mpreg.api.cdi.fake.FakeServer;
 import io.mpreg.api.cdi.fake.MemoryNode;
 import io.mpreg.api.jta.MpregTransactions;
 import io.mpreg.api.jta.TransactionMode;
+import io.mpreg.api.lock.MpregDeposed;
+import io.mpreg.api.lock.MpregElected;
 import io.mpreg.api.queue.Dedupe;
 import io.mpreg.api.queue.MpregConsumer;
 import io.mpreg.api.queue.MpregReplicas;
@@ -43,6 +45,7 @@ import jakarta.enterprise.inject.se.SeContainer;
 import jakarta.enterprise.inject.se.SeContainerInitializer;
 import jakarta.enterprise.inject.spi.Extension;
 import jakarta.enterprise.inject.spi.ProcessAnnotatedType;
+import jakarta.enterprise.inject.spi.configurator.AnnotatedMethodConfigurator;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
@@ -133,6 +136,8 @@ class EveryMemberActsTest {
             run("slow");
         }
 
+        public void rest() {}
+
         public void observe(@Observes String text) {}
     }
 
@@ -147,6 +152,16 @@ class EveryMemberActsTest {
                     if (name.equals("observe")) {
                         method.params().get(0).add(annotation);
                     }
+                } else if (annotation instanceof MpregElected elected) {
+                    leader(
+                            method,
+                            annotation,
+                            annotation(MpregDeposed.class, Map.of("value", elected.value())));
+                } else if (annotation instanceof MpregDeposed deposed) {
+                    leader(
+                            method,
+                            annotation(MpregElected.class, Map.of("value", deposed.value())),
+                            annotation);
                 } else if (annotation instanceof MpregSchedule) {
                     if (name.equals("tick")) {
                         method.add(annotation);
@@ -164,6 +179,14 @@ class EveryMemberActsTest {
                     }
                 }
             }
+        }
+    }
+
+    private static void leader(
+            AnnotatedMethodConfigurator<?> method, Annotation begin, Annotation end) {
+        String name = method.getAnnotated().getJavaMember().getName();
+        if (name.equals("tick") || name.equals("rest")) {
+            method.add(name.equals("tick") ? begin : end);
         }
     }
 

@@ -6,6 +6,7 @@ import com.ibm.websphere.ejbcontainer.EJBStoppedException;
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.Ulid;
+import io.mpreg.api.cdi.bean.CallsInFlight;
 import io.mpreg.api.cdi.fake.Partial;
 import io.mpreg.api.queue.Delivery;
 import io.mpreg.api.queue.Refusal;

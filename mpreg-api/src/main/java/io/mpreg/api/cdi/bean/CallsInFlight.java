@@ -1,4 +1,4 @@
-package io.mpreg.api.cdi.method;
+package io.mpreg.api.cdi.bean;
 
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p><b>Threads.</b> Thread-safe.
  */
-final class CallsInFlight {
+public final class CallsInFlight {
 
     /** The interval at which a thread that waits for a future looks for the end of the stop. */
     private static final long POLL_MS = 500;
@@ -39,7 +39,7 @@ final class CallsInFlight {
     private volatile boolean abandoned;
 
     /** Counts a new call; returns false if the application is stopping. */
-    boolean enter() {
+    public boolean enter() {
         calls.incrementAndGet();
         if (stopping) {
             leave();
@@ -49,7 +49,7 @@ final class CallsInFlight {
     }
 
     /** Counts the end of a call. */
-    void leave() {
+    public void leave() {
         if (calls.decrementAndGet() == 0 && stopping) {
             lock.lock();
             try {
@@ -61,16 +61,20 @@ final class CallsInFlight {
     }
 
     /** Refuses all further calls. */
-    void stop() {
+    public void stop() {
         stopping = true;
     }
 
-    boolean isStopping() {
+    public boolean isIdle() {
+        return calls.get() == 0;
+    }
+
+    public boolean isStopping() {
         return stopping;
     }
 
     /** Returns a copy of a method's stage that also fails when the calls are abandoned. */
-    CompletableFuture<@Nullable Object> untilAbandoned(CompletionStage<?> stage) {
+    public CompletableFuture<@Nullable Object> untilAbandoned(CompletionStage<?> stage) {
         CompletableFuture<@Nullable Object> copy = new CompletableFuture<>();
         Runnable fail = () -> copy.completeExceptionally(stopped());
         stages.add(fail);
@@ -90,7 +94,7 @@ final class CallsInFlight {
     }
 
     /** Waits for a method's future until the calls are abandoned, and throws its failure. */
-    @Nullable Object valueOf(Future<?> future) throws Exception {
+    public @Nullable Object valueOf(Future<?> future) throws Exception {
         while (!abandoned || future.isDone()) {
             try {
                 return future.get(POLL_MS, TimeUnit.MILLISECONDS);
@@ -106,7 +110,7 @@ final class CallsInFlight {
     /**
      * Ends the calls that wait for a stage or a future, which a stopped container never completes.
      */
-    void abandon() {
+    public void abandon() {
         abandoned = true;
         for (Runnable fail : List.copyOf(stages)) {
             stages.remove(fail);
@@ -119,7 +123,7 @@ final class CallsInFlight {
     }
 
     /** Waits for the calls in flight, and returns the number still running. */
-    int await(Duration limit) {
+    public int await(Duration limit) {
         long left = Millis.bounded(limit).toNanos();
         lock.lock();
         try {

@@ -1,4 +1,4 @@
-package io.mpreg.api.cdi.method;
+package io.mpreg.api.cdi.bean;
 
 import jakarta.enterprise.context.control.RequestContextController;
 import jakarta.enterprise.inject.spi.Bean;
@@ -11,17 +11,17 @@ import org.jspecify.annotations.Nullable;
  *
  * <p><b>Threads.</b> Thread-safe.
  */
-final class RequestScope {
+public final class RequestScope {
 
     private final BeanManager manager;
     private final Bean<?> controllers;
 
-    RequestScope(BeanManager manager) {
+    public RequestScope(BeanManager manager) {
         this.manager = manager;
         this.controllers = manager.resolve(manager.getBeans(RequestContextController.class));
     }
 
-    @Nullable Object call(Callable<?> call) throws Exception {
+    public @Nullable Object call(Callable<?> call) throws Exception {
         RequestContextController request =
                 (RequestContextController)
                         manager.getReference(

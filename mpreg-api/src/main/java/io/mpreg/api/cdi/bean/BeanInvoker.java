@@ -1,4 +1,4 @@
-package io.mpreg.api.cdi.method;
+package io.mpreg.api.cdi.bean;
 
 import io.mpreg.api.cdi.definition.MethodSignature;
 import jakarta.enterprise.context.spi.CreationalContext;
@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p><b>Threads.</b> Thread-safe if the bean is.
  */
-final class BeanInvoker implements AutoCloseable {
+public final class BeanInvoker implements AutoCloseable {
 
     private static final String EJB_EXCEPTION = "jakarta.ejb.EJBException";
 
@@ -52,7 +52,7 @@ final class BeanInvoker implements AutoCloseable {
      *
      * @return empty if none of the bean's types has the method
      */
-    static Optional<BeanInvoker> of(
+    public static Optional<BeanInvoker> of(
             BeanManager manager, Bean<?> bean, Method method, RequestScope requests) {
         return view(bean, method)
                 .map(
@@ -84,12 +84,27 @@ final class BeanInvoker implements AutoCloseable {
     }
 
     /** Calls the method and rethrows its exception unwrapped. */
-    @Nullable Object call(@Nullable Object... arguments) throws Exception {
+    public @Nullable Object call(@Nullable Object... arguments) throws Exception {
         return inContext(() -> method.invoke(instance(), arguments));
     }
 
+    /**
+     * Calls another method on the same instance, which matters for a dependent bean.
+     *
+     * @param other the invoker of that method
+     */
+    public void callOnSameInstance(BeanInvoker other) throws Exception {
+        // The views of an EJB are different objects.
+        if (other.view.isInterface()) {
+            other.call();
+        } else {
+            other.method.trySetAccessible();
+            inContext(() -> other.method.invoke(instance()));
+        }
+    }
+
     /** Runs work with a request context and a class loader that sees the bean. */
-    @Nullable Object inContext(Callable<?> work) throws Exception {
+    public @Nullable Object inContext(Callable<?> work) throws Exception {
         Thread thread = Thread.currentThread();
         ClassLoader before = thread.getContextClassLoader();
         boolean foreign = !sees(before);

@@ -1,4 +1,4 @@
-package io.mpreg.api.cdi.method;
+package io.mpreg.api.cdi.bean;
 
 import io.mpreg.api.cdi.definition.Annotations;
 import io.mpreg.api.cdi.definition.DefinitionErrors;
@@ -11,23 +11,23 @@ import java.lang.reflect.Method;
 import org.jspecify.annotations.Nullable;
 
 /** A method of a bean, as the container has discovered it. */
-record BeanMethod(Bean<?> bean, AnnotatedType<?> type, AnnotatedMethod<?> annotated) {
+public record BeanMethod(Bean<?> bean, AnnotatedType<?> type, AnnotatedMethod<?> annotated) {
 
-    Method method() {
+    public Method method() {
         return annotated.getJavaMember();
     }
 
-    MethodGuard guard() {
+    public MethodGuard guard() {
         return MethodGuard.of(annotated, type);
     }
 
     /** Returns the method's annotation of a type; null if it has none. */
-    <A extends Annotation> @Nullable A read(Class<A> annotation) {
+    public <A extends Annotation> @Nullable A read(Class<A> annotation) {
         return Annotations.read(annotated, annotation);
     }
 
     /** Records an error if the bean's clients cannot call the method. */
-    void checkVisible(Class<? extends Annotation> annotation, DefinitionErrors problems) {
+    public void checkVisible(Class<? extends Annotation> annotation, DefinitionErrors problems) {
         if (BeanInvoker.view(bean, method()).isEmpty()) {
             problems.add(
                     annotation,
@@ -36,7 +36,7 @@ record BeanMethod(Bean<?> bean, AnnotatedType<?> type, AnnotatedMethod<?> annota
         }
     }
 
-    boolean has(Class<? extends Annotation> annotation) {
+    public boolean has(Class<? extends Annotation> annotation) {
         return annotated.isAnnotationPresent(annotation);
     }
 }

@@ -1,0 +1,95 @@
+package io.mpreg.api.cdi.lock;
+
+import io.mpreg.api.Attachment;
+import io.mpreg.api.Registration;
+import io.mpreg.api.cdi.node.AttachedNode;
+import io.mpreg.api.cdi.node.NodeTracker;
+import io.mpreg.api.cdi.node.TrackedRegistration;
+import io.mpreg.api.lock.FencedLock;
+import io.mpreg.api.lock.LeadershipListener;
+import io.mpreg.api.lock.LockClient;
+import io.mpreg.api.lock.LockInfo;
+import io.mpreg.api.lock.LockSpec;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+
+/**
+ * The locks of the current node, for one application. A campaign survives the node's replacement,
+ * and a lock does not.
+ *
+ * <p><b>Threads.</b> Thread-safe.
+ */
+public final class InjectedLocks implements LockClient {
+
+    private final NodeTracker node;
+    private final DirectLocks direct = new DirectLocks();
+    private final Set<Registration> campaigns = ConcurrentHashMap.newKeySet();
+
+    public InjectedLocks(NodeTracker node) {
+        this.node = node;
+    }
+
+    @Override
+    public Optional<FencedLock> tryAcquire(LockSpec spec) {
+        AttachedNode at = node.attach();
+        Optional<FencedLock> lock = at.client().locks().tryAcquire(spec);
+        return at.attachment() == Attachment.SHARED ? lock.map(direct::track) : lock;
+    }
+
+    @Override
+    public CompletionStage<Optional<FencedLock>> acquireAsync(LockSpec spec) {
+        AttachedNode at = node.attach();
+        CompletionStage<Optional<FencedLock>> lock = at.client().locks().acquireAsync(spec);
+        return at.attachment() == Attachment.SHARED
+                ? direct.track(lock.toCompletableFuture())
+                : lock;
+    }
+
+    @Override
+    public Registration lead(LockSpec spec, LeadershipListener listener) {
+        TrackedRegistration<Registration> tracked =
+                node.register(
+                        new TrackedRegistration<>(
+                                "the campaign for lock '" + spec.name() + "'",
+                                (client, id) -> client.locks().lead(spec, listener)));
+        Registration campaign =
+                new Registration() {
+                    @Override
+                    public String id() {
+                        return tracked.id();
+                    }
+
+                    @Override
+                    public void close() {
+                        campaigns.remove(this);
+                        node.forget(tracked);
+                        tracked.close();
+                    }
+                };
+        campaigns.add(campaign);
+        return campaign;
+    }
+
+    @Override
+    public List<LockInfo> list() {
+        return node.client().locks().list();
+    }
+
+    @Override
+    public boolean revoke(String lock) {
+        return node.client().locks().revoke(lock);
+    }
+
+    /** Ends the campaigns, while their listeners can still use the application's beans. */
+    public void resign() {
+        campaigns.forEach(Registration::close);
+    }
+
+    /** Releases the locks that no connection will release. */
+    public void release() {
+        direct.releaseAll();
+    }
+}

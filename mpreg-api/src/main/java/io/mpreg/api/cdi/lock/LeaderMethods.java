@@ -1,0 +1,164 @@
+package io.mpreg.api.cdi.lock;
+
+import io.mpreg.api.cdi.bean.BeanInvoker;
+import io.mpreg.api.cdi.bean.BeanMethod;
+import io.mpreg.api.cdi.bean.RequestScope;
+import io.mpreg.api.cdi.definition.DefinitionErrors;
+import io.mpreg.api.cdi.node.TrackedRegistration;
+import io.mpreg.api.lock.FencedLock;
+import io.mpreg.api.lock.MpregDeposed;
+import io.mpreg.api.lock.MpregElected;
+import jakarta.enterprise.inject.spi.BeanManager;
+import java.lang.annotation.Annotation;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Function;
+
+/**
+ * The methods with {@link MpregElected} and {@link MpregDeposed}, and their campaigns.
+ *
+ * <p><b>Threads.</b> The container calls it on one thread at a time.
+ */
+public final class LeaderMethods {
+
+    private final Map<String, LeaderDefinition> byLock = new TreeMap<>();
+    private final List<Started> started = new ArrayList<>();
+
+    private record Started(BeanLeader leader, Leadership terms, TrackedRegistration<?> campaign) {}
+
+    /** Collects and validates the leaderships of one bean. */
+    public void inspect(List<BeanMethod> methods, DefinitionErrors problems) {
+        Map<String, BeanMethod> ends =
+                byLock(methods, MpregDeposed.class, MpregDeposed::value, problems);
+        byLock(methods, MpregElected.class, MpregElected::value, problems)
+                .forEach(
+                        (lock, begin) -> {
+                            BeanMethod end = ends.remove(lock);
+                            MpregElected annotation = begin.read(MpregElected.class);
+                            if (end == null) {
+                                problems.add(
+                                        MpregElected.class,
+                                        begin.method(),
+                                        lacks(MpregDeposed.class, lock));
+                            } else if (annotation != null) {
+                                LeaderDefinition.of(annotation, begin, end, problems)
+                                        .ifPresent(definition -> add(definition, problems));
+                            }
+                        });
+        ends.forEach(
+                (lock, end) ->
+                        problems.add(
+                                MpregDeposed.class, end.method(), lacks(MpregElected.class, lock)));
+    }
+
+    private static String lacks(Class<? extends Annotation> other, String lock) {
+        return "the bean has no method with @"
+                + other.getSimpleName()
+                + "(\""
+                + lock
+                + "\"); add one";
+    }
+
+    private static <A extends Annotation> Map<String, BeanMethod> byLock(
+            List<BeanMethod> methods,
+            Class<A> type,
+            Function<A, String> lock,
+            DefinitionErrors problems) {
+        Map<String, BeanMethod> found = new HashMap<>();
+        for (BeanMethod method : methods) {
+            A annotation = method.read(type);
+            BeanMethod other =
+                    annotation == null ? null : found.put(lock.apply(annotation), method);
+            if (other != null) {
+                problems.add(type, method.method(), taken(other));
+            }
+        }
+        return found;
+    }
+
+    private void add(LeaderDefinition definition, DefinitionErrors problems) {
+        LeaderDefinition other = byLock.put(definition.spec().name(), definition);
+        if (other != null) {
+            problems.add(MpregElected.class, definition.begin().method(), taken(other.begin()));
+        }
+    }
+
+    private static String taken(BeanMethod other) {
+        return DefinitionErrors.name(other.method())
+                + " names the same lock, and only one of them would be called; give each its own";
+    }
+
+    public boolean isEmpty() {
+        return byLock.isEmpty();
+    }
+
+    /** Returns the methods that begin a leadership. */
+    public List<BeanMethod> beginnings() {
+        return byLock.values().stream().map(LeaderDefinition::begin).toList();
+    }
+
+    /** Creates the campaigns, for the caller to register. */
+    public List<TrackedRegistration<?>> start(BeanManager manager, RequestScope requests) {
+        for (LeaderDefinition definition : byLock.values()) {
+            Function<BeanMethod, BeanInvoker> invoker =
+                    found ->
+                            BeanInvoker.of(manager, found.bean(), found.method(), requests)
+                                    .orElseThrow();
+            BeanLeader leader =
+                    new BeanLeader(
+                            invoker.apply(definition.begin()),
+                            definition.begin().method().getParameterCount() == 1,
+                            invoker.apply(definition.end()));
+            String description =
+                    definition.begin().bean().getBeanClass().getName()
+                            + " with lock '"
+                            + definition.spec().name()
+                            + "'";
+            Leadership terms = new Leadership(description, leader);
+            started.add(
+                    new Started(
+                            leader,
+                            terms,
+                            new TrackedRegistration<>(
+                                    "the campaign of " + description,
+                                    (client, id) ->
+                                            client.locks()
+                                                    .lead(definition.spec(), terms.listener()))));
+        }
+        return started.stream().<TrackedRegistration<?>>map(Started::campaign).toList();
+    }
+
+    /**
+     * Ends the leaderships, and releases each lock when its leader's methods have returned.
+     *
+     * @param limit the longest wait for the methods of one leader
+     */
+    public void stop(Duration limit) {
+        started.forEach(one -> one.terms().stop());
+        for (Started one : started) {
+            one.terms().awaitCalls(limit);
+            one.campaign().close();
+            one.leader().beginning().close();
+            one.leader().ending().close();
+        }
+        started.clear();
+    }
+
+    private record BeanLeader(BeanInvoker beginning, boolean takesLock, BeanInvoker ending)
+            implements Leadership.Leader {
+
+        @Override
+        public void begin(FencedLock lock) throws Exception {
+            beginning.call(takesLock ? new Object[] {lock} : new Object[0]);
+        }
+
+        @Override
+        public void end() throws Exception {
+            beginning.callOnSameInstance(ending);
+        }
+    }
+}
