@@ -85,7 +85,7 @@ record ConsumerMethod(
             if (found.has(MpregReplicas.class) && !scheduled) {
                 problems.add(MpregReplicas.class, method, "the method is no @MpregConsumer");
             }
-            if (found.has(MpregThrottle.class)) {
+            if (found.has(MpregThrottle.class) && !scheduled) {
                 problems.add(
                         MpregThrottle.class,
                         method,
@@ -113,15 +113,6 @@ record ConsumerMethod(
                     MpregStream.class,
                     method,
                     () -> queues.addStream(consumer, stream, DefinitionErrors.name(method)));
-        }
-        MpregThrottle throttle = found.read(MpregThrottle.class);
-        if (throttle != null) {
-            problems.check(
-                    MpregThrottle.class,
-                    method,
-                    () ->
-                            queues.addThrottle(
-                                    consumer.queue(), throttle, DefinitionErrors.name(method)));
         }
         if (consumer.concurrency() < 1) {
             problems.add(
@@ -162,6 +153,13 @@ record ConsumerMethod(
         String name = DefinitionErrors.name(found.method());
         problems.check(
                 source, name, () -> queues.add(consumer, found.read(MpregReplicas.class), name));
+        MpregThrottle throttle = found.read(MpregThrottle.class);
+        if (throttle != null) {
+            problems.check(
+                    MpregThrottle.class,
+                    name,
+                    () -> queues.addThrottle(consumer.queue(), throttle, name));
+        }
     }
 
     @Override

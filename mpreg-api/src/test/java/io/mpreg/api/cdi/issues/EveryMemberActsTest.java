@@ -23,6 +23,7 @@ import io.mpreg.api.lock.MpregElected;
 import io.mpreg.api.queue.Dedupe;
 import io.mpreg.api.queue.MpregConsumer;
 import io.mpreg.api.queue.MpregReplicas;
+import io.mpreg.api.queue.MpregThrottle;
 import io.mpreg.api.rpc.MpregService;
 import io.mpreg.api.rpc.MpregServices;
 import io.mpreg.api.schedule.MissedPolicy;
@@ -83,6 +84,8 @@ class EveryMemberActsTest {
                     Map.entry("timeout", "5s"),
                     Map.entry("backlog", "5s"),
                     Map.entry("maxDepth", 5),
+                    Map.entry("maxInFlight", 5),
+                    Map.entry("ratePerSecond", 5.0),
                     Map.entry("retainTime", "5s"),
                     Map.entry("retainBytes", "5k"),
                     Map.entry("from", "FIRST"),
@@ -168,7 +171,9 @@ class EveryMemberActsTest {
                     }
                 } else if (name.equals("run") && !(annotation instanceof MpregTransactions)) {
                     method.add(annotation);
-                    if (annotation instanceof MpregReplicas || annotation instanceof MpregStream) {
+                    if (annotation instanceof MpregReplicas
+                            || annotation instanceof MpregThrottle
+                            || annotation instanceof MpregStream) {
                         method.add(annotation(MpregConsumer.class, Map.of()));
                     }
                     if (annotation instanceof SubscriptionOptions options) {
@@ -224,6 +229,9 @@ class EveryMemberActsTest {
             return member.getName().equals("every")
                     ? Map.of("every", "1h")
                     : Map.of("cron", "@daily");
+        }
+        if (member.getDeclaringClass() == MpregThrottle.class) {
+            return Map.of("maxInFlight", 1);
         }
         return REQUIRES.getOrDefault(member.getName(), Map.of());
     }
