@@ -994,6 +994,14 @@ export class Mpreg {
       return { value: found.value, stored: false };
     };
     return {
+      /**
+       * Creates the region. If it exists, nothing changes, and `differs` names the settings that it does not have.
+       *
+       * @param {{mode?: "LOCAL"|"INVALIDATION"|"REPLICATED", policy?: string, maxEntries?: number, maxBytes?: number, ttlMs?: number,
+       *   maxIdleMs?: number, refreshAfterMs?: number, conflict?: string, withoutMajority?: "AUTO"|"REFUSE"|"SERVE"}} [settings]
+       * @returns {Promise<{created: boolean, differs?: Record<string, {has: any, asked: any}>}>}
+       */
+      configure: (settings = {}) => ask("region", settings),
       /** Returns the value of a key, or undefined. @param {string} key */
       get: async (key) => {
         const reply = await ask("get", { key });

@@ -71,6 +71,7 @@ for (const [name, address, expected] of [
   ["calls", "calls", "checkout-1"],
   ["call", "calls/checkout-1", "running · 40 %"],
   ["cache", "cache", "orders"],
+  ["region", "cache/orders", "Without a majority"],
   ["entry", "cache/orders?key=order%2F1", "cached on web1"],
   ["cluster", "cluster", "this one"],
   ["configuration", "cluster/web1?configuration.filter=mpreg.node", "mpreg.node.id"],

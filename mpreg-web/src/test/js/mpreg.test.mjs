@@ -390,6 +390,19 @@ test("answers invocations, reports failures, and aborts cancelled ones", async (
   mpreg.close();
 });
 
+test("configures a region, and gives a counter a lifetime", async () => {
+  const it = node({
+    "cache.region": (frame) => ({ created: frame.region === "r" && frame.withoutMajority === "REFUSE" }),
+    "cache.atomic": (frame) => ({ success: frame.ttlMs === 5 }),
+  });
+  const mpreg = await it.connect();
+  const cache = mpreg.cache("r");
+
+  assert.equal((await cache.configure({ withoutMajority: "REFUSE" })).created, true);
+  assert.equal((await cache.atomic("n", "INCREMENT", { value: 1, ttlMs: 5 })).success, true);
+  mpreg.close();
+});
+
 test("warms and compares the cache", async () => {
   const it = node({
     "cache.get": (frame) => ({ found: frame.key === "here", value: 1 }),

@@ -43,6 +43,26 @@ function Entry({ address }) {
   return html`<${Resource} from=${withQuery(address, { payload })}>${view}<//>`;
 }
 
+function Settings({ address }) {
+  // A user may read a region without the right to list it.
+  const settings = useResource(address, 30_000).data;
+  return (
+    settings &&
+    html`<div class="panel padded">
+      ${facts({
+        Mode: settings.mode,
+        Policy: settings.policy,
+        Limit: list([count(settings.maxEntries, "key"), bytes(settings.maxBytes)]),
+        "Time to live": duration(settings.ttlMs),
+        "Idle time": duration(settings.maxIdleMs),
+        "Refresh after": duration(settings.refreshAfterMs),
+        Conflicts: settings.conflict,
+        "Without a majority": settings.withoutMajority,
+      })}
+    </div>`
+  );
+}
+
 export function Region({ name, query: { key } }) {
   const address = path`regions/${name}`;
   const may = useResource(path`me?name=${name}`, 30_000).data?.may ?? [];
@@ -60,6 +80,7 @@ export function Region({ name, query: { key } }) {
       ${may.includes("cache-write") && invalidate}
     </form>
     <div>${key && html`<${Entry} key=${key} address=${address + path`/entries/${key}`} />`}</div>
+    <div><${Settings} address=${address} /></div>
     <${List} title="Keys on this node" from="${address}/entries" filter="Key pattern" ordered
       columns=${[derived("Key", (listed) => html`<a href=${href("cache", name, { key: listed })}>${listed}</a>`)]} />`;
 }

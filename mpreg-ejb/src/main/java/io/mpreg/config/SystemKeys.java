@@ -118,8 +118,9 @@ final class SystemKeys {
         Duration lifetime =
                 keys.duration(
                         "mpreg.cache.ttl", preset.timeToLive().orElse(forever), INSTANT, YEAR);
+        int maxRegions = keys.number("mpreg.cache.max-regions", preset.maxRegions(), 1, MANY);
         return new CacheSettings(
-                keys.number("mpreg.cache.max-regions", preset.maxRegions(), 1, MANY),
+                maxRegions,
                 keys.number("mpreg.cache.max-entries", (int) preset.maxEntries(), 1, MANY),
                 keys.size("mpreg.cache.max-bytes", preset.maxBytes(), 1, LARGE),
                 lifetime.isZero() ? Optional.empty() : Optional.of(lifetime),
@@ -138,7 +139,8 @@ final class SystemKeys {
                 coordination(preset.coordination()),
                 keys.choice("mpreg.cache.mode", preset.mode()),
                 keys.choice("mpreg.cache.policy", preset.policy()),
-                keys.choice("mpreg.cache.conflict", preset.conflict()));
+                keys.choice("mpreg.cache.conflict", preset.conflict()),
+                RegionKeys.read(keys, maxRegions));
     }
 
     private CoordinationSettings coordination(CoordinationSettings preset) {

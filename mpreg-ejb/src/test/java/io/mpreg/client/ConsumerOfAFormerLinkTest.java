@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.mpreg.api.Attachment;
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.Payload;
+import io.mpreg.api.cache.RegionSpec;
 import io.mpreg.api.codec.ApplicationCodec;
 import io.mpreg.api.queue.ConsumerSpec;
 import io.mpreg.api.queue.Delivery;
@@ -82,6 +83,7 @@ class ConsumerOfAFormerLinkTest {
             reply.put("op", refused ? "error" : "ok");
             reply.put("id", request.get("id"));
             reply.put("consumer", "c");
+            reply.put("created", true);
             if (refused) {
                 reply.put("code", ErrorCode.CONFLICT.id());
                 reply.put("message", "queue 'q' has an exclusive consumer");
@@ -172,6 +174,22 @@ class ConsumerOfAFormerLinkTest {
         assertThat(outcome).isCompletedExceptionally();
         assertThat(got.get(1).ack().toCompletableFuture()).isCompleted();
         assertThat(asked("queue.ack")).isEqualTo(1);
+    }
+
+    @Test
+    void theLatestDeclarationOfARegionIsRepeatedOnTheNextLink() {
+        client.cache("r").declare(RegionSpec.defaults().maxEntries(1));
+        client.cache("r")
+                .declare(RegionSpec.defaults().withoutMajority(RegionSpec.WithoutMajority.SERVE));
+        asked.clear();
+
+        inbound.closed("cut");
+        passSomeTime();
+
+        assertThat(asked)
+                .filteredOn(request -> request.get("op").equals("cache.region"))
+                .map(request -> request.get("declare") + " " + request.get("withoutMajority"))
+                .containsExactly("true SERVE");
     }
 
     @Test

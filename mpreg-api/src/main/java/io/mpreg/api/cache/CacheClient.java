@@ -60,6 +60,16 @@ public interface CacheClient {
      */
     boolean configure(RegionSpec spec);
 
+    /**
+     * Works like {@link #configure}, and keeps the settings in force. An injected or remote client
+     * repeats them to a node that has restarted, before its other requests. After {@link
+     * #removeRegion}, the node's next write creates the region with the settings that were declared
+     * last, if their caller may remove the region.
+     */
+    default void declare(RegionSpec spec) {
+        configure(spec);
+    }
+
     /** Returns the value of a key, or empty if it has no entry. */
     Optional<Value> get(String key);
 
@@ -324,7 +334,8 @@ public interface CacheClient {
 
     /**
      * Removes the region with its settings, its entries and their dependents. The next write
-     * creates it again with default settings, unless {@link #configure} is called first.
+     * creates it again with default settings, unless it is {@linkplain #declare declared} or {@link
+     * #configure} is called first.
      *
      * @return whether the region existed
      */

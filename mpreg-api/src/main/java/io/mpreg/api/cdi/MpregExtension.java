@@ -4,6 +4,7 @@ import io.mpreg.api.MpregClient;
 import io.mpreg.api.MpregConfigException;
 import io.mpreg.api.cdi.cache.CacheCalls;
 import io.mpreg.api.cdi.cache.CacheMethods;
+import io.mpreg.api.cdi.cache.DeclaredRegions;
 import io.mpreg.api.cdi.client.InjectedClient;
 import io.mpreg.api.cdi.config.ApplicationSettings;
 import io.mpreg.api.cdi.config.Configuration;
@@ -70,6 +71,7 @@ public class MpregExtension implements Extension {
     private final ObservedCalls observed;
     private final ServedMethods methods;
     private final CacheMethods cacheMethods = new CacheMethods();
+    private final DeclaredRegions declaredRegions = new DeclaredRegions();
     private final CacheCalls cacheCalls;
     private final ServiceInjectionPoints services;
     private final RegionInjectionPoints regions;
@@ -109,6 +111,7 @@ public class MpregExtension implements Extension {
     void bean(@Observes ProcessManagedBean<?> bean) {
         methods.inspect(bean.getBean(), bean.getAnnotatedBeanClass());
         cacheMethods.inspect(bean.getAnnotatedBeanClass());
+        declaredRegions.inspect(bean.getAnnotatedBeanClass());
     }
 
     void injected(@Observes ProcessInjectionPoint<?, ?> point) {
@@ -176,9 +179,12 @@ public class MpregExtension implements Extension {
                 .scope(Dependent.class)
                 .createWith(context -> client);
         services.beans(discovery);
+        // Now, because a bean may use a region before the application has started.
+        declaredRegions.specs().forEach(node.regions()::add);
         Stream.of(
                         methods.problems(),
                         cacheMethods.problems(),
+                        declaredRegions.problems(),
                         services.problems(),
                         regions.problems())
                 .flatMap(List::stream)
@@ -219,6 +225,7 @@ public class MpregExtension implements Extension {
         }
         try {
             transactions.start(methods.consumerTransactions());
+            node.regions().start();
             methods.start(manager, node);
         } catch (MpregConfigException e) {
             LOG.log(System.Logger.Level.ERROR, "MPREG is unavailable: {0}", e.toString());
@@ -229,6 +236,7 @@ public class MpregExtension implements Extension {
         return used.get()
                 || !methods.isEmpty()
                 || !cacheMethods.isEmpty()
+                || !declaredRegions.specs().isEmpty()
                 || !services.isEmpty()
                 || regions.isUsed();
     }

@@ -93,15 +93,22 @@ public final class RemoteCache implements CacheClient {
 
     @Override
     public boolean configure(RegionSpec spec) {
-        RegionForms.Creation reply = call(RegionForms.CONFIGURE, spec);
-        if (!reply.differs().isEmpty()) {
-            LOG.log(
-                    System.Logger.Level.WARNING,
-                    "region ''{0}'' exists, with other settings than asked for: {1}",
-                    region,
-                    reply.differs());
+        return RegionDeclaration.reported(
+                region, call(RegionForms.CONFIGURE, new RegionForms.Configuration(spec, false)));
+    }
+
+    @Override
+    public void declare(RegionSpec spec) {
+        RegionDeclaration declaration = new RegionDeclaration(region, spec, connection);
+        // Added first, so that a link which opens meanwhile restores it.
+        connection.registrations().remove(declaration);
+        connection.registrations().add(declaration);
+        try {
+            declaration.answered(connection.await(declaration.request()));
+        } catch (RuntimeException e) {
+            connection.registrations().remove(declaration);
+            throw e;
         }
-        return reply.created();
     }
 
     @Override

@@ -37,6 +37,13 @@ public final class RegionForms {
      */
     public record Creation(boolean created, Map<String, Object> differs) {}
 
+    /**
+     * A request to create a region.
+     *
+     * @param declare whether the settings also apply when a write creates the region again
+     */
+    public record Configuration(RegionSpec spec, boolean declare) {}
+
     /** A request for one page of keys. */
     public record Scan(String pattern, int limit, Optional<String> cursor) {}
 
@@ -75,10 +82,13 @@ public final class RegionForms {
                     .order("mode policy ttlMs maxIdleMs")
                     .build();
 
-    public static final Operation<InRegion<RegionSpec>, Correlated<Creation>> CONFIGURE =
+    public static final Operation<InRegion<Configuration>, Correlated<Creation>> CONFIGURE =
             operation(
                     "cache.region",
-                    SPEC,
+                    Form.builder(Configuration.class)
+                            .inline("spec", SPEC)
+                            .omitPreset("declare")
+                            .build(),
                     Form.builder(Creation.class).omitPreset("differs").build());
 
     public static final Operation<InRegion<Nothing>, Correlated<Boolean>> REMOVE_REGION =

@@ -306,6 +306,7 @@ class MainTest extends ScriptedNode {
         "queue pause ., POST /queues/-/pause?queue=.",
         "queue pause x/../.., POST /queues/-/pause?queue=x%2F..%2F..",
         "queue pause a.b, POST /queues/a.b/pause",
+        "cache show r, GET /regions/r",
         "cache get .. a\tb, GET /regions/-/entries/-?region=..&key=a%09b&payload=true",
         "session end s --reason x, DELETE /sessions/s?reason=x",
         "session end --of a&b --reason x, DELETE /sessions?user=a%26b&reason=x"

@@ -44,6 +44,7 @@ import io.mpreg.engine.time.Timers;
 import io.mpreg.engine.time.UlidSource;
 import io.mpreg.engine.topic.TopicPattern;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -141,6 +142,7 @@ public final class CacheEngine implements AutoCloseable {
                                 id, trigger.region(), trigger.invalidation(), cascade));
             }
         }
+        settings.regions().keySet().forEach(regions::obtain);
         this.timer = timers.schedule(settings.coordination().gossipInterval(), this::tick);
     }
 
@@ -227,6 +229,17 @@ public final class CacheEngine implements AutoCloseable {
     /** Returns the settings of a region, if it exists. */
     public Optional<RegionSpec> spec(String region) {
         return Optional.ofNullable(core.regions().find(region)).map(Region::spec);
+    }
+
+    /** Returns the settings of a region with the node's defaults filled in, if it exists. */
+    public Optional<RegionSpec> effectiveSpec(String region) {
+        return spec(region)
+                .map(
+                        spec ->
+                                spec.maxEntries(settings.entriesOf(spec))
+                                        .maxBytes(settings.bytesOf(spec))
+                                        .timeToLive(
+                                                settings.timeToLiveOf(spec).orElse(Duration.ZERO)));
     }
 
     /** Returns the inputs of an entry; none if the key has no entry. */

@@ -28,6 +28,7 @@ import io.mpreg.executor.WorkerSettings;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -91,7 +92,9 @@ final class RecordedNode implements AutoCloseable {
                             calls.add(
                                     new Call(
                                             method.getName(),
-                                            arguments == null ? List.of() : List.of(arguments)));
+                                            arguments == null
+                                                    ? List.of()
+                                                    : Arrays.asList(arguments)));
                             try {
                                 Object result = method.invoke(target, arguments);
                                 return SYSTEMS.contains(method.getReturnType())

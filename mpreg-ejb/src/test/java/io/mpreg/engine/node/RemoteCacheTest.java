@@ -3,12 +3,16 @@ package io.mpreg.engine.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.mpreg.api.MpregRequestException;
 import io.mpreg.api.Value;
+import io.mpreg.api.cache.AtomicOperation;
 import io.mpreg.api.cache.CacheClient;
 import io.mpreg.api.cache.CacheLoader;
 import io.mpreg.api.cache.PutOptions;
+import io.mpreg.api.cache.StructureType;
 import io.mpreg.client.RemoteMpregClient;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -34,6 +38,39 @@ class RemoteCacheTest {
             assertThat(found.keySet()).containsExactly("b", "a");
             assertThat(found.get("b").as(String.class)).isEqualTo("two");
             assertThat(region.invalidateTag("t")).isEqualTo(2);
+        }
+    }
+
+    @Test
+    void anAtomicOperationGivesOnlyANewEntryItsLifetime() {
+        try (RecordedNode node = new RecordedNode(data);
+                RemoteMpregClient client = node.connect()) {
+            CacheClient region = client.cache("r");
+            region.put("old", 1);
+
+            region.atomic("old", AtomicOperation.INCREMENT, null, 1, Duration.ofHours(1));
+            region.atomic("new", AtomicOperation.INCREMENT, null, 1, Duration.ofHours(1));
+            region.structure(
+                    "set", StructureType.SET, "add", Map.of("value", 1), Duration.ofHours(1));
+
+            assertThat(List.of("old", "new", "set"))
+                    .filteredOn(
+                            key ->
+                                    region.entry(key)
+                                            .orElseThrow()
+                                            .metadata()
+                                            .timeLeft()
+                                            .isPresent())
+                    .containsExactly("new", "set");
+            assertThatThrownBy(
+                            () ->
+                                    region.atomic(
+                                            "k",
+                                            AtomicOperation.INCREMENT,
+                                            null,
+                                            1,
+                                            Duration.ofSeconds(-1)))
+                    .isInstanceOf(MpregRequestException.class);
         }
     }
 

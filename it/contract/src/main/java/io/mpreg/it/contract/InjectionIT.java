@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.mpreg.api.Correlation;
 import io.mpreg.api.Guarantee;
+import io.mpreg.api.cache.CacheClient;
 import io.mpreg.api.queue.QueueClient;
 import io.mpreg.api.queue.QueueSpec;
 import io.mpreg.api.route.RouteKind;
@@ -21,6 +22,7 @@ import io.mpreg.client.MpregClients;
 import io.mpreg.client.RemoteMpregClient;
 import io.mpreg.client.RemoteOptions;
 import io.mpreg.it.probe.name.Biller;
+import io.mpreg.it.probe.region.EarlyWriter;
 import io.mpreg.it.probe.stream.Archivist;
 import io.mpreg.it.probe.stream.StreamRules;
 import java.time.Duration;
@@ -52,21 +54,24 @@ public class InjectionIT {
     public static WebArchive shared() {
         return Artefacts.shared("shared.war")
                 .addPackage(StreamRules.class.getPackage())
-                .addClass(Biller.class);
+                .addClass(Biller.class)
+                .addClass(EarlyWriter.class);
     }
 
     @Deployment(name = "bundled", order = 3, testable = false)
     public static WebArchive bundled() {
         return Artefacts.bundled("bundled.war")
                 .addPackage(StreamRules.class.getPackage())
-                .addClass(Biller.class);
+                .addClass(Biller.class)
+                .addClass(EarlyWriter.class);
     }
 
     @Deployment(name = "remote", order = 4, testable = false)
     public static WebArchive remote() {
         return Artefacts.remote("remote.war")
                 .addPackage(StreamRules.class.getPackage())
-                .addClass(Biller.class);
+                .addClass(Biller.class)
+                .addClass(EarlyWriter.class);
     }
 
     @Test
@@ -95,6 +100,24 @@ public class InjectionIT {
             }
         }
         softly.assertAll();
+    }
+
+    @Test
+    void anAnnotationDeclaresARegionBeforeItsFirstUse() {
+        try (RemoteMpregClient client = MpregClients.connect(RemoteOptions.to(Node.webSocket()))) {
+            for (String attachment : List.of("SHARED", "BRIDGED", "REMOTE")) {
+                assertThat(timeLeft(client.cache(EarlyWriter.REGION), attachment))
+                        .isBetween(Duration.ofHours(1), Duration.ofHours(2));
+            }
+
+            CacheClient unused = client.cache(EarlyWriter.UNUSED);
+            unused.put("k", 1);
+            assertThat(timeLeft(unused, "k")).isGreaterThan(Duration.ofHours(2));
+        }
+    }
+
+    private static Duration timeLeft(CacheClient region, String key) {
+        return region.entry(key).orElseThrow().metadata().timeLeft().orElseThrow();
     }
 
     @Test

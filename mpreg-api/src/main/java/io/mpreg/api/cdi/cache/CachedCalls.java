@@ -130,8 +130,7 @@ final class CachedCalls {
     /** Returns the cached result, or runs the method and caches its result. */
     @Nullable Object call(CachedMethod cached, @Nullable Object[] arguments, Target method)
             throws Exception {
-        Optional<CacheClient> cache =
-                node.connectedClient().map(client -> client.cache(cached.region()));
+        Optional<CacheClient> cache = reachable(cached.region());
         if (cache.isEmpty()) {
             return method.call();
         }
@@ -141,6 +140,14 @@ final class CachedCalls {
         }
         Object value = value(cache.get(), key, cached, arguments, new Load(method, cached));
         return cached.optional() ? Optional.ofNullable(value) : value;
+    }
+
+    private Optional<CacheClient> reachable(String region) {
+        try {
+            return node.connectedClient().map(client -> node.regions().open(client, region));
+        } catch (MpregUnavailableException e) {
+            return Optional.empty();
+        }
     }
 
     private @Nullable Object value(

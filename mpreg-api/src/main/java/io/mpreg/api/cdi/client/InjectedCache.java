@@ -52,7 +52,7 @@ final class InjectedCache implements CacheClient {
         if (known != null && known.at().isSame(now)) {
             return known.cache();
         }
-        CacheClient made = now.client().cache(region);
+        CacheClient made = node.regions().open(now.client(), region);
         held = new Held(now, made);
         return made;
     }
@@ -65,6 +65,11 @@ final class InjectedCache implements CacheClient {
     @Override
     public boolean configure(RegionSpec spec) {
         return cache().configure(spec);
+    }
+
+    @Override
+    public void declare(RegionSpec spec) {
+        node.regions().declare(region, spec);
     }
 
     @Override

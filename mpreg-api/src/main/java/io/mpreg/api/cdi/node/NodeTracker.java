@@ -42,6 +42,7 @@ public final class NodeTracker implements AutoCloseable {
     private final List<AutoCloseable> observers = new ArrayList<>();
     private final AtomicReference<@Nullable AttachedNode> attached = new AtomicReference<>();
     private final TrackedRegistrations registrations = new TrackedRegistrations(this);
+    private final TrackedRegions regions = new TrackedRegions(this);
     private volatile boolean closed;
     private volatile @Nullable Application application;
     private @Nullable NodeLocator locator;
@@ -77,6 +78,11 @@ public final class NodeTracker implements AutoCloseable {
         AttachedNode own = attachOwn();
         return (actor.isNone() ? own : Objects.requireNonNull(callerClients).of(actor, own))
                 .client();
+    }
+
+    /** Returns the declared regions. */
+    public TrackedRegions regions() {
+        return regions;
     }
 
     /** Returns the callers of the application's threads. */

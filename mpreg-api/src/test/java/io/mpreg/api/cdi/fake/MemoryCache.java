@@ -10,12 +10,15 @@ import io.mpreg.api.cache.CacheLookup;
 import io.mpreg.api.cache.CacheReservation;
 import io.mpreg.api.cache.PutOptions;
 import io.mpreg.api.cache.PutReceipt;
+import io.mpreg.api.cache.RegionSpec;
 import io.mpreg.api.codec.ValueCodec;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
 
 /** A region of a {@link MemoryNode}. */
 public final class MemoryCache {
@@ -23,6 +26,11 @@ public final class MemoryCache {
     public final Map<String, Payload> entries = new TreeMap<>();
     public final Map<String, PutOptions> options = new TreeMap<>();
     public final List<String> invalidatedUnder = new ArrayList<>();
+
+    /** The declarations, each with the number of entries at its time. */
+    public final BlockingQueue<Map.Entry<RegionSpec, Integer>> declared =
+            new LinkedBlockingQueue<>();
+
     private final String region;
 
     /** Number of invalidations so far. */
@@ -47,6 +55,10 @@ public final class MemoryCache {
 
         String region() {
             return region;
+        }
+
+        void declare(RegionSpec spec) {
+            declared.add(Map.entry(spec, entries.size()));
         }
 
         Optional<Value> get(String key) {

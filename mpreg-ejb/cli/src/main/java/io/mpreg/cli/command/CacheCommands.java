@@ -36,6 +36,11 @@ public final class CacheCommands extends BaseCommand {
                         .numbers("hits", "misses", "evictions", "invalidations"));
     }
 
+    @Command(description = "Shows the settings of a region.")
+    void show(@Parameters(paramLabel = "REGION") String region) {
+        terminal.details(rest().get(RestClient.path("regions", region), Row.of()));
+    }
+
     @Command(description = "Shows an entry, or its last invalidation.")
     void get(
             @Parameters(paramLabel = "REGION") String region,

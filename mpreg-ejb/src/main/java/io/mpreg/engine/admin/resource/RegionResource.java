@@ -1,8 +1,10 @@
 package io.mpreg.engine.admin.resource;
 
+import io.mpreg.api.MpregRequestException;
 import io.mpreg.api.cache.CacheEntry;
 import io.mpreg.api.cache.CacheStats;
 import io.mpreg.api.cache.EntryMetadata;
+import io.mpreg.api.cache.RegionSpec;
 import io.mpreg.api.cache.ScanPage;
 import io.mpreg.engine.admin.inquiry.Inquiry;
 import io.mpreg.engine.admin.inquiry.MemberSteps;
@@ -16,6 +18,7 @@ import io.mpreg.engine.gate.Action;
 import io.mpreg.engine.metric.Metric;
 import io.mpreg.engine.session.spi.ClusterForms;
 import io.mpreg.wire.Fields;
+import io.mpreg.wire.Millis;
 import io.mpreg.wire.cache.EntryForms;
 import io.mpreg.wire.cache.RegionForms;
 import io.mpreg.wire.form.Form;
@@ -109,6 +112,33 @@ final class RegionResource {
                         .with("invalidations", stats.invalidations())
                         .with("requestsPerSecond", rates.getOrDefault(name, 0.0));
         return new RegionPart(name, in.nodeId(), may, figures);
+    }
+
+    /** Returns the settings of a region, as the answering node has them. */
+    static Row settings(Inquiry in) {
+        in.authorize(ClusterForms.CATALOG);
+        String name = in.text("region");
+        RegionSpec spec =
+                in.node()
+                        .cache()
+                        .effectiveSpec(name)
+                        .filter(any -> in.permissions().seesRegion(name))
+                        .orElseThrow(() -> MpregRequestException.notFound("region", name));
+        return new Row()
+                .with("region", name)
+                .with("mode", spec.mode().name())
+                .with("policy", spec.policy().name())
+                .with("maxEntries", spec.maxEntries().orElseThrow())
+                .with("maxBytes", spec.maxBytes().orElseThrow())
+                .with("ttlMs", millis(spec.timeToLive()))
+                .with("maxIdleMs", millis(spec.maxIdle()))
+                .with("refreshAfterMs", millis(spec.refreshAfter()))
+                .with("conflict", spec.conflict().name())
+                .with("withoutMajority", spec.withoutMajority().name());
+    }
+
+    private static Optional<Long> millis(Optional<Duration> limit) {
+        return limit.filter(time -> !time.isZero()).map(Millis::of);
     }
 
     static Row keys(Inquiry in) {

@@ -113,6 +113,7 @@ public final class Routes {
 
         RegionResource regions = new RegionResource(steps, history);
         add("GET /regions", regions::list);
+        add("GET /regions/{region}", RegionResource::settings);
         add("GET /regions/{region}/entries", RegionResource::keys);
         add("GET /regions/{region}/entries/{key}", regions::entry);
         add("POST /regions/{region}/invalidate", RegionResource::invalidate);

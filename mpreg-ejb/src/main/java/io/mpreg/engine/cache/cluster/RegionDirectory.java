@@ -182,7 +182,7 @@ final class RegionDirectory {
     }
 
     private void report(RegionDefinition lost, RegionDefinition won) {
-        Map<String, ?> differs = regions.settings().differences(won.spec(), lost.spec());
+        Map<String, ?> differs = regions.settings().differences(won.spec(), lost.spec(), true);
         if (!differs.isEmpty()) {
             LOG.log(
                     System.Logger.Level.WARNING,

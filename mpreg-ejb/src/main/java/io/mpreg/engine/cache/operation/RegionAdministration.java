@@ -11,8 +11,10 @@ import io.mpreg.engine.cache.region.RegionCounters;
 import io.mpreg.engine.cache.spi.KeyPattern;
 import io.mpreg.engine.cache.spi.RegionDifferences.Difference;
 import io.mpreg.engine.cache.store.EntryStores;
+import io.mpreg.engine.gate.Action;
 import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.gate.ClientContext;
+import io.mpreg.engine.gate.Permissions;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -32,16 +34,20 @@ record RegionAdministration(
         ChangeCause cause) {
     private static final System.Logger LOG = System.getLogger(RegionAdministration.class.getName());
 
-    boolean configure(RegionSpec spec) {
+    boolean configure(RegionSpec spec, boolean declared) {
         core.ensureOpen();
         EntryStores.check(spec);
         if (core.regions().find(name) == null || !context.permissions().seesRegion(name)) {
             rights.administer("");
         }
-        if (core.regions().create(name, Optional.of(spec), context.permissions())) {
+        boolean created = core.regions().create(name, Optional.of(spec), context.permissions());
+        if (declared && mayRemove()) {
+            core.regions().declare(name, spec);
+        }
+        if (created) {
             return true;
         }
-        Map<String, Difference> differs = differences(spec);
+        Map<String, Difference> differs = differences(spec, declared);
         // A remote client gets the differences in its reply.
         if (!differs.isEmpty() && context.caller().origin() != Caller.Origin.REMOTE) {
             LOG.log(
@@ -53,11 +59,18 @@ record RegionAdministration(
         return false;
     }
 
-    Map<String, Difference> differences(RegionSpec asked) {
+    private boolean mayRemove() {
+        Permissions permissions = context.permissions();
+        return (rights.writes() && permissions.owns(core.regions().owner(name)))
+                ? !permissions.isDenied(Action.ADMINISTER, name)
+                : permissions.allows(Action.ADMINISTER, name);
+    }
+
+    Map<String, Difference> differences(RegionSpec asked, boolean declared) {
         Region region = core.regions().find(name);
         return region == null
                 ? Map.of()
-                : core.regions().settings().differences(region.spec(), asked);
+                : core.regions().settings().differences(region.spec(), asked, declared);
     }
 
     ScanPage scan(String pattern, int limit, Optional<String> cursor) {

@@ -86,12 +86,22 @@ public final class RegionClient implements CacheClient, RegionDifferences, Clust
 
     @Override
     public boolean configure(RegionSpec spec) {
-        return whole().configure(spec);
+        return configure(spec, false);
     }
 
     @Override
-    public Map<String, Difference> differences(RegionSpec asked) {
-        return whole().differences(asked);
+    public void declare(RegionSpec spec) {
+        configure(spec, true);
+    }
+
+    @Override
+    public boolean configure(RegionSpec spec, boolean declared) {
+        return whole().configure(spec, declared);
+    }
+
+    @Override
+    public Map<String, Difference> differences(RegionSpec asked, boolean declared) {
+        return whole().differences(asked, declared);
     }
 
     @Override

@@ -7,6 +7,7 @@ import io.mpreg.engine.cache.store.EntryStores;
 import io.mpreg.engine.gate.Action;
 import io.mpreg.engine.gate.Permissions;
 import io.mpreg.engine.gate.UserLimits;
+import io.mpreg.engine.memory.RecentMap;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -32,6 +33,10 @@ public final class Regions {
     private final ConcurrentHashMap<String, Region> regions = new ConcurrentHashMap<>();
 
     private final Map<String, String> owners = new ConcurrentHashMap<>();
+
+    /** The settings that callers have declared last; the oldest go first. */
+    private final Map<String, RegionSpec> declared;
+
     private BiConsumer<String, Boolean> nameWatcher = (name, exists) -> {};
     private long formerUses;
     private boolean closed;
@@ -39,6 +44,7 @@ public final class Regions {
     public Regions(
             CacheSettings settings, SharedRegionState shared, Supplier<CacheCluster> cluster) {
         this.settings = settings;
+        this.declared = RecentMap.lastAdded(settings.maxRegions());
         this.shared = shared;
         this.cluster = cluster;
     }
@@ -51,10 +57,19 @@ public final class Regions {
         return regions.get(name);
     }
 
-    /** Returns a region, creating it with default settings if necessary. */
+    /** Returns a region, creating it with declared or default settings if necessary. */
     public Region obtain(String name) {
         Region present = regions.get(name);
-        return present != null ? present : obtain(name, RegionSpec.defaults(), "", false);
+        return present != null ? present : obtain(name, Optional.empty(), "");
+    }
+
+    /**
+     * Sets the settings with which a write creates a region, unless the node's configuration has
+     * some.
+     */
+    public synchronized void declare(String name, RegionSpec spec) {
+        declared.remove(name);
+        declared.put(name, spec);
     }
 
     /** Creates a peer's region if there is room, or gives an existing one its owner. */
@@ -78,7 +93,7 @@ public final class Regions {
                         settings.maxRegions(),
                         owners.values(),
                         Function.identity());
-        obtain(name, spec.orElseGet(RegionSpec::defaults), by.caller().owner(), spec.isPresent());
+        obtain(name, spec, by.caller().owner());
         return true;
     }
 
@@ -87,12 +102,17 @@ public final class Regions {
         return owners.getOrDefault(name, "");
     }
 
-    private synchronized Region obtain(
-            String name, RegionSpec spec, String owner, boolean configured) {
+    private synchronized Region obtain(String name, Optional<RegionSpec> given, String owner) {
         Region present = regions.get(name);
         if (present != null) {
             return present;
         }
+        Optional<RegionSpec> chosen =
+                given.or(
+                        () ->
+                                Optional.ofNullable(
+                                        settings.regions().getOrDefault(name, declared.get(name))));
+        RegionSpec spec = chosen.orElseGet(RegionSpec::defaults);
         EntryStores.check(spec);
         if (regions.size() >= settings.maxRegions()) {
             throw MpregLimitException.of(
@@ -108,7 +128,7 @@ public final class Regions {
                 cluster.get()
                         .define(
                                 new RegionDefinition(
-                                        name, settings.complete(spec), owner, configured)));
+                                        name, settings.complete(spec), owner, chosen.isPresent())));
     }
 
     private void assignOwner(RegionDefinition definition) {

@@ -5,12 +5,14 @@ import static io.mpreg.engine.SettingRanges.atLeast;
 import io.mpreg.api.cache.RegionSpec;
 import io.mpreg.engine.cache.spi.RegionDifferences.Difference;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 
 /**
  * The limits and defaults of a node's cache.
@@ -27,6 +29,7 @@ import java.util.Set;
  * @param mode the default mode of a region
  * @param policy the default eviction policy
  * @param conflict the default rule for concurrent writes
+ * @param regions the regions that the node creates at its start, by name
  */
 public record CacheSettings(
         int maxRegions,
@@ -40,7 +43,8 @@ public record CacheSettings(
         CoordinationSettings coordination,
         RegionSpec.Mode mode,
         RegionSpec.Policy policy,
-        RegionSpec.Conflict conflict) {
+        RegionSpec.Conflict conflict,
+        Map<String, RegionSpec> regions) {
 
     public CacheSettings {
         atLeast("maxRegions", maxRegions, 1);
@@ -49,6 +53,7 @@ public record CacheSettings(
         events = Set.copyOf(events);
         rules = List.copyOf(rules);
         triggers = List.copyOf(triggers);
+        regions = Collections.unmodifiableMap(new TreeMap<>(regions));
     }
 
     /** Returns the defaults, which publish all events except reads. */
@@ -65,7 +70,8 @@ public record CacheSettings(
                 CoordinationSettings.defaults(),
                 RegionSpec.defaults().mode(),
                 RegionSpec.defaults().policy(),
-                RegionSpec.defaults().conflict());
+                RegionSpec.defaults().conflict(),
+                Map.of());
     }
 
     /** Fills in the mode, policy and conflict rule that a caller has not chosen. */
@@ -89,19 +95,20 @@ public record CacheSettings(
     }
 
     /** Compares settings, with the defaults applied; see {@link RegionDifferences#differences}. */
-    public Map<String, Difference> differences(RegionSpec has, RegionSpec asked) {
+    public Map<String, Difference> differences(RegionSpec has, RegionSpec asked, boolean declared) {
         Map<String, Difference> all = new LinkedHashMap<>();
         RegionSpec unset = RegionSpec.defaults();
-        if (asked.mode() != unset.mode()) {
+        Set<RegionSpec.Choice> chosen = declared ? asked.chosen() : Set.of();
+        if (asked.mode() != unset.mode() || chosen.contains(RegionSpec.Choice.MODE)) {
             all.put("mode", new Difference(has.mode(), asked.mode()));
         }
-        if (asked.policy() != unset.policy()) {
+        if (asked.policy() != unset.policy() || chosen.contains(RegionSpec.Choice.POLICY)) {
             all.put("policy", new Difference(has.policy(), asked.policy()));
         }
-        if (asked.conflict() != unset.conflict()) {
+        if (asked.conflict() != unset.conflict() || chosen.contains(RegionSpec.Choice.CONFLICT)) {
             all.put("conflict", new Difference(has.conflict(), asked.conflict()));
         }
-        if (asked.withoutMajority() != unset.withoutMajority()) {
+        if (asked.withoutMajority() != unset.withoutMajority() || declared) {
             all.put(
                     "withoutMajority",
                     new Difference(has.withoutMajority(), asked.withoutMajority()));

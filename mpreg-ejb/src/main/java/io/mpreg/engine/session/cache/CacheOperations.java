@@ -40,6 +40,7 @@ import io.mpreg.wire.Fields;
 import io.mpreg.wire.cache.Correlated;
 import io.mpreg.wire.cache.EntryForms;
 import io.mpreg.wire.cache.InRegion;
+import io.mpreg.wire.cache.RegionForms;
 import io.mpreg.wire.cache.RegionForms.Creation;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -183,11 +184,16 @@ public final class CacheOperations {
                         });
     }
 
-    private CompletionStage<Creation> configure(CacheClient cache, RegionSpec spec) {
-        boolean created = cache.configure(spec);
+    private CompletionStage<Creation> configure(
+            CacheClient cache, RegionForms.Configuration asked) {
+        RegionSpec spec = asked.spec();
+        boolean created =
+                cache instanceof RegionDifferences region
+                        ? region.configure(spec, asked.declare())
+                        : cache.configure(spec);
         Map<String, Object> differs = new LinkedHashMap<>();
         if (!created && cache instanceof RegionDifferences region) {
-            region.differences(spec)
+            region.differences(spec, asked.declare())
                     .forEach(
                             (name, one) ->
                                     WireValues.differ(differs, name, one.has(), one.asked()));

@@ -13,9 +13,8 @@ import io.mpreg.api.cache.RegionSpec.WithoutMajority;
 import io.mpreg.api.cache.StructureType;
 import io.mpreg.engine.RecordCopy;
 import io.mpreg.engine.cache.CacheTestSettings;
-import io.mpreg.engine.cache.spi.CoordinationSettings;
+import io.mpreg.engine.cache.spi.CacheSettings;
 import io.mpreg.engine.node.SimulatedNodes;
-import io.mpreg.engine.system.NodeSettings;
 import io.mpreg.engine.time.Clock;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -31,20 +30,13 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Atomic operations of whole nodes that have a majority, or lack it. */
 class MajorityTest {
-    private Optional<Duration> quorumTime = Optional.empty();
+    private CacheSettings cache = CacheSettings.defaults();
     private final SimulatedNodes nodes =
-            new SimulatedNodes(1, Path.of("unused"), this::withQuorumTime).inMemory();
-
-    private NodeSettings withQuorumTime(NodeSettings settings) {
-        return RecordCopy.of(settings)
-                .with(
-                        "cache",
-                        CacheTestSettings.coordination(
-                                RecordCopy.of(CoordinationSettings.defaults())
-                                        .with("quorumTime", quorumTime)
-                                        .build()))
-                .build();
-    }
+            new SimulatedNodes(
+                            1,
+                            Path.of("unused"),
+                            usual -> RecordCopy.of(usual).with("cache", cache).build())
+                    .inMemory();
 
     @AfterEach
     void stop() {
@@ -161,7 +153,11 @@ class MajorityTest {
 
     @Test
     void aMinorityServesAfterAQuorumTimeThatIsSet() {
-        quorumTime = Optional.of(Duration.ofSeconds(30));
+        cache =
+                CacheTestSettings.coordination(
+                        RecordCopy.of(cache.coordination())
+                                .with("quorumTime", Optional.of(Duration.ofSeconds(30)))
+                                .build());
         nodes.start("a", "b", "c");
         increment("a");
         pass(40_000);
@@ -244,6 +240,27 @@ class MajorityTest {
         assertThat(increment("c")).isEqualTo(3);
         assertThat(List.of("a", "b", "c"))
                 .allMatch(node -> on(node).get("lock", String.class).equals(Optional.of("a")));
+    }
+
+    @Test
+    void aRegionThatARestartDeclaresKeepsItsEntriesAndChangesAfterItsRemoval() {
+        RegionSpec declared = RegionSpec.defaults().timeToLive(Duration.ofHours(1));
+        nodes.start("a", "b", "c");
+        increment("a");
+        cache =
+                RecordCopy.of(cache)
+                        .with("regions", Map.of("r", declared, "new", declared))
+                        .build();
+
+        nodes.stop("c");
+        nodes.start("c");
+
+        assertThat(increment("c")).isEqualTo(2);
+        assertThat(nodes.node("c").cache().spec("r").orElseThrow().timeToLive()).isEmpty();
+        assertThat(nodes.node("a").cache().spec("new").orElseThrow().timeToLive()).isPresent();
+        on("c").removeRegion();
+        assertThat(increment("c")).isEqualTo(1);
+        assertThat(nodes.node("a").cache().spec("r").orElseThrow().timeToLive()).isPresent();
     }
 
     @Test

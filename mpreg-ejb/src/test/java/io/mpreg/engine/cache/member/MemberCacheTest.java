@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
@@ -42,7 +43,8 @@ class MemberCacheTest {
                                 BASE.coordination(),
                                 RegionSpec.Mode.REPLICATED,
                                 RegionSpec.Policy.LRU,
-                                RegionSpec.Conflict.MANUAL));
+                                RegionSpec.Conflict.MANUAL,
+                                Map.of()));
         caches.on("a").configure(RegionSpec.defaults().policy(RegionSpec.Policy.W_TINY_LFU));
         caches.pass(10);
         assertThat(caches.engine("b").spec("r"))

@@ -140,6 +140,7 @@ public class ToolsIT {
             assertThat(mpreg(1, "call cli.none")).contains("MPREG-1001");
             assertThat(mpreg(0, "explain shell.x")).contains("shell.#");
             assertThat(mpreg(0, "cache get cli a/b")).contains("cached");
+            assertThat(mpreg(0, "cache show cli")).contains("INVALIDATION", "AUTO");
             assertThat(mpreg(0, "cache invalidate cli --key a/b")).contains("1 key");
             for (String line :
                     List.of(
