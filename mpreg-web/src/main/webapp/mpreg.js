@@ -43,7 +43,7 @@ const LOCK_RETRY_MS = 1000;
 const DRAIN_POLL_MS = 20;
 const ACK_RETRY_MS = 1000;
 /** The features of a node without which it would ignore an option. */
-const FEATURES = ["streams", "shared", "throttle"];
+const FEATURES = ["streams", "shared", "throttle", "atomics"];
 
 /** The correlation id of the running code; see {@link correlated}. */
 let correlation;
@@ -277,6 +277,12 @@ export class MpregError extends Error {
 function demandOf(op, fields) {
   if (op === "subscribe" && fields.shared) {
     return { field: "shared", feature: "shared", what: "shared names" };
+  }
+  if ((op === "cache.atomic" || op === "cache.structure") && fields.ttlMs != null) {
+    return { field: "ttlMs", feature: "atomics", what: "lifetimes in atomic operations" };
+  }
+  if (op === "cache.region" && (fields.withoutMajority ?? "AUTO") !== "AUTO") {
+    return { field: "withoutMajority", feature: "atomics", what: "this setting" };
   }
   const defines = op === "queue.create" || op === "queue.configure";
   // An older node has no limit to remove.

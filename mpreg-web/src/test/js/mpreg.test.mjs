@@ -392,6 +392,7 @@ test("answers invocations, reports failures, and aborts cancelled ones", async (
 
 test("configures a region, and gives a counter a lifetime", async () => {
   const it = node({
+    hello: () => ({ features: ["atomics"] }),
     "cache.region": (frame) => ({ created: frame.region === "r" && frame.withoutMajority === "REFUSE" }),
     "cache.atomic": (frame) => ({ success: frame.ttlMs === 5 }),
   });
@@ -401,6 +402,9 @@ test("configures a region, and gives a counter a lifetime", async () => {
   assert.equal((await cache.configure({ withoutMajority: "REFUSE" })).created, true);
   assert.equal((await cache.atomic("n", "INCREMENT", { value: 1, ttlMs: 5 })).success, true);
   mpreg.close();
+
+  const older = (await node({ hello: () => ({}) }).connect()).cache("r");
+  await assert.rejects(older.atomic("n", "INCREMENT", { ttlMs: 5 }), /ttlMs: the node is too old/);
 });
 
 test("warms and compares the cache", async () => {
@@ -746,7 +750,7 @@ test("reads and changes the federation", async () => {
 test("leaves a stopping node without a failed request", async () => {
   const it = node({ "queue.send": (frame, socket) => frame.payload > 1 && { via: it.sockets.indexOf(socket) } });
   const mpreg = await it.connect();
-  assert.deepEqual(it.seen[0].features, ["leaving", "streams", "shared", "throttle"]);
+  assert.deepEqual(it.seen[0].features, ["leaving", "streams", "shared", "throttle", "atomics"]);
   const first = mpreg.send("q", 1);
   it.last().push({ op: "node.leaving" });
   await new Promise((resolve) => mpreg.onState(resolve));

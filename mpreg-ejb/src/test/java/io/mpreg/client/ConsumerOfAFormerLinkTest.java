@@ -179,8 +179,7 @@ class ConsumerOfAFormerLinkTest {
     @Test
     void theLatestDeclarationOfARegionIsRepeatedOnTheNextLink() {
         client.cache("r").declare(RegionSpec.defaults().maxEntries(1));
-        client.cache("r")
-                .declare(RegionSpec.defaults().withoutMajority(RegionSpec.WithoutMajority.SERVE));
+        client.cache("r").declare(RegionSpec.defaults().maxEntries(2));
         asked.clear();
 
         inbound.closed("cut");
@@ -188,8 +187,8 @@ class ConsumerOfAFormerLinkTest {
 
         assertThat(asked)
                 .filteredOn(request -> request.get("op").equals("cache.region"))
-                .map(request -> request.get("declare") + " " + request.get("withoutMajority"))
-                .containsExactly("true SERVE");
+                .map(request -> request.get("declare") + " " + request.get("maxEntries"))
+                .containsExactly("true 2");
     }
 
     @Test

@@ -6,6 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.mpreg.api.Attachment;
 import io.mpreg.api.MpregTimeoutException;
 import io.mpreg.api.Payload;
+import io.mpreg.api.cache.AtomicOperation;
+import io.mpreg.api.cache.CacheClient;
+import io.mpreg.api.cache.RegionSpec;
 import io.mpreg.api.codec.ApplicationCodec;
 import io.mpreg.api.queue.ConsumerSpec;
 import io.mpreg.api.queue.QueueClient;
@@ -91,6 +94,31 @@ class OlderNodeTest {
                         ClientThreads.own(),
                         new ApplicationCodec.Unbound(new PayloadCodec()))
                 .start();
+    }
+
+    @Test
+    void theOptionsOfAtomicOperationsDoNotReachANodeThatWouldIgnoreThem() {
+        try (RemoteMpregClient client = connect(ClientSettings.of("test"))) {
+            CacheClient region = client.cache("r");
+
+            assertThatThrownBy(
+                            () ->
+                                    region.atomic(
+                                            "k",
+                                            AtomicOperation.INCREMENT,
+                                            null,
+                                            1,
+                                            Duration.ofSeconds(1)))
+                    .hasMessageStartingWith("ttlMs: the node is too old");
+            assertThatThrownBy(
+                            () ->
+                                    region.configure(
+                                            RegionSpec.defaults()
+                                                    .withoutMajority(
+                                                            RegionSpec.WithoutMajority.REFUSE)))
+                    .hasMessageStartingWith("withoutMajority: the node is too old");
+            assertThat(asked).containsOnly("hello", "ping");
+        }
     }
 
     @Test

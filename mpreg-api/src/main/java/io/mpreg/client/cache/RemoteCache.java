@@ -56,12 +56,14 @@ public final class RemoteCache implements CacheClient {
     private final Connection connection;
     private final ValueCodec codec;
     private final SharedLoads loads;
+    private final RemoteAtomics atomics;
 
     public RemoteCache(String region, Connection connection, ValueCodec codec, SharedLoads loads) {
         this.region = region;
         this.connection = connection;
         this.codec = codec;
         this.loads = loads;
+        this.atomics = new RemoteAtomics(region, connection, codec);
     }
 
     private <Q, R> R call(Operation<InRegion<Q>, Correlated<R>> operation, Q request) {
@@ -93,12 +95,14 @@ public final class RemoteCache implements CacheClient {
 
     @Override
     public boolean configure(RegionSpec spec) {
+        atomics.check(spec);
         return RegionDeclaration.reported(
                 region, call(RegionForms.CONFIGURE, new RegionForms.Configuration(spec, false)));
     }
 
     @Override
     public void declare(RegionSpec spec) {
+        atomics.check(spec);
         RegionDeclaration declaration = new RegionDeclaration(region, spec, connection);
         // Added first, so that a link which opens meanwhile restores it.
         connection.registrations().remove(declaration);
@@ -312,7 +316,7 @@ public final class RemoteCache implements CacheClient {
             AtomicOperation operation,
             @Nullable Object expected,
             @Nullable Object value) {
-        return result(atomic(key, operation, expected, value, Returned.BOTH, Optional.empty()));
+        return atomics.atomic(key, operation, expected, value, Returned.BOTH, Optional.empty());
     }
 
     @Override
@@ -322,16 +326,8 @@ public final class RemoteCache implements CacheClient {
             @Nullable Object expected,
             @Nullable Object value,
             Duration timeToLive) {
-        return result(
-                atomic(key, operation, expected, value, Returned.BOTH, Optional.of(timeToLive)));
-    }
-
-    private AtomicResult result(AtomicForms.Outcome outcome) {
-        return new AtomicResult(
-                outcome.success(),
-                new Value(outcome.oldValue().orElse(Payload.NULL), codec),
-                new Value(outcome.newValue().orElse(Payload.NULL), codec),
-                outcome.reason());
+        return atomics.atomic(
+                key, operation, expected, value, Returned.BOTH, Optional.of(timeToLive));
     }
 
     @Override
@@ -340,31 +336,14 @@ public final class RemoteCache implements CacheClient {
             AtomicOperation operation,
             @Nullable Object expected,
             @Nullable Object value) {
-        return atomic(key, operation, expected, value, Returned.NONE, Optional.empty()).success();
-    }
-
-    private AtomicForms.Outcome atomic(
-            String key,
-            AtomicOperation operation,
-            @Nullable Object expected,
-            @Nullable Object value,
-            Returned returned,
-            Optional<Duration> timeToLive) {
-        return call(
-                AtomicForms.ATOMIC,
-                new AtomicForms.Atomic(
-                        key,
-                        operation,
-                        Optional.ofNullable(expected).map(codec::encode),
-                        Optional.ofNullable(value).map(codec::encode),
-                        Optional.of(returned),
-                        timeToLive));
+        return atomics.atomic(key, operation, expected, value, Returned.NONE, Optional.empty())
+                .success();
     }
 
     @Override
     public StructureResult structure(
             String key, StructureType type, String operation, Map<String, ?> arguments) {
-        return structure(
+        return atomics.structure(
                 new AtomicForms.Structure(
                         key, type, operation, Optional.empty(), encoded(arguments)));
     }
@@ -376,14 +355,9 @@ public final class RemoteCache implements CacheClient {
             String operation,
             Map<String, ?> arguments,
             Duration timeToLive) {
-        return structure(
+        return atomics.structure(
                 new AtomicForms.Structure(
                         key, type, operation, Optional.of(timeToLive), encoded(arguments)));
-    }
-
-    private StructureResult structure(AtomicForms.Structure request) {
-        AtomicForms.StructureOutcome outcome = call(AtomicForms.STRUCTURE, request);
-        return new StructureResult(new Value(outcome.result(), codec), outcome.size());
     }
 
     @Override

@@ -47,6 +47,9 @@ public final class Feature {
     /** The client reports when its listener has had a delivery from a queue with a rate. */
     public static final String RECEIPTS = "receipts";
 
+    /** The lifetime of an atomic operation's entry, and a region's rule without a majority. */
+    public static final String ATOMICS = "atomics";
+
     /** All features of this version. */
     public static final List<String> ALL =
             List.of(
@@ -62,7 +65,8 @@ public final class Feature {
                     STREAMS,
                     SHARED,
                     THROTTLE,
-                    RECEIPTS);
+                    RECEIPTS,
+                    ATOMICS);
 
     private Feature() {}
 }
