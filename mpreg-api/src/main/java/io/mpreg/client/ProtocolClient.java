@@ -6,7 +6,9 @@ import io.mpreg.api.MpregRequestException;
 import io.mpreg.api.NodeInfo;
 import io.mpreg.api.cache.CacheClient;
 import io.mpreg.api.codec.ApplicationCodec;
+import io.mpreg.api.counter.CounterClient;
 import io.mpreg.api.federation.FederationClient;
+import io.mpreg.api.lock.LockClient;
 import io.mpreg.api.monitor.MonitorClient;
 import io.mpreg.api.queue.QueueClient;
 import io.mpreg.api.replica.ReplicaClient;
@@ -24,6 +26,8 @@ import io.mpreg.client.connection.MessageBatch;
 import io.mpreg.client.connection.PushHandler;
 import io.mpreg.client.connection.RegistrationIds;
 import io.mpreg.client.link.Connector;
+import io.mpreg.client.lock.RemoteCounters;
+import io.mpreg.client.lock.RemoteLeases;
 import io.mpreg.client.monitor.RemoteMonitor;
 import io.mpreg.client.queue.RemoteQueues;
 import io.mpreg.client.queue.RemoteReplicas;
@@ -38,6 +42,9 @@ import io.mpreg.wire.Fields;
 import io.mpreg.wire.bin.InvokeCodec;
 import io.mpreg.wire.bin.QueueCodec;
 import io.mpreg.wire.form.ErrorForms;
+import io.mpreg.wire.lock.HeldLeases;
+import io.mpreg.wire.lock.LeaseThreads;
+import io.mpreg.wire.lock.LeasingClient;
 import io.mpreg.wire.text.LogText;
 import java.util.List;
 import java.util.Optional;
@@ -57,6 +64,7 @@ final class ProtocolClient implements RemoteMpregClient {
     private final RemoteMonitor monitor;
     private final RemoteRouting routing;
     private final SharedLoads loads = new SharedLoads();
+    private final LeasingClient locks;
 
     ProtocolClient(
             Connector connector,
@@ -72,6 +80,11 @@ final class ProtocolClient implements RemoteMpregClient {
         this.rpc = new RemoteRpc(connection, codec, providers);
         this.monitor = new RemoteMonitor(connection);
         this.routing = new RemoteRouting(connection);
+        this.locks =
+                new LeasingClient(
+                        new RemoteLeases(connection),
+                        new LeaseThreads(threads::nanos, threads::after, threads.callbacks()),
+                        new HeldLeases());
         connection.observe(state -> providers.abandon());
     }
 
@@ -155,6 +168,16 @@ final class ProtocolClient implements RemoteMpregClient {
     }
 
     @Override
+    public LockClient locks() {
+        return locks;
+    }
+
+    @Override
+    public CounterClient counters() {
+        return new RemoteCounters(connection);
+    }
+
+    @Override
     public MonitorClient monitor() {
         return monitor;
     }
@@ -217,6 +240,7 @@ final class ProtocolClient implements RemoteMpregClient {
         if (connection.state() == ConnectionState.CLOSED) {
             return;
         }
+        locks.close();
         topics.closing();
         queues.closing();
         connection.close();

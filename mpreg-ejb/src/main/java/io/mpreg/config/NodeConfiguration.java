@@ -106,6 +106,7 @@ public record NodeConfiguration(
                         queues.queues(),
                         queues.journal(),
                         systems.cache(),
+                        systems.locks(),
                         systems.monitor(),
                         transport.session(gate, socket, pubSub),
                         cluster.cluster(),

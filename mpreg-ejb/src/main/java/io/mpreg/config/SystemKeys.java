@@ -5,6 +5,7 @@ import io.mpreg.api.topic.SlowConsumerPolicy;
 import io.mpreg.engine.cache.spi.CacheEvent;
 import io.mpreg.engine.cache.spi.CacheSettings;
 import io.mpreg.engine.cache.spi.CoordinationSettings;
+import io.mpreg.engine.lock.LockSettings;
 import io.mpreg.engine.monitor.MonitorLevel;
 import io.mpreg.engine.monitor.MonitorSettings;
 import io.mpreg.engine.pubsub.spi.PubSubSettings;
@@ -156,6 +157,13 @@ final class SystemKeys {
                         "mpreg.cache.quorum-time",
                         "0 or a duration from 1ms to 365d, such as 500ms, 30s or PT1M",
                         text -> ValueParser.within(DurationText.of(text), INSTANT, YEAR)));
+    }
+
+    LockSettings locks() {
+        LockSettings preset = LockSettings.defaults();
+        return new LockSettings(
+                keys.number("mpreg.lock.max-locks", preset.maxLocks(), 1, 1_000_000),
+                keys.number("mpreg.lock.max-counters", preset.maxCounters(), 1, 1_000_000));
     }
 
     MonitorSettings monitor() {

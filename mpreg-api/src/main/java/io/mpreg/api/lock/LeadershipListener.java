@@ -12,7 +12,7 @@ public interface LeadershipListener {
 
     /**
      * Begins a leadership. An exception ends it, and so does closing the lock; the client competes
-     * again after a pause.
+     * again after a pause. Every end of the leadership counts as a loss of this lock.
      */
     void elected(FencedLock lock);
 

@@ -229,7 +229,7 @@ public final class Connection implements AutoCloseable {
      * Signals that the calling thread is about to wait for a reply, and polls briefly if that is
      * the only one due.
      */
-    void beforeBlocking(BooleanSupplier arrived) {
+    public void beforeBlocking(BooleanSupplier arrived) {
         LinkAttempt attempt = links.usable();
         if (attempt != null) {
             attempt.leader().beforeBlocking();

@@ -71,11 +71,17 @@ public final class ClientFailures {
         try {
             return await(stage);
         } catch (MpregRequestException e) {
-            throw "op".equals(e.details().get("field"))
-                    ? MpregRequestException.field(
-                            "op", "the node is too old for '" + op + "'; upgrade the node")
-                    : e;
+            throw ofNewOperation(op, e);
         }
+    }
+
+    /** Returns the failure of such an operation, with the remedy if the node does not know it. */
+    public static MpregException ofNewOperation(String op, MpregException failure) {
+        return failure instanceof MpregRequestException
+                        && "op".equals(failure.details().get("field"))
+                ? MpregRequestException.field(
+                        "op", "the node is too old for '" + op + "'; upgrade the node")
+                : failure;
     }
 
     /** Adds the caller's stack trace to a failure. */

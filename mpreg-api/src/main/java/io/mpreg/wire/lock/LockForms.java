@@ -20,12 +20,23 @@ public final class LockForms {
      * The request for a lease.
      *
      * @param detached true if the lease outlasts its connection
+     * @param requestId the name under which its connection can cancel the wait
      */
-    public record Acquisition(String lock, Duration ttl, Duration waitFor, boolean detached) {
+    public record Acquisition(
+            String lock,
+            Duration ttl,
+            Duration waitFor,
+            boolean detached,
+            Optional<String> requestId) {
 
         /** Returns the request for a lease that its client renews and releases. */
         public static Acquisition detached(LockSpec spec) {
-            return new Acquisition(spec.name(), spec.ttl(), spec.waitFor(), true);
+            return new Acquisition(spec.name(), spec.ttl(), spec.waitFor(), true, Optional.empty());
+        }
+
+        /** Returns a copy that can be cancelled. */
+        public Acquisition requestId(String id) {
+            return new Acquisition(lock, ttl, waitFor, detached, Optional.of(id));
         }
 
         /** Returns the checked request. */
@@ -62,6 +73,9 @@ public final class LockForms {
                             .omitPreset("waitFor", "detached")
                             .build(),
                     Form.of(Grant.class));
+
+    public static final Operation<String, Boolean> CANCEL =
+            Operation.of("lock.cancel", TEXT.in("requestId"), FLAG.in("cancelled"));
 
     public static final Operation<String, Boolean> RENEW =
             Operation.of("lock.renew", TEXT.in("lease"), FLAG.in("held"));

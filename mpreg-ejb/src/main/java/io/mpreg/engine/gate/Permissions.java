@@ -102,9 +102,17 @@ public final class Permissions {
      * hides.
      */
     public boolean seesFunction(String function) {
-        Grant call = grant(Action.CALL);
-        return call.allows(function)
-                || (oversees() && call.source() == Grant.Source.ROLE && !call.denies(function));
+        return sees(Action.CALL, function);
+    }
+
+    /**
+     * Returns whether the caller may know of the name of an action. A viewer knows of those that no
+     * rule hides.
+     */
+    public boolean sees(Action action, String name) {
+        Grant use = grant(action);
+        return use.allows(name)
+                || (oversees() && use.source() == Grant.Source.ROLE && !use.denies(name));
     }
 
     /** Returns whether the caller may see the calls and events of other users. */

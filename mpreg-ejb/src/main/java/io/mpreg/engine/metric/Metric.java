@@ -51,6 +51,14 @@ public enum Metric {
     CACHE_ENTRIES(Type.GAUGE, "Entries in a region", "region"),
     CACHE_BYTES(Type.GAUGE, "Size of the values in a region", "region"),
     CACHE_INVALIDATED(Type.COUNTER, "Entries invalidated", "region"),
+    LOCKS_HELD(Type.GAUGE, "Locks that are held, at the registry's leader"),
+    LOCK_WAITERS(Type.GAUGE, "Requests that wait for a lock, at the registry's leader"),
+    LOCK_REQUESTS(
+            Type.COUNTER, "Finished requests for a lock, at the node of the client", "outcome"),
+    LOCKS_EXPIRED(Type.COUNTER, "Leases that ended by their time"),
+    COUNTERS(Type.GAUGE, "Durable counters, at the registry's leader"),
+    COUNTER_ADDITIONS(Type.COUNTER, "Additions to counters, at the node of the client", "outcome"),
+
     CONNECTIONS(Type.GAUGE, "Open connections", "kind"),
     CONNECTION_BYTES(Type.COUNTER, "Traffic of connections", "kind", "direction"),
     JOURNAL_FORCE_SECONDS(Type.HISTOGRAM, "Time to force the journal to disk"),

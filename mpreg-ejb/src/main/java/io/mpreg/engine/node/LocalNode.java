@@ -277,7 +277,7 @@ public final class LocalNode implements MpregNode, AutoCloseable {
         stopping = true;
         // Other clusters keep their messages, instead of sending them to departing subscribers.
         systems.federation().ifPresent(FederationPort::close);
-        OpenParts.closeAll(this::handOver, sessions, systems);
+        OpenParts.closeAll(systems.locks()::beginStop, this::handOver, sessions, systems);
     }
 
     /**
@@ -291,6 +291,7 @@ public final class LocalNode implements MpregNode, AutoCloseable {
                 .ifPresent(
                         cluster -> {
                             systems.queues().ownership().announceLeaving();
+                            systems.locks().leave();
                             cluster.await(sessions.drain());
                             handOver();
                         });
@@ -303,7 +304,7 @@ public final class LocalNode implements MpregNode, AutoCloseable {
         systems.replicas().stay();
         systems.queues().ownership().stay();
         systems.exchange().stay();
-
+        systems.locks().stay();
         sessions.resume();
     }
 

@@ -5,6 +5,7 @@ import io.mpreg.api.Guarantee;
 import io.mpreg.api.NodeInfo;
 import io.mpreg.api.cache.CacheClient;
 import io.mpreg.api.federation.FederationClient;
+import io.mpreg.api.lock.LockClient;
 import io.mpreg.api.monitor.MonitorClient;
 import io.mpreg.api.queue.SendStrategy;
 import io.mpreg.api.replica.ReplicaClient;
@@ -19,6 +20,7 @@ import io.mpreg.engine.federation.spi.LocalFederation;
 import io.mpreg.engine.gate.Action;
 import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.gate.Permissions;
+import io.mpreg.engine.lock.NodeCounters;
 import io.mpreg.engine.pubsub.Burst;
 import io.mpreg.engine.queue.spi.client.NodeQueueClient;
 import io.mpreg.engine.route.MessageKind;
@@ -27,6 +29,7 @@ import io.mpreg.engine.session.spi.ClusterAdministration;
 import io.mpreg.engine.session.spi.SessionClient;
 import io.mpreg.engine.topic.TopicName;
 import io.mpreg.engine.transaction.LocalTransactions;
+import io.mpreg.wire.lock.LeaseService;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Executor;
@@ -195,6 +198,21 @@ final class NodeClient implements SessionClient {
     @Override
     public CacheClient cache(String region, Optional<String> correlation) {
         return caches().region(region, correlation);
+    }
+
+    @Override
+    public LockClient locks() {
+        return systems.locks().locks(context);
+    }
+
+    @Override
+    public LeaseService leases(String client) {
+        return systems.locks().leases(permissions, client);
+    }
+
+    @Override
+    public NodeCounters counters() {
+        return systems.locks().counters(permissions, context.callbacks());
     }
 
     @Override

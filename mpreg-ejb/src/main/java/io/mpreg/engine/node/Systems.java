@@ -11,6 +11,7 @@ import io.mpreg.engine.federation.spi.FederatedNode;
 import io.mpreg.engine.federation.spi.FederationPort;
 import io.mpreg.engine.gate.Gate;
 import io.mpreg.engine.journal.spi.JournalStatus;
+import io.mpreg.engine.lock.LockEngine;
 import io.mpreg.engine.memory.MemoryBudget;
 import io.mpreg.engine.metric.Metrics;
 import io.mpreg.engine.monitor.NodeMonitor;
@@ -57,6 +58,7 @@ final class Systems implements AutoCloseable {
     private final MonitorQueries queries;
     private final Optional<FederationPort> federation;
     private final TransactionEngine transactions;
+    private final LockEngine locks;
 
     /**
      * Joins open systems, and starts the cluster now that all of them listen to it.
@@ -92,6 +94,17 @@ final class Systems implements AutoCloseable {
                                 platform(),
                                 memory()));
         transactions.gauges(monitor()::gauge);
+        locks =
+                parts.add(
+                        new LockEngine(
+                                settings().locks(),
+                                settings().queue().owners().ownerWait(),
+                                info().node(),
+                                cluster(),
+                                node.registry(),
+                                platform(),
+                                memory()));
+        metrics().add(locks::report);
         parts.add(new NodeAlerts(this));
         DenialEvents.register(this);
         cluster().ifPresent(this::start);
@@ -233,6 +246,10 @@ final class Systems implements AutoCloseable {
 
     TransactionEngine transactions() {
         return transactions;
+    }
+
+    LockEngine locks() {
+        return locks;
     }
 
     CacheEngine cache() {

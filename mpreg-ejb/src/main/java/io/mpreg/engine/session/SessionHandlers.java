@@ -4,6 +4,7 @@ import io.mpreg.engine.session.cache.CacheOperations;
 import io.mpreg.engine.session.core.OperationContext;
 import io.mpreg.engine.session.core.SessionCore;
 import io.mpreg.engine.session.core.SessionHost;
+import io.mpreg.engine.session.lock.LockOperations;
 import io.mpreg.engine.session.queue.ConsumerOperations;
 import io.mpreg.engine.session.rpc.ProviderOperations;
 import io.mpreg.engine.session.spi.SessionClient;
@@ -24,6 +25,7 @@ final class SessionHandlers implements OperationContext {
     private volatile @Nullable ConsumerOperations consumers;
     private volatile @Nullable ProviderOperations providers;
     private volatile @Nullable CacheOperations cache;
+    private volatile @Nullable LockOperations locks;
 
     SessionHandlers(SessionCore session) {
         this.session = session;
@@ -103,6 +105,19 @@ final class SessionHandlers implements OperationContext {
         }
     }
 
+    LockOperations locks() {
+        LockOperations known = locks;
+        if (known != null) {
+            return known;
+        }
+        synchronized (this) {
+            if (locks == null) {
+                locks = new LockOperations(session);
+            }
+            return locks;
+        }
+    }
+
     /** Ends everything that was registered through the session. */
     synchronized void close() {
         session.client().disconnected();
@@ -114,6 +129,9 @@ final class SessionHandlers implements OperationContext {
         }
         if (providers != null) {
             providers.close();
+        }
+        if (locks != null) {
+            locks.close();
         }
         if (cache != null) {
             cache.close();

@@ -5,6 +5,7 @@ import io.mpreg.engine.cluster.spi.ClusterSettings;
 import io.mpreg.engine.federation.spi.FederationSettings;
 import io.mpreg.engine.gate.GateSettings;
 import io.mpreg.engine.journal.spi.JournalSettings;
+import io.mpreg.engine.lock.LockSettings;
 import io.mpreg.engine.monitor.MonitorSettings;
 import io.mpreg.engine.pubsub.spi.PubSubSettings;
 import io.mpreg.engine.queue.spi.QueueEngineSettings;
@@ -43,6 +44,7 @@ public record NodeSettings(
         QueueEngineSettings queue,
         JournalSettings journal,
         CacheSettings cache,
+        LockSettings locks,
         MonitorSettings monitor,
         SessionSettings session,
         ClusterSettings cluster,
@@ -61,6 +63,7 @@ public record NodeSettings(
                 queue,
                 journal,
                 cache,
+                locks,
                 monitor,
                 session,
                 cluster,
@@ -85,6 +88,7 @@ public record NodeSettings(
                 QueueEngineSettings.defaults(),
                 JournalSettings.defaults(),
                 CacheSettings.defaults(),
+                LockSettings.defaults(),
                 MonitorSettings.defaults(),
                 SessionSettings.defaults(),
                 ClusterSettings.defaults(),

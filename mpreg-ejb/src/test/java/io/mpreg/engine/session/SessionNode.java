@@ -20,6 +20,7 @@ import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.gate.Gate;
 import io.mpreg.engine.gate.GateSettings;
 import io.mpreg.engine.gate.Permissions;
+import io.mpreg.engine.lock.NodeCounters;
 import io.mpreg.engine.memory.MemoryBudget;
 import io.mpreg.engine.monitor.MonitorSettings;
 import io.mpreg.engine.monitor.NodeMonitor;
@@ -50,6 +51,7 @@ import io.mpreg.engine.time.UlidSource;
 import io.mpreg.engine.time.VirtualTime;
 import io.mpreg.engine.topic.TopicName;
 import io.mpreg.engine.transport.spi.Channel;
+import io.mpreg.wire.lock.LeaseService;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Optional;
@@ -240,6 +242,16 @@ public final class SessionNode implements AutoCloseable {
 
     /** The engines for one session. */
     private final class Client implements SessionClient {
+        @Override
+        public LeaseService leases(String client) {
+            throw MpregException.of(ErrorCode.UNAVAILABLE, "this node has no locks");
+        }
+
+        @Override
+        public NodeCounters counters() {
+            throw MpregException.of(ErrorCode.UNAVAILABLE, "this node has no counters");
+        }
+
         @Override
         public ClusterAdministration clusterAdministration() {
             throw MpregException.of(ErrorCode.UNAVAILABLE, "this node has no registry");

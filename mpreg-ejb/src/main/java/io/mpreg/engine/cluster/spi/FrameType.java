@@ -121,7 +121,18 @@ public enum FrameType {
     REGISTRY_PROPOSE(145),
     REGISTRY_RETIRE(146),
     REGISTRY_NODES(147),
-    REGISTRY_RECOVER(148);
+    REGISTRY_RECOVER(148),
+
+    // Locks and counters.
+    LOCK_ACQUIRE(150),
+    LOCK_RENEW(151),
+    LOCK_RELEASE(152),
+    LOCK_REVOKE(153),
+    LOCK_LIST(154),
+    COUNTER_ADD(155),
+    COUNTER_GET(156),
+    COUNTER_REMOVE(157),
+    COUNTER_LIST(149);
 
     private final int code;
 

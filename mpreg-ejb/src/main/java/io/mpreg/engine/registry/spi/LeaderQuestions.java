@@ -125,8 +125,6 @@ public final class LeaderQuestions implements AutoCloseable {
             Optional<Member> leader = registry.decider();
             if (closed) {
                 giveUp("the node is stopping", uncertain);
-            } else if (result.isCancelled()) {
-                open.remove(this);
             } else if (leader.isEmpty()) {
                 again(registry::whyUndecided);
             } else {

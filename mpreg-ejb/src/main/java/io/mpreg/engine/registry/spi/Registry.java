@@ -21,6 +21,11 @@ public interface Registry {
      */
     void watch(DefinitionKind kind, Consumer<String> listener);
 
+    /** Declares a kind whose changes need no listener, before the cluster starts. */
+    default void declare(DefinitionKind kind) {
+        watch(kind, key -> {});
+    }
+
     Optional<Definition> find(DefinitionKind kind, String key);
 
     /**

@@ -7,11 +7,13 @@ import io.mpreg.api.queue.SendStrategy;
 import io.mpreg.api.route.Explanation;
 import io.mpreg.engine.cluster.Cluster;
 import io.mpreg.engine.gate.Permissions;
+import io.mpreg.engine.lock.NodeCounters;
 import io.mpreg.engine.pubsub.Burst;
 import io.mpreg.engine.queue.spi.client.NodeQueueClient;
 import io.mpreg.engine.route.MessageKind;
 import io.mpreg.engine.route.Router;
 import io.mpreg.engine.rpc.spi.SessionRpc;
+import io.mpreg.wire.lock.LeaseService;
 import java.util.Optional;
 import java.util.Set;
 
@@ -59,6 +61,16 @@ public interface SessionClient extends MpregClient {
     default boolean hasProvisionalChanges() {
         return false;
     }
+
+    /**
+     * Returns the operations on leases, which the caller renews itself.
+     *
+     * @param client the name of their holder, if the caller is no user
+     */
+    LeaseService leases(String client);
+
+    @Override
+    NodeCounters counters();
 
     /** Returns a burst, which groups consecutive publications of this session. */
     Burst burst();

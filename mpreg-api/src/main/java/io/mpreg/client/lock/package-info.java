@@ -1,0 +1,8 @@
+/**
+ * Locks and counters over a connection. The remote client uses it. Start at {@link
+ * io.mpreg.client.lock.RemoteLeases}.
+ */
+@NullMarked
+package io.mpreg.client.lock;
+
+import org.jspecify.annotations.NullMarked;
