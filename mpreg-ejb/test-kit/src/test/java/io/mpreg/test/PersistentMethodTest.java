@@ -64,7 +64,7 @@ class PersistentMethodTest {
                                 new NodeStores(new MemoryStore()))) {
             List<Integer> first;
             try (BeanContainer beans =
-                    BeanContainer.start(node, platform, Map.of(), Billing.class)) {
+                    BeanContainer.start(node, platform, new GivenKeys(Map.of()), Billing.class)) {
                 platform.settle();
                 Billing billing = beans.bean(Billing.class);
                 billing.holds =
@@ -80,7 +80,7 @@ class PersistentMethodTest {
             }
             publish(node, 4);
             try (BeanContainer beans =
-                    BeanContainer.start(node, platform, Map.of(), Billing.class)) {
+                    BeanContainer.start(node, platform, new GivenKeys(Map.of()), Billing.class)) {
                 platform.settle();
                 assertThat(first).containsExactly(1);
                 assertThat(beans.bean(Billing.class).billed).containsExactly(2, 3, 4);
