@@ -38,8 +38,9 @@ import java.lang.annotation.Target;
 public @interface MpregSchedule {
 
     /**
-     * The prefix that makes a schedule's name the name of its queue. If such a queue has no
-     * replicas and its node fails, it begins empty on another node at once.
+     * The prefix that makes a schedule's name the name of its queue. Such a queue gets three
+     * replicas if three nodes run when it is created. If it has none and its node fails, it begins
+     * empty on another node at once.
      */
     String QUEUES = "mpreg-schedule.";
 

@@ -71,7 +71,7 @@ public record ServedQueues(QueueContext shared, OwnQueues own, QueueReplication 
         Durability durability = spec.durability().orElse(shared.settings.queue().durability());
         int preset =
                 durability == Durability.DISK
-                        ? shared.settings.replication().replicas(spec.name())
+                        ? shared.settings.replication().replicas(spec.name(), replication.nodes())
                         : 1;
         int replicas = ReplicaSettings.check(spec.replicas().orElse(preset));
         if (replicas > 1 && durability != Durability.DISK) {

@@ -60,6 +60,11 @@ public interface QueueReplication {
         return Map.of();
     }
 
+    /** Returns the number of running nodes, each of which can hold a replica. */
+    default int nodes() {
+        return 1;
+    }
+
     /** Returns a group for a new queue, which is founded if necessary. */
     default String chooseGroup(String name, int replicas) {
         throw MpregRequestException.field(

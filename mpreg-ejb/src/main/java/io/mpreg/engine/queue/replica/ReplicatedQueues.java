@@ -272,6 +272,11 @@ public final class ReplicatedQueues implements QueueReplication {
     }
 
     @Override
+    public int nodes() {
+        return cluster.members().size();
+    }
+
+    @Override
     public String chooseGroup(String name, int replicas) {
         long began = shared.platform.clock().nanos();
         String obstacle = "its replicas have elected no leader";

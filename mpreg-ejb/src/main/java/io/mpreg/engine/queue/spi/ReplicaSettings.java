@@ -1,9 +1,11 @@
 package io.mpreg.engine.queue.spi;
 
 import io.mpreg.api.MpregRequestException;
+import io.mpreg.api.schedule.MpregSchedule;
 import io.mpreg.engine.topic.TopicPattern;
 import java.time.Duration;
 import java.util.List;
+import java.util.OptionalInt;
 
 /**
  * The settings of replicated queues.
@@ -38,10 +40,21 @@ public record ReplicaSettings(List<Rule> defaults, Duration replaceAfter) {
 
     /** Returns the default number of replicas of a queue. */
     public int replicas(String queue) {
+        return byRule(queue).orElse(1);
+    }
+
+    /**
+     * Returns the default in a cluster of some size. The queue of a scheduled method is all that
+     * remembers a due time, so it gets replicas unasked.
+     */
+    public int replicas(String queue, int nodes) {
+        return byRule(queue).orElse(nodes >= 3 && queue.startsWith(MpregSchedule.QUEUES) ? 3 : 1);
+    }
+
+    private OptionalInt byRule(String queue) {
         return defaults.stream()
                 .filter(rule -> rule.pattern.matchesName(queue))
                 .mapToInt(Rule::replicas)
-                .findFirst()
-                .orElse(1);
+                .findFirst();
     }
 }

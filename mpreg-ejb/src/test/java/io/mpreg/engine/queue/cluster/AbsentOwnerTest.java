@@ -164,9 +164,20 @@ class AbsentOwnerTest {
     }
 
     @Test
+    void theQueueOfAScheduledMethodGetsReplicasIfThreeNodesRun() {
+        String early = MpregSchedule.QUEUES + "early";
+        String late = MpregSchedule.QUEUES + "late";
+        lab.create("a", early);
+        lab.kill("c");
+        lab.create("a", late);
+        assertThat(lab.at("b").info(early).orElseThrow().settings().replicas()).isEqualTo(3);
+        assertThat(lab.at("b").info(late).orElseThrow().settings().replicas()).isEqualTo(1);
+    }
+
+    @Test
     void theQueueOfAScheduledMethodGoesOnWithoutItsNodeAndItsRunFollows() {
         String queue = MpregSchedule.QUEUES + "nightly";
-        lab.create("a", queue);
+        lab.at("a").create(QueueSpec.builder(queue).replicas(1).build());
         lab.send("a", queue, 0, 1);
         lab.at("a").pause(queue);
         List<Integer> runs = lab.consume("b", ConsumerSpec.of(queue));
