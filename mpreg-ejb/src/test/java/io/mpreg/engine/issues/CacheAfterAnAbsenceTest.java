@@ -5,6 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.mpreg.api.cache.CacheClient;
 import io.mpreg.api.cache.PutOptions;
 import io.mpreg.api.cache.RegionSpec;
+import io.mpreg.api.rpc.Cacheability;
+import io.mpreg.api.rpc.Command;
+import io.mpreg.api.rpc.FunctionSpec;
+import io.mpreg.api.rpc.RpcClient;
+import io.mpreg.api.rpc.RpcRequest;
 import io.mpreg.engine.cluster.SimulatedNetwork;
 import io.mpreg.engine.node.SimulatedNodes;
 import io.mpreg.engine.session.spi.SessionClient;
@@ -12,6 +17,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -98,6 +104,26 @@ class CacheAfterAnAbsenceTest {
             nodes.network().resume("c");
             pass(3000);
         }
+    }
+
+    @Test
+    void aNodeThatSleptRunsAFunctionWhoseResultWasInvalidated() {
+        AtomicInteger runs = new AtomicInteger();
+        RpcClient rpc = nodes.client("c").rpc();
+        rpc.register(
+                FunctionSpec.named("f").cacheable(Duration.ofHours(1), "t"),
+                call -> runs.incrementAndGet());
+        RpcRequest request = RpcRequest.of(Command.of("x", "f")).cacheable(true);
+        nodes.await(rpc.executeAsync(request));
+        assertThat(nodes.await(rpc.executeAsync(request)).result("x")).hasToString("1");
+        nodes.network().pause("c");
+        nodes.client("a").cache(Cacheability.REGION).invalidateTag("t");
+        pass(2500);
+
+        var call = rpc.executeAsync(request);
+        nodes.network().resume("c");
+
+        assertThat(nodes.await(call).result("x")).hasToString("2");
     }
 
     @Test

@@ -9,7 +9,8 @@ import java.util.Optional;
 /**
  * The cache for results of cacheable functions, used by requests that accept cached results.
  *
- * <p><b>Threads.</b> Thread-safe. It neither blocks nor runs application code.
+ * <p><b>Threads.</b> Thread-safe. It runs no application code, and blocks only once, briefly, after
+ * a pause of the node.
  */
 public interface ResultCache {
 
