@@ -23,7 +23,12 @@ function configure(data, address) {
   const input = ([name, value]) =>
     typeof value === "boolean"
       ? choice(name, name, [`${value}`, `${!value}`])
-      : field(name, name, { defaultValue: value, required: value !== undefined, type: typeof value === "string" ? "text" : "number", ...(name === "ratePerSecond" && { step: "any" }) });
+      : field(name, name, {
+          defaultValue: value,
+          required: value !== undefined,
+          type: typeof value === "string" ? "text" : "number",
+          ...(name === "ratePerSecond" && { step: "any" }),
+        });
   return action("Configure", {
     question: `Changes the settings of ${queue}. A ratePerSecond or maxInFlight of 0 removes that limit.`,
     fields: Object.entries(settings).map(input),

@@ -75,7 +75,8 @@ final class QueueKeys {
                                 Duration.ofSeconds(20))),
                 new SendDefaults(
                         keys.choice("mpreg.queue.guarantee", preset.sends().guarantee()),
-                        keys.choice("mpreg.queue.strategy", preset.sends().strategy())));
+                        keys.choice("mpreg.queue.strategy", preset.sends().strategy())),
+                BindingKeys.read(keys));
     }
 
     private static List<TopicPattern> parked(String text) {

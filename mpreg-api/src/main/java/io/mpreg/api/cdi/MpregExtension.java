@@ -202,6 +202,7 @@ public class MpregExtension implements Extension {
             methods.configure(keys)
                     .forEach(
                             text -> validation.addDeploymentProblem(new DeploymentException(text)));
+            methods.declareBindings(node);
         }
     }
 

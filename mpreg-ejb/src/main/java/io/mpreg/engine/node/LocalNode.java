@@ -210,11 +210,12 @@ public final class LocalNode implements MpregNode, AutoCloseable {
 
     /**
      * Returns whether the node has been current since its start, or serves without that by its
-     * policy. A node whose id is taken is not ready.
+     * policy. A node whose id is taken, or that lacks a configured binding, is not ready.
      */
     public boolean isReady() {
         return registry().map(ClusterRegistry::isReady).orElse(true)
-                && !ClusterWatch.isIdTaken(systems);
+                && !ClusterWatch.isIdTaken(systems)
+                && systems.queues().hasDeclaredBindings();
     }
 
     /** Returns the federation; empty unless it is configured. */

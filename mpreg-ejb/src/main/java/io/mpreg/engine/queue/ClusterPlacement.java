@@ -86,7 +86,8 @@ final class ClusterPlacement implements QueuePlacement {
                                     served,
                                     definitions,
                                     gate,
-                                    shared.memory.account("queue.cluster")));
+                                    shared.memory.account("queue.cluster")),
+                            this::declare);
             OwnerOperation.serveAll(
                     cluster.requests, caller -> new QueueAdministration(this, caller));
             cluster.metrics(metrics);
@@ -219,6 +220,11 @@ final class ClusterPlacement implements QueuePlacement {
     @Override
     public <T> T awaitSend(CompletableFuture<T> sent) {
         return sent.isDone() || cluster.sends.isIdle() ? lone.awaitSend(sent) : await(sent);
+    }
+
+    @Override
+    public boolean hasDeclared() {
+        return cluster.bindings.isDone();
     }
 
     @Override

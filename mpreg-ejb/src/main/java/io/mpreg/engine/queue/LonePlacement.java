@@ -1,10 +1,13 @@
 package io.mpreg.engine.queue;
 
+import io.mpreg.api.MpregException;
 import io.mpreg.api.queue.ConsumerSpec;
+import io.mpreg.api.queue.QueueBinding;
 import io.mpreg.api.queue.QueueSettings;
 import io.mpreg.api.queue.QueueSpec;
 import io.mpreg.api.queue.SendReceipt;
 import io.mpreg.engine.gate.Permissions;
+import io.mpreg.engine.queue.cluster.ConfiguredBindings;
 import io.mpreg.engine.queue.cluster.OwnerRequests;
 import io.mpreg.engine.queue.cluster.consume.ConsumerRequest;
 import io.mpreg.engine.queue.cluster.send.ParkedSends;
@@ -41,13 +44,23 @@ import org.jspecify.annotations.Nullable;
  */
 record LonePlacement(ServedQueues served) implements QueuePlacement {
 
-    /** Recovers the queues of a node that is alone. */
+    /** Recovers the queues of a node that is alone, and makes its configured bindings. */
     static LonePlacement open(QueueContext shared) {
-        return new LonePlacement(
-                new ServedQueues(
-                        shared,
-                        new OwnQueues(shared, (name, exists) -> {}),
-                        QueueReplication.NONE));
+        LonePlacement lone =
+                new LonePlacement(
+                        new ServedQueues(
+                                shared,
+                                new OwnQueues(shared, (name, exists) -> {}),
+                                QueueReplication.NONE));
+        for (QueueBinding binding : shared.settings.bindings()) {
+            try {
+                lone.declare(binding);
+            } catch (MpregException e) {
+                lone.close();
+                throw ConfiguredBindings.refusal(binding, e);
+            }
+        }
+        return lone;
     }
 
     @Override

@@ -190,6 +190,11 @@ public final class QueueEngine implements AutoCloseable {
         exported.connect(export);
     }
 
+    /** Returns whether the bindings of the node's configuration have been made. */
+    public boolean hasDeclaredBindings() {
+        return placement.hasDeclared();
+    }
+
     /** Returns the strategy of a topic-routed send that names none. */
     public SendStrategy strategy() {
         return served.shared().settings.sends().strategy();

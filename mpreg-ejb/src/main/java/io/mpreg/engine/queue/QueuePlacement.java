@@ -1,5 +1,7 @@
 package io.mpreg.engine.queue;
 
+import io.mpreg.api.MpregRequestException;
+import io.mpreg.api.queue.QueueBinding;
 import io.mpreg.api.queue.QueueSpec;
 import io.mpreg.engine.gate.Permissions;
 import io.mpreg.engine.queue.cluster.OwnerRequests;
@@ -129,4 +131,24 @@ interface QueuePlacement extends QueueOwnership, OrderedSender.Destinations, Aut
 
     @Override
     void close();
+
+    /** Makes a binding of the node's configuration, and its queue if that is missing. It blocks. */
+    default void declare(QueueBinding binding) {
+        String queue = binding.queue();
+        if (!exists(queue)) {
+            // The node would not heed the default number of replicas for a queue of its own.
+            int replicas = served().replicas(QueueSpec.named(queue));
+            create(QueueSpec.builder(queue).replicas(replicas).build(), null);
+        }
+        QueueEditor editor =
+                editor(queue).orElseThrow(() -> MpregRequestException.notFound("queue", queue));
+        if (!editor.has(binding)) {
+            editor.bind(binding);
+        }
+    }
+
+    /** Returns whether the bindings of the node's configuration have been made. */
+    default boolean hasDeclared() {
+        return true;
+    }
 }

@@ -8,6 +8,7 @@ import io.mpreg.api.Correlation;
 import io.mpreg.api.Guarantee;
 import io.mpreg.api.cache.CacheClient;
 import io.mpreg.api.queue.QueueClient;
+import io.mpreg.api.queue.QueueSettings;
 import io.mpreg.api.queue.QueueSpec;
 import io.mpreg.api.route.RouteKind;
 import io.mpreg.api.rpc.Command;
@@ -22,6 +23,7 @@ import io.mpreg.client.MpregClients;
 import io.mpreg.client.RemoteMpregClient;
 import io.mpreg.client.RemoteOptions;
 import io.mpreg.it.probe.name.Biller;
+import io.mpreg.it.probe.name.Texter;
 import io.mpreg.it.probe.region.EarlyWriter;
 import io.mpreg.it.probe.stream.Archivist;
 import io.mpreg.it.probe.stream.StreamRules;
@@ -54,24 +56,21 @@ public class InjectionIT {
     public static WebArchive shared() {
         return Artefacts.shared("shared.war")
                 .addPackage(StreamRules.class.getPackage())
-                .addClass(Biller.class)
-                .addClass(EarlyWriter.class);
+                .addClasses(Biller.class, EarlyWriter.class, Texter.class);
     }
 
     @Deployment(name = "bundled", order = 3, testable = false)
     public static WebArchive bundled() {
         return Artefacts.bundled("bundled.war")
                 .addPackage(StreamRules.class.getPackage())
-                .addClass(Biller.class)
-                .addClass(EarlyWriter.class);
+                .addClasses(Biller.class, EarlyWriter.class, Texter.class);
     }
 
     @Deployment(name = "remote", order = 4, testable = false)
     public static WebArchive remote() {
         return Artefacts.remote("remote.war")
                 .addPackage(StreamRules.class.getPackage())
-                .addClass(Biller.class)
-                .addClass(EarlyWriter.class);
+                .addClasses(Biller.class, EarlyWriter.class, Texter.class);
     }
 
     @Test
@@ -186,6 +185,32 @@ public class InjectionIT {
                                         .map(report -> report.payload().text())
                                         .containsExactlyInAnyOrderElementsOf(expected);
                             });
+        }
+    }
+
+    @Test
+    void declaredBindingsAndLimitsAreInForceWithEveryAttachment() {
+        try (RemoteMpregClient client = MpregClients.connect(RemoteOptions.to(Node.webSocket()))) {
+            QueueClient queues = client.queues();
+            queues.create(QueueSpec.named(Texter.REPORTS));
+            // The applications are deployed, so their bindings need no waiting.
+            for (String topic : List.of("texts.eu", "texts.us")) {
+                assertThat(queues.sendVia(topic, topic).queues())
+                        .containsExactlyInAnyOrder(Texter.QUEUE, Texter.COPIES);
+            }
+            assertThat(queues.sendVia("texts.asia", "other").queues())
+                    .containsExactly(Texter.COPIES);
+
+            QueueSettings settings = queues.info(Texter.QUEUE).orElseThrow().settings();
+            assertThat(settings.ratePerSecond()).hasValue(12.5);
+            assertThat(settings.maxInFlight()).hasValue(2);
+            await().atMost(Duration.ofSeconds(30))
+                    .untilAsserted(
+                            () ->
+                                    assertThat(queues.browse(Texter.REPORTS, 20))
+                                            .map(report -> report.payload().text())
+                                            .containsExactlyInAnyOrder(
+                                                    "\"texts.eu\"", "\"texts.us\""));
         }
     }
 

@@ -106,6 +106,12 @@ final class InjectedQueues implements QueueClient {
                 : queues().sendAsync(queue, message);
     }
 
+    /** Returns the queues once they have the application's declared bindings. */
+    private QueueClient bound() {
+        node.prerequisites().meet();
+        return queues();
+    }
+
     @Override
     public RoutedReceipt sendVia(String topic, @Nullable Object payload) {
         return joining.joins(Optional.empty())
@@ -118,7 +124,7 @@ final class InjectedQueues implements QueueClient {
                                                         SendStrategy.FANOUT_ALL)
                                                 .byDefaultStrategy())
                         .receipt()
-                : queues().sendVia(topic, payload);
+                : bound().sendVia(topic, payload);
     }
 
     @Override
@@ -126,7 +132,7 @@ final class InjectedQueues implements QueueClient {
         return joining.joins(message.transactions())
                 ? joining.defer(operations -> operations.sendVia(topic, message, strategy))
                         .receipt()
-                : queues().sendVia(topic, message, strategy);
+                : bound().sendVia(topic, message, strategy);
     }
 
     @Override
@@ -134,7 +140,7 @@ final class InjectedQueues implements QueueClient {
             String topic, QueueMessage message, SendStrategy strategy) {
         return joining.joins(message.transactions())
                 ? joining.completed(() -> sendVia(topic, message, strategy))
-                : queues().sendViaAsync(topic, message, strategy);
+                : bound().sendViaAsync(topic, message, strategy);
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.mpreg.api.cdi.client;
 
+import io.mpreg.api.Guarantee;
 import io.mpreg.api.Message;
 import io.mpreg.api.Payload;
 import io.mpreg.api.cdi.node.NodeTracker;
@@ -29,18 +30,26 @@ public final class InjectedTopics implements TopicClient {
         return node.client().topics();
     }
 
+    /* A publication without a guarantee must not wait for the cluster. */
+    private TopicClient topics(Publication publication) {
+        if (publication.guarantee() != Guarantee.FIRE_AND_FORGET) {
+            node.prerequisites().meet();
+        }
+        return topics();
+    }
+
     @Override
     public PublishReceipt publish(Publication publication) {
         return joining.joins(publication.transactions())
                 ? joining.defer(operations -> operations.publish(publication)).receipt()
-                : topics().publish(publication);
+                : topics(publication).publish(publication);
     }
 
     @Override
     public CompletionStage<PublishReceipt> publishAsync(Publication publication) {
         return joining.joins(publication.transactions())
                 ? joining.completed(() -> publish(publication))
-                : topics().publishAsync(publication);
+                : topics(publication).publishAsync(publication);
     }
 
     @Override
@@ -48,7 +57,7 @@ public final class InjectedTopics implements TopicClient {
         if (joining.joins(publication.transactions())) {
             TopicClient.super.publishUnconfirmed(publication);
         } else {
-            topics().publishUnconfirmed(publication);
+            topics(publication).publishUnconfirmed(publication);
         }
     }
 

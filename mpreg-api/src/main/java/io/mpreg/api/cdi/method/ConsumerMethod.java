@@ -1,9 +1,5 @@
 package io.mpreg.api.cdi.method;
 
-import io.mpreg.api.ErrorCode;
-import io.mpreg.api.MpregException;
-import io.mpreg.api.MpregRequestException;
-import io.mpreg.api.MpregUnavailableException;
 import io.mpreg.api.cdi.bean.BeanInvoker;
 import io.mpreg.api.cdi.bean.BeanMethod;
 import io.mpreg.api.cdi.bean.CallsInFlight;
@@ -24,7 +20,6 @@ import io.mpreg.api.queue.MpregConsumer;
 import io.mpreg.api.queue.MpregReplicas;
 import io.mpreg.api.queue.MpregThrottle;
 import io.mpreg.api.queue.QueueClient;
-import io.mpreg.api.queue.QueueSpec;
 import io.mpreg.api.schedule.MpregSchedule;
 import io.mpreg.api.stream.MpregStream;
 import io.mpreg.wire.name.NameGrammar;
@@ -192,33 +187,9 @@ record ConsumerMethod(
     /** Starts a consumer, and creates the queue if it is missing. */
     private Consumer consume(
             QueueClient queues, ConsumerSpec spec, Type type, DeliveryListener<Object> listener) {
-        declared.apply(annotation, queues);
-        if (declared.isStream(spec.queue())) {
-            // If it is missing now, an ordinary queue must not take its name.
-            return queues.consume(spec, type, listener);
-        }
-        try {
-            return queues.consume(spec, type, listener);
-        } catch (MpregRequestException e) {
-            if (e.code() != ErrorCode.NOT_FOUND) {
-                throw e;
-            }
-            queues.create(QueueSpec.named(spec.queue()));
-        } catch (MpregUnavailableException e) {
-            if (!createsProvisionally(queues, spec.queue())) {
-                throw e;
-            }
-        }
-        return queues.consume(spec, type, listener);
-    }
-
-    /* A node that is not current cannot tell that a queue is missing, but may be allowed to make it. */
-    private static boolean createsProvisionally(QueueClient queues, String queue) {
-        try {
-            return queues.create(QueueSpec.named(queue));
-        } catch (MpregException refused) {
-            return false;
-        }
+        declared.apply(spec.queue(), queues);
+        return declared.creatingIfMissing(
+                spec.queue(), queues, () -> queues.consume(spec, type, listener));
     }
 
     private ConsumerDispatch listener(

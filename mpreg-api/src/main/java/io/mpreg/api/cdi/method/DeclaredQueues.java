@@ -1,7 +1,11 @@
 package io.mpreg.api.cdi.method;
 
+import io.mpreg.api.ErrorCode;
+import io.mpreg.api.MpregException;
 import io.mpreg.api.MpregRequestException;
+import io.mpreg.api.MpregUnavailableException;
 import io.mpreg.api.queue.ConsumerSpec;
+import io.mpreg.api.queue.Dedupe;
 import io.mpreg.api.queue.MpregConsumer;
 import io.mpreg.api.queue.MpregReplicas;
 import io.mpreg.api.queue.MpregThrottle;
@@ -22,6 +26,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.BiConsumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -157,18 +162,34 @@ final class DeclaredQueues {
         }
     }
 
-    /** Gives the queue the annotation's settings, if it has any. */
-    void apply(MpregConsumer annotation, QueueClient queues) {
-        // Any method of the queue may be the one that creates it.
-        String queue = annotation.queue();
-        QueueSpec.Builder settings = changeable(annotation);
+    /**
+     * Returns the settings of all methods of a queue that can change; any of them may create it.
+     */
+    private QueueSpec.Builder changes(String queue) {
+        QueueSpec.Builder settings = QueueSpec.builder(queue);
+        value(new Setting(queue, "maxRetries"), Integer.class).ifPresent(settings::maxRetries);
+        value(new Setting(queue, "maxDepth"), Integer.class).ifPresent(settings::maxDepth);
+        value(new Setting(queue, "ackTimeout"), Duration.class).ifPresent(settings::ackTimeout);
+        value(new Setting(queue, "backoff"), Duration.class).ifPresent(settings::backoff);
+        value(new Setting(queue, "dedupe"), Dedupe.class).ifPresent(settings::dedupe);
+        value(new Setting(queue, "dedupeWindow"), Duration.class).ifPresent(settings::dedupeWindow);
         value(new Setting(queue, "retainTime"), Duration.class).ifPresent(settings::retainTime);
         value(new Setting(queue, "retainBytes"), Long.class).ifPresent(settings::retainBytes);
         value(new Setting(queue, "ratePerSecond"), Double.class).ifPresent(settings::ratePerSecond);
         value(new Setting(queue, "maxInFlight"), Integer.class).ifPresent(settings::maxInFlight);
-        QueueSpec change = settings.build();
+        return settings;
+    }
+
+    private QueueSpec whole(String queue) {
+        QueueSpec.Builder settings = changes(queue);
         value(new Setting(queue, "replicas"), Integer.class).ifPresent(settings::replicas);
-        QueueSpec spec = settings.build();
+        return settings.build();
+    }
+
+    /** Gives a queue its declared settings, if it has any. */
+    void apply(String queue, QueueClient queues) {
+        QueueSpec change = changes(queue).build();
+        QueueSpec spec = whole(queue);
         if (spec.equals(QueueSpec.named(queue)) && !isStream(queue)) {
             return;
         }
@@ -200,6 +221,41 @@ final class DeclaredQueues {
                     spec.name(),
                     differences);
         }
+    }
+
+    /**
+     * Runs an operation on a queue. A missing queue is created first, as the application declares
+     * it.
+     */
+    <T> T creatingIfMissing(String queue, QueueClient queues, Supplier<T> operation) {
+        try {
+            return operation.get();
+        } catch (MpregRequestException e) {
+            if (e.code() != ErrorCode.NOT_FOUND) {
+                throw e;
+            }
+            create(queue, queues);
+        } catch (MpregUnavailableException e) {
+            // A node that is not current cannot tell that a queue is missing, but may be allowed to
+            // make it.
+            try {
+                if (!create(queue, queues)) {
+                    throw e;
+                }
+            } catch (MpregException refused) {
+                throw e;
+            }
+        }
+        return operation.get();
+    }
+
+    private boolean create(String queue, QueueClient queues) {
+        QueueSpec spec = whole(queue);
+        if (isStream(queue) && !spec.isStream()) {
+            // An ordinary queue must not take its name.
+            throw MpregRequestException.notFound("stream", queue);
+        }
+        return queues.create(spec);
     }
 
     /* Without a retention, the application cannot make the stream itself. A missing one is asked for again. */

@@ -164,7 +164,7 @@ final class ScheduledMethods {
     TrackedRegistration<Registration> tracked(NodeTracker node) {
         return ScheduleAnnouncement.tracked(
                 List.copyOf(declared),
-                client -> replicated.forEach(consumer -> queues.apply(consumer, client)),
+                client -> replicated.forEach(consumer -> queues.apply(consumer.queue(), client)),
                 node);
     }
 }

@@ -43,9 +43,11 @@ public final class ServedMethods {
     private final List<TopicObserver> observers = new ArrayList<>();
     private final DefinitionErrors problems = new DefinitionErrors();
     private final DeclaredQueues queues = new DeclaredQueues();
+    private final DeclaredBindings bindings = new DeclaredBindings(queues);
     private final ScheduledMethods schedules;
     private final LeaderMethods leaders = new LeaderMethods();
     private final CallsInFlight running = new CallsInFlight();
+    private final List<TrackedRegistration<?>> bound = new ArrayList<>();
     private final List<BeanInvoker> invokers = new ArrayList<>();
     private final List<TrackedRegistration<?>> receivers = new ArrayList<>();
     private final List<TrackedRegistration<?>> consumers = new ArrayList<>();
@@ -58,6 +60,7 @@ public final class ServedMethods {
 
     /** Collects and validates the annotated methods of a bean. */
     public void inspect(Bean<?> bean, AnnotatedType<?> type) {
+        bindings.inspect(type, problems);
         List<BeanMethod> methods =
                 type.getMethods().stream()
                         // The compiler copies annotations to bridge methods.
@@ -104,6 +107,14 @@ public final class ServedMethods {
         return errors.texts();
     }
 
+    /**
+     * Makes the declared bindings come before any message, also one of an early start-up method.
+     */
+    public void declareBindings(NodeTracker node) {
+        bound.addAll(bindings.tracked());
+        node.prerequisites().add(bound);
+    }
+
     /** Returns the transactions of the consumer methods. */
     public List<ConsumerTransaction> consumerTransactions() {
         return found.stream()
@@ -113,7 +124,11 @@ public final class ServedMethods {
     }
 
     public boolean isEmpty() {
-        return found.isEmpty() && observers.isEmpty() && schedules.isEmpty() && leaders.isEmpty();
+        return found.isEmpty()
+                && observers.isEmpty()
+                && bindings.isEmpty()
+                && schedules.isEmpty()
+                && leaders.isEmpty();
     }
 
     /** Registers the methods as soon as there is a node. */
@@ -140,6 +155,8 @@ public final class ServedMethods {
         List<TrackedRegistration<?>> all = new ArrayList<>(receivers);
         all.removeAll(persistent);
         all.addAll(leaders.start(manager, requests));
+        node.prerequisites().tryNow();
+        all.addAll(bound);
         all.addAll(persistent);
         all.addAll(consumers);
         TrackedRegistration<?> announcement = schedules.tracked(node);

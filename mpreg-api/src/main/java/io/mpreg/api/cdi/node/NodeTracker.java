@@ -43,6 +43,7 @@ public final class NodeTracker implements AutoCloseable {
     private final AtomicReference<@Nullable AttachedNode> attached = new AtomicReference<>();
     private final TrackedRegistrations registrations = new TrackedRegistrations(this);
     private final TrackedRegions regions = new TrackedRegions(this);
+    private final Prerequisites prerequisites = new Prerequisites(this);
     private volatile boolean closed;
     private volatile @Nullable Application application;
     private @Nullable NodeLocator locator;
@@ -92,7 +93,7 @@ public final class NodeTracker implements AutoCloseable {
     }
 
     /* Registrations outlive a call, so they never belong to its caller. */
-    private AttachedNode attachOwn() {
+    AttachedNode attachOwn() {
         AttachedNode now = attached.get();
         return now != null ? now : awaitNode();
     }
@@ -158,6 +159,11 @@ public final class NodeTracker implements AutoCloseable {
     public void registerLater(List<? extends TrackedRegistration<?>> more) {
         more.forEach(registrations::add);
         execute(this::refresh);
+    }
+
+    /** Returns the declarations that must be in force before the application routes a message. */
+    public Prerequisites prerequisites() {
+        return prerequisites;
     }
 
     public void forget(TrackedRegistration<?> tracked) {

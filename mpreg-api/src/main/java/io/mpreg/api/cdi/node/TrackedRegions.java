@@ -15,14 +15,9 @@ import java.util.concurrent.ConcurrentHashMap;
  * <p><b>Threads.</b> Thread-safe.
  */
 public final class TrackedRegions {
-    /** A declaration at a node, which outlasts the application. */
-    private record Declared(String id) implements Registration {
-        @Override
-        public void close() {}
-    }
 
     private final NodeTracker node;
-    private final Map<String, TrackedRegistration<Declared>> byName = new ConcurrentHashMap<>();
+    private final Map<String, TrackedRegistration<Registration>> byName = new ConcurrentHashMap<>();
 
     TrackedRegions(NodeTracker node) {
         this.node = node;
@@ -45,17 +40,13 @@ public final class TrackedRegions {
         replace(region, node.register(tracked(region, spec)));
     }
 
-    private static TrackedRegistration<Declared> tracked(String region, RegionSpec spec) {
-        return new TrackedRegistration<>(
-                "region '" + region + "'",
-                (client, id) -> {
-                    client.cache(region).declare(spec);
-                    return new Declared(region);
-                });
+    private static TrackedRegistration<Registration> tracked(String region, RegionSpec spec) {
+        return TrackedRegistration.ofDeclaration(
+                "region '" + region + "'", client -> client.cache(region).declare(spec));
     }
 
-    private void replace(String region, TrackedRegistration<Declared> next) {
-        TrackedRegistration<Declared> former = byName.put(region, next);
+    private void replace(String region, TrackedRegistration<Registration> next) {
+        TrackedRegistration<Registration> former = byName.put(region, next);
         if (former != null) {
             node.forget(former);
         }
@@ -68,7 +59,7 @@ public final class TrackedRegions {
      *     would create the region with other settings
      */
     public CacheClient open(MpregClient client, String region) {
-        TrackedRegistration<Declared> declaration = byName.get(region);
+        TrackedRegistration<Registration> declaration = byName.get(region);
         if (declaration != null) {
             node.tryAttach()
                     .filter(at -> !declaration.isAt(at))

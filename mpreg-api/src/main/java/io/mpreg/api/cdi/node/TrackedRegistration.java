@@ -45,6 +45,22 @@ public final class TrackedRegistration<R extends Registration> {
         this.registrar = registrar;
     }
 
+    /** Creates the registration of a declaration, which outlasts the application. */
+    public static TrackedRegistration<Registration> ofDeclaration(
+            String description, java.util.function.Consumer<MpregClient> declare) {
+        return new TrackedRegistration<>(
+                description,
+                (client, id) -> {
+                    declare.accept(client);
+                    return new Declared(description);
+                });
+    }
+
+    private record Declared(String id) implements Registration {
+        @Override
+        public void close() {}
+    }
+
     /** Registers with a node. */
     @FunctionalInterface
     public interface Registrar<R> {

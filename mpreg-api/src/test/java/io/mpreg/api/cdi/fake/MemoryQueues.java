@@ -11,6 +11,7 @@ import io.mpreg.api.queue.Consumer;
 import io.mpreg.api.queue.ConsumerSpec;
 import io.mpreg.api.queue.Delivery;
 import io.mpreg.api.queue.DeliveryListener;
+import io.mpreg.api.queue.QueueBinding;
 import io.mpreg.api.queue.QueueInfo;
 import io.mpreg.api.queue.QueueSpec;
 import io.mpreg.api.queue.Refusal;
@@ -206,6 +207,10 @@ public final class MemoryQueues {
 
         Optional<QueueInfo> info(String unusedQueue) {
             return Optional.empty();
+        }
+
+        void bind(QueueBinding binding) {
+            created.add(binding.queue());
         }
 
         boolean create(QueueSpec spec) {

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
+import io.mpreg.api.Guarantee;
 import io.mpreg.api.MpregClient;
 import io.mpreg.api.MpregRpcException;
 import io.mpreg.api.Payload;
@@ -24,6 +25,8 @@ import io.mpreg.api.queue.Dedupe;
 import io.mpreg.api.queue.MpregConsumer;
 import io.mpreg.api.queue.MpregReplicas;
 import io.mpreg.api.queue.MpregThrottle;
+import io.mpreg.api.queue.QueueBinding;
+import io.mpreg.api.route.MpregBinding;
 import io.mpreg.api.rpc.MpregService;
 import io.mpreg.api.rpc.MpregServices;
 import io.mpreg.api.schedule.MissedPolicy;
@@ -84,6 +87,7 @@ class EveryMemberActsTest {
                     Map.entry("timeout", "5s"),
                     Map.entry("backlog", "5s"),
                     Map.entry("maxDepth", 5),
+                    Map.entry("guarantee", new Guarantee[] {Guarantee.EXACTLY_ONCE}),
                     Map.entry("maxInFlight", 5),
                     Map.entry("ratePerSecond", 5.0),
                     Map.entry("retainTime", "5s"),
@@ -149,6 +153,10 @@ class EveryMemberActsTest {
         private Annotation annotation;
 
         void annotate(@Observes ProcessAnnotatedType<Subject> type) {
+            if (annotation instanceof MpregBinding || annotation instanceof MpregBinding.List) {
+                type.configureAnnotatedType().add(annotation);
+                return;
+            }
             for (var method : type.configureAnnotatedType().methods()) {
                 String name = method.getAnnotated().getJavaMember().getName();
                 if (annotation instanceof OnTopic) {
@@ -230,6 +238,9 @@ class EveryMemberActsTest {
                     ? Map.of("every", "1h")
                     : Map.of("cron", "@daily");
         }
+        if (member.getDeclaringClass() == MpregBinding.class) {
+            return Map.of("queue", "base");
+        }
         if (member.getDeclaringClass() == MpregThrottle.class) {
             return Map.of("maxInFlight", 1);
         }
@@ -242,6 +253,11 @@ class EveryMemberActsTest {
         }
         if (member.getReturnType() == TransactionMode.class) {
             return text.equals("base") ? TransactionMode.JOIN : TransactionMode.IGNORE;
+        }
+        if (member.getReturnType() == MpregBinding[].class) {
+            return new MpregBinding[] {
+                (MpregBinding) annotation(MpregBinding.class, Map.of("queue", text))
+            };
         }
         if (member.getReturnType() == Dedupe[].class) {
             return new Dedupe[] {Dedupe.ID};
@@ -308,6 +324,10 @@ class EveryMemberActsTest {
                 container.select(CacheClient.class, annotation).get().contains("x");
             } else if (annotation instanceof MpregCached || annotation instanceof MpregInvalidate) {
                 container.select(Subject.class).get().run("x");
+            } else if (annotation instanceof MpregBinding
+                    || annotation instanceof MpregBinding.List) {
+                // Bindings are made before the start returns, and other calls in the background.
+                return calls.stream().filter(QueueBinding.class::isInstance).toList();
             } else {
                 node.awaitRegistration();
                 if (annotation instanceof MpregConsumer consumer) {

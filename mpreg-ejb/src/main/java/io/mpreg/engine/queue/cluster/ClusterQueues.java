@@ -1,6 +1,7 @@
 package io.mpreg.engine.queue.cluster;
 
 import io.mpreg.api.MpregException;
+import io.mpreg.api.queue.QueueBinding;
 import io.mpreg.engine.cluster.spi.DefinitionGate;
 import io.mpreg.engine.queue.cluster.consume.RoamingConsumers;
 import io.mpreg.engine.queue.cluster.directory.OwnerContext;
@@ -16,6 +17,7 @@ import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
@@ -38,13 +40,18 @@ public final class ClusterQueues implements AutoCloseable {
     public final OwnerRequests requests;
     public final DefinitionGate gate;
     public final AbsentOwners absentOwners;
+    public final ConfiguredBindings bindings;
     private final QueueKeeper keeper;
     private final QueueMoves moves;
     private volatile boolean handedOver;
     private volatile boolean closed;
 
-    /** Registers the handlers; the cluster must not have started. */
-    public ClusterQueues(OwnerContext context) {
+    /**
+     * Registers the handlers; the cluster must not have started.
+     *
+     * @param declare makes a binding of the node's configuration
+     */
+    public ClusterQueues(OwnerContext context, Consumer<QueueBinding> declare) {
         this.context = context;
         directory = new QueueDirectory(context);
         creation = new QueueCreation(context, directory);
@@ -59,9 +66,10 @@ public final class ClusterQueues implements AutoCloseable {
                 name -> Optional.ofNullable(directory.served(name)).ifPresent(loads::announceOne));
         directory.start();
         keeper.start();
+        bindings = new ConfiguredBindings(context, declare);
         gate =
                 new DefinitionGate(
-                        context.cluster().standing(),
+                        bindings.isDone() ? context.cluster().standing() : bindings,
                         context.shared().memory.limit() / MEMORY_PART);
         scheduleRound();
     }
@@ -128,6 +136,7 @@ public final class ClusterQueues implements AutoCloseable {
     public void close() {
         if (!closed) {
             closed = true;
+            bindings.close();
             consumers.close();
             handOver();
             sends.close();
@@ -149,6 +158,7 @@ public final class ClusterQueues implements AutoCloseable {
             moves.tidy();
             sends.tidy();
             keeper.retry();
+            bindings.retry();
             absentOwners.replaceOverdue();
         } catch (MpregException e) {
             LOG.log(Logger.Level.DEBUG, "the upkeep of the cluster's queues is put off", e);

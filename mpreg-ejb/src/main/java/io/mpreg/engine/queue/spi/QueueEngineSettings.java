@@ -6,11 +6,13 @@ import static io.mpreg.engine.SettingRanges.notNegative;
 import io.mpreg.api.Guarantee;
 import io.mpreg.api.queue.Dedupe;
 import io.mpreg.api.queue.Durability;
+import io.mpreg.api.queue.QueueBinding;
 import io.mpreg.api.queue.QueueMessage;
 import io.mpreg.api.queue.QueueSettings;
 import io.mpreg.api.queue.QueueType;
 import io.mpreg.api.queue.SendStrategy;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -31,6 +33,7 @@ import java.util.Optional;
  * @param replication the settings of replicated queues
  * @param owners the settings for queues on other nodes
  * @param sends the options of a send that names none
+ * @param bindings the bindings that the node makes whenever it starts
  */
 public record QueueEngineSettings(
         QueueSettings queue,
@@ -47,12 +50,14 @@ public record QueueEngineSettings(
         Duration quietTime,
         ReplicaSettings replication,
         OwnerSettings owners,
-        SendDefaults sends) {
+        SendDefaults sends,
+        List<QueueBinding> bindings) {
 
     /** The queue that keeps unroutable messages as dead letters. */
     public static final String UNROUTABLE = "unroutable";
 
     public QueueEngineSettings {
+        bindings = List.copyOf(bindings);
         notNegative("maxBackoff", maxBackoff);
         notNegative("groupTime", groupTime);
         notNegative("quietTime", quietTime);
@@ -92,7 +97,8 @@ public record QueueEngineSettings(
                 Duration.ofSeconds(30),
                 ReplicaSettings.PRESET,
                 OwnerSettings.PRESET,
-                SendDefaults.PRESET);
+                SendDefaults.PRESET,
+                List.of());
     }
 
     /** The options of a send that names none. */

@@ -1,5 +1,6 @@
 /**
- * A subscriber under a persistent name, which {@code InjectionIT} deploys with every attachment.
+ * A subscriber under a persistent name and a consumer with bindings and limits, which {@code
+ * InjectionIT} deploys with every attachment.
  */
 @NullMarked
 package io.mpreg.it.probe.name;

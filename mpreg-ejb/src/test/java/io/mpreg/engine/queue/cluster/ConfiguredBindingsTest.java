@@ -1,0 +1,67 @@
+package io.mpreg.engine.queue.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.mpreg.api.ErrorCode;
+import io.mpreg.api.Guarantee;
+import io.mpreg.api.queue.QueueMessage;
+import io.mpreg.api.queue.SendStrategy;
+import io.mpreg.api.topic.Publication;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** The bindings that the configuration of every member declares. */
+class ConfiguredBindingsTest {
+    private static final String KEY = "mpreg.queue.bindings";
+
+    private static Publication kept(int n) {
+        return Publication.on("t.a").payload(n).guarantee(Guarantee.AT_LEAST_ONCE);
+    }
+
+    @Test
+    void allMembersMakeOneQueueWithOneBinding() {
+        try (OwnerLab lab = new OwnerLab(1, KEY, "q t.#")) {
+            for (String id : OwnerLab.IDS) {
+                assertThat(lab.route(id, "t.a", SendStrategy.FANOUT_ALL).queues())
+                        .containsExactly("q");
+            }
+            assertThat(lab.holders("q")).hasSize(1);
+            assertThat(lab.at("b").unbind("q", List.of())).isOne();
+        }
+    }
+
+    @Test
+    void theFirstMessagesOfAMemberWaitForItsBindings() {
+        try (OwnerLab lab = new OwnerLab(1, KEY, "q t.#")) {
+            lab.pass(1_000);
+            lab.at("a").delete("q");
+            lab.launch("d");
+            var topics = lab.nodes.client("d").topics();
+            var unused = topics.publishAsync(kept(0));
+            var routed =
+                    lab.at("d").sendViaAsync("t.b", QueueMessage.of(1), SendStrategy.FANOUT_ALL);
+            assertThat(lab.nodes.await(topics.publishAsync(kept(2))).queues()).containsExactly("q");
+            lab.nodes.await(routed);
+            assertThat(lab.waiting("a", "q")).containsExactly(0, 1, 2);
+            assertThat(lab.nodes.node("d").isReady()).isTrue();
+        }
+    }
+
+    @Test
+    void aMemberConfirmsNothingWhileItCannotMakeTheQueue() {
+        try (OwnerLab lab = new OwnerLab(1, KEY, "q t.#", "mpreg.queue.replicas", "5")) {
+            assertThat(
+                            OwnerLab.fails(
+                                    ErrorCode.UNAVAILABLE,
+                                    () -> lab.nodes.client("a").topics().publish(kept(0))))
+                    .hasMessageStartingWith(KEY + ": queue 'q' cannot be bound to 't.#'");
+            assertThat(lab.nodes.node("a").isReady()).isFalse();
+            lab.start("d");
+            lab.start("e");
+            lab.pass(3_000);
+            assertThat(lab.nodes.node("a").isReady()).isTrue();
+            assertThat(lab.nodes.client("a").topics().publish(kept(1)).queues())
+                    .containsExactly("q");
+        }
+    }
+}
