@@ -130,6 +130,11 @@ final class Founding {
         }
     }
 
+    /** Counts the time without a leader from now. */
+    void restartPatience() {
+        leaderlessSince = context.now();
+    }
+
     private long patience() {
         int absent = absent().size();
         if (absent == 0) {

@@ -100,6 +100,11 @@ final class LeaderFollower {
         synced = synced && next != Stage.CLOSING;
     }
 
+    /** Counts the time without its voters from now. */
+    void restartPatience() {
+        ledAt = context.now();
+    }
+
     /** Chooses the leader to follow. */
     void choose(Neighbours neighbours) {
         Optional<Lineage> mine = context.lineage();

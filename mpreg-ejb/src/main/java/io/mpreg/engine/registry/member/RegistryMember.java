@@ -42,6 +42,9 @@ public final class RegistryMember {
 
     private static final Duration IDLE_TICK = Duration.ofSeconds(1);
 
+    /** The time between two steps that shows a pause of the process. */
+    private static final long PAUSE_MS = 2_500;
+
     private static final int IMPORT_BYTES = 32 << 10;
 
     final RegistryContext context;
@@ -57,6 +60,7 @@ public final class RegistryMember {
     private boolean tooLarge;
     private boolean importing;
     private long tickAt = Long.MIN_VALUE;
+    private long steppedAt;
 
     public RegistryMember(Function<Runnable, RegistryContext> contexts) {
         context = contexts.apply(this::step);
@@ -98,6 +102,7 @@ public final class RegistryMember {
         if (!started) {
             return;
         }
+        noticePause();
         context.copy.storeAgain();
         announce();
         follower.choose(neighbours);
@@ -108,6 +113,16 @@ public final class RegistryMember {
         follower.renew();
         importNext();
         tick();
+    }
+
+    /* A node has seen no leader while it slept, but the others may have had one all the time. */
+    private void noticePause() {
+        long now = context.now();
+        if (now - steppedAt > PAUSE_MS) {
+            founding.restartPatience();
+            follower.restartPatience();
+        }
+        steppedAt = now;
     }
 
     @SuppressWarnings("ReferenceEquality") // Each view is a new list.
