@@ -221,7 +221,9 @@ public final class LockEngine implements AutoCloseable {
 
     /** Blocks for a result. An interrupt ends the wait, since that for a lock can be long. */
     <T> T await(CompletableFuture<T> result) {
-        context.cluster().ifPresent(members -> members.await(result, SIMULATED_WAIT));
+        context.cluster()
+                .filter(any -> !Thread.currentThread().isInterrupted())
+                .ifPresent(members -> members.await(result, SIMULATED_WAIT));
         try {
             return result.get();
         } catch (InterruptedException e) {
