@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.mpreg.engine.cluster.spi.Member;
 import io.mpreg.engine.registry.spi.Definition;
+import io.mpreg.wire.bin.BinaryWriter;
 import java.util.HexFormat;
 import org.junit.jupiter.api.Test;
 
@@ -20,8 +21,12 @@ class LockFormatTest {
                     + "fdfdfdfdfdfdfdfd"
                     + "904e01";
 
-    private static Definition stored(String hex) {
-        return new Definition(Definition.UNTRACKED, 1, HexFormat.of().parseHex(hex));
+    private static byte[] record(String fields) {
+        return BinaryWriter.record(out -> out.rest(HexFormat.of().parseHex(fields)));
+    }
+
+    private static Definition stored(String fields) {
+        return new Definition(Definition.UNTRACKED, 1, record(fields));
     }
 
     @Test
@@ -36,25 +41,20 @@ class LockFormatTest {
                                 true),
                         300,
                         true);
-        assertThat(HexFormat.of().formatHex(lease.toBytes())).isEqualTo(LEASE);
+        assertThat(lease.toBytes()).isEqualTo(record(LEASE));
         assertThat(StoredLease.of(stored(LEASE).value())).isEqualTo(lease);
-        assertThatThrownBy(() -> StoredLease.of(new byte[] {2}))
-                .hasMessageContaining("lock version");
+        assertThatThrownBy(() -> StoredLease.of(record("02"))).hasMessageContaining("lock version");
     }
 
     @Test
     void theHigherCounterAndTheHigherFenceWinAnImport() {
         assertThat(CounterKeeper.KIND.merger().merge(stored("7f"), stored("8001")))
-                .asHexString()
-                .isEqualTo("8001");
+                .isEqualTo(record("8001"));
         assertThat(CounterKeeper.KIND.merger().merge(stored("8001"), stored("7f")))
-                .asHexString()
-                .isEqualTo("8001");
+                .isEqualTo(record("8001"));
         assertThat(Fences.KIND.merger().merge(stored("0509"), stored("0600")))
-                .asHexString()
-                .isEqualTo("0600");
+                .isEqualTo(record("0600"));
         assertThat(Fences.KIND.merger().merge(stored("0600"), stored("0509")))
-                .asHexString()
-                .isEqualTo("0600");
+                .isEqualTo(record("0600"));
     }
 }
