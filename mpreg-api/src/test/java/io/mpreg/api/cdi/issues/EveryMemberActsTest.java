@@ -13,7 +13,9 @@ import io.mpreg.api.Payload;
 import io.mpreg.api.cache.CacheClient;
 import io.mpreg.api.cache.MpregCached;
 import io.mpreg.api.cache.MpregInvalidate;
+import io.mpreg.api.cache.MpregRegion;
 import io.mpreg.api.cache.Region;
+import io.mpreg.api.cache.RegionSpec;
 import io.mpreg.api.cdi.MpregExtension;
 import io.mpreg.api.cdi.fake.FakeServer;
 import io.mpreg.api.cdi.fake.MemoryNode;
@@ -87,6 +89,16 @@ class EveryMemberActsTest {
                     Map.entry("timeout", "5s"),
                     Map.entry("backlog", "5s"),
                     Map.entry("maxDepth", 5),
+                    Map.entry("maxEntries", 5L),
+                    Map.entry("maxBytes", "5k"),
+                    Map.entry("maxIdle", "5s"),
+                    Map.entry("refreshAfter", "5s"),
+                    Map.entry("mode", new RegionSpec.Mode[] {RegionSpec.Mode.LOCAL}),
+                    Map.entry("policy", new RegionSpec.Policy[] {RegionSpec.Policy.LRU}),
+                    Map.entry("conflict", new RegionSpec.Conflict[] {RegionSpec.Conflict.MANUAL}),
+                    Map.entry(
+                            "withoutMajority",
+                            new RegionSpec.WithoutMajority[] {RegionSpec.WithoutMajority.SERVE}),
                     Map.entry("guarantee", new Guarantee[] {Guarantee.EXACTLY_ONCE}),
                     Map.entry("maxInFlight", 5),
                     Map.entry("ratePerSecond", 5.0),
@@ -259,6 +271,11 @@ class EveryMemberActsTest {
                 (MpregBinding) annotation(MpregBinding.class, Map.of("queue", text))
             };
         }
+        if (member.getReturnType() == MpregRegion[].class) {
+            return new MpregRegion[] {
+                (MpregRegion) annotation(MpregRegion.class, Map.of("name", text))
+            };
+        }
         if (member.getReturnType() == Dedupe[].class) {
             return new Dedupe[] {Dedupe.ID};
         }
@@ -320,6 +337,15 @@ class EveryMemberActsTest {
                 }
                 // The operation's id differs with each run.
                 calls.removeIf(DeferredOperation.class::isInstance);
+            } else if (annotation instanceof MpregRegion
+                    || annotation instanceof MpregRegion.List) {
+                // A use waits for the declaration, which is otherwise made in the background.
+                Map<String, Object> declared = new HashMap<>();
+                for (String name : List.of("base", "other")) {
+                    container.select(MpregClient.class).get().cache(name).get("k");
+                    declared.put(name, List.copyOf(node.caches.get(name).declared));
+                }
+                return List.of(declared);
             } else if (annotation instanceof Region) {
                 container.select(CacheClient.class, annotation).get().contains("x");
             } else if (annotation instanceof MpregCached || annotation instanceof MpregInvalidate) {
