@@ -29,6 +29,7 @@ import io.mpreg.engine.queue.spi.subscription.QueueSubscription;
 import io.mpreg.engine.queue.spi.subscription.SubscriptionGauges;
 import io.mpreg.engine.queue.spi.subscription.Tenancy;
 import io.mpreg.engine.queue.state.ConsumerState.Seat;
+import io.mpreg.wire.form.Nothing;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
@@ -166,6 +167,17 @@ final class NodeSubscriptionQueues implements SubscriptionQueues {
                 .orElseThrow(() -> MpregRequestException.notFound("queue", queue))
                 .stats()
                 .depth();
+    }
+
+    @Override
+    public boolean isUnused(String queue, int consumers) {
+        OwnerCalls owner =
+                new OwnerCalls(
+                        placement,
+                        context.permissions(),
+                        new QueueAdministration(placement, context));
+        return owner.run(OwnerOperation.INFO, queue, Nothing.VALUE).pastConsumers().stream()
+                .anyMatch(past -> past <= consumers);
     }
 
     @Override

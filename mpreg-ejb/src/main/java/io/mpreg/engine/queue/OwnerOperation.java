@@ -30,6 +30,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiPredicate;
@@ -75,7 +76,7 @@ final class OwnerOperation<A, R> {
             of(
                     question(FrameType.QUEUE_INFO, Nothing.FORM, form(Info.class)),
                     Effect.REPEATABLE,
-                    (at, queue, none) -> new Info(at.info(queue)));
+                    (at, queue, none) -> new Info(at.info(queue), at.pastConsumers(queue)));
     static final OwnerOperation<Selection, Listing> LIST =
             of(
                     question(FrameType.QUEUE_LIST, form(Selection.class), form(Listing.class)),
@@ -120,8 +121,12 @@ final class OwnerOperation<A, R> {
     private final Effect effect;
     private final Body<A, CompletableFuture<R>> body;
 
-    /** The result of {@code info}. */
-    record Info(Optional<QueueInfo> queue) {}
+    /**
+     * The result of {@code info}.
+     *
+     * @param pastConsumers see {@link QueueState#pastConsumers}
+     */
+    record Info(Optional<QueueInfo> queue, OptionalLong pastConsumers) {}
 
     /** A request for waiting messages, or for the dead letters with some ids. */
     record Selection(QueuePage page, boolean dead, List<Ulid> ids) {}

@@ -30,6 +30,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -81,6 +82,11 @@ public final class QueueAdministration {
         }
         return Optional.ofNullable(served.find(queue))
                 .map(found -> new QueueInspector(found).info(placement.node()));
+    }
+
+    OptionalLong pastConsumers(String queue) {
+        LiveQueue live = served.find(queue);
+        return live == null ? OptionalLong.empty() : live.call(QueueState::pastConsumers);
     }
 
     long purge(String queue, Function<QueueState, Long> removal) {

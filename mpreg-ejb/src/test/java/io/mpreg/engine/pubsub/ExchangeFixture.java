@@ -35,6 +35,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.Executor;
+import java.util.function.UnaryOperator;
 
 /** An exchange on virtual time, whose tasks run on demand in an order chosen by the seed. */
 public final class ExchangeFixture {
@@ -72,6 +73,17 @@ public final class ExchangeFixture {
             Optional<QueueStore> store,
             MemoryBudget memory,
             VirtualTime time) {
+        this(settings, seed, store, memory, time, UnaryOperator.identity());
+    }
+
+    /** Creates an exchange that reaches the queues of its persistent names through a wrapper. */
+    ExchangeFixture(
+            PubSubSettings settings,
+            long seed,
+            Optional<QueueStore> store,
+            MemoryBudget memory,
+            VirtualTime time,
+            UnaryOperator<SubscriptionQueues> wrapper) {
         this.time = time;
         random = new Random(seed);
         Platform platform = new Platform(time, time, tasks::add, Thread::new);
@@ -105,7 +117,7 @@ public final class ExchangeFixture {
                         new ExchangeNeighbours(
                                 Optional.empty(),
                                 Optional.empty(),
-                                queues.map(engine -> engine.subscriptions(self)),
+                                queues.map(engine -> engine.subscriptions(self)).map(wrapper),
                                 Optional.empty()));
     }
 

@@ -28,9 +28,20 @@ public final class Sequencer {
 
     /** Releases the lock. The outermost release then runs the deferred actions. */
     public void unlock() {
-        List<Runnable> mine = release();
-        for (int i = 0; i < mine.size(); i++) {
-            mine.get(i).run();
+        runFrom(0, release());
+    }
+
+    /* Each action may be the only one to start its subscriber or line, so a failure skips none. */
+    private static void runFrom(int first, List<Runnable> actions) {
+        int next = first;
+        try {
+            while (next < actions.size()) {
+                actions.get(next++).run();
+            }
+        } finally {
+            if (next < actions.size()) {
+                runFrom(next, actions);
+            }
         }
     }
 

@@ -1,6 +1,5 @@
 package io.mpreg.engine.pubsub.persistent;
 
-import io.mpreg.api.MpregException;
 import io.mpreg.engine.pubsub.deliver.ExchangeContext;
 import io.mpreg.engine.pubsub.deliver.ListenerAdapter;
 import io.mpreg.engine.pubsub.deliver.Subscriptions;
@@ -96,6 +95,30 @@ final class NameDirectory implements SubscriptionQueues.Watcher {
                 .filter(pattern -> !after.contains(pattern))
                 .forEach(pattern -> shared.router.remove(pattern, receiver));
         checkLater(receiver);
+        feeds(receiver.queue()).forEach(this::reviewLater);
+    }
+
+    /**
+     * Returns whether a feed shares its name with one that has made the queue collect for other
+     * terms.
+     */
+    boolean isOutdated(NameFeed feed, SubscriptionTerms terms) {
+        return feed.tenancy == Tenancy.SHARED
+                && find(feed.queue())
+                        .filter(queue -> !coverAlike(queue.terms(), terms))
+                        .isPresent();
+    }
+
+    static boolean coverAlike(SubscriptionTerms one, SubscriptionTerms other) {
+        return one.patterns().patterns().equals(other.patterns().patterns())
+                && one.filter().equals(other.filter());
+    }
+
+    /** Ends a sharer if it is outdated, and lets it go on otherwise. */
+    void reviewLater(NameFeed feed) {
+        if (feed.tenancy == Tenancy.SHARED) {
+            workers.execute(feed::review);
+        }
     }
 
     private synchronized void checkLater(NameReceiver receiver) {
@@ -138,7 +161,7 @@ final class NameDirectory implements SubscriptionQueues.Watcher {
                     queue,
                     present ->
                             present.equals(checked) ? present.onNode(shared.node.node()) : present);
-        } catch (MpregException e) {
+        } catch (RuntimeException e) {
             find(queue).ifPresent(this::checkLater);
         }
     }

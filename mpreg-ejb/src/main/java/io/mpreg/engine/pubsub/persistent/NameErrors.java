@@ -60,6 +60,25 @@ final class NameErrors {
         }
     }
 
+    /** Logs an unexpected failure that ends a subscription. */
+    static void warnOfFailure(PersistentName name, Throwable failure) {
+        LOG.log(
+                Logger.Level.WARNING,
+                "the subscription under "
+                        + LogText.of(mention(name))
+                        + " has failed; subscribe again",
+                LogText.of(failure));
+    }
+
+    /** Logs that a failed subscription may have left a queue. */
+    static void warnOfLeftover(String queue, String why) {
+        LOG.log(
+                Logger.Level.WARNING,
+                "a failed subscription has created queue ''{0}'', which may go on collecting: {1}. Subscribe again, or delete it",
+                LogText.of(queue),
+                LogText.of(why));
+    }
+
     private static String mention(PersistentName name) {
         return "durable name '" + name.name() + "'";
     }

@@ -54,6 +54,9 @@ final class NameFeed implements CooperativeTask {
     private volatile @Nullable ListenerAdapter listener;
     private volatile SubscriptionTerms terms;
 
+    /** True while a replacement changes the queue's terms ahead of this feed's. */
+    private volatile boolean changing;
+
     // Guarded by the lock.
     private NameWindow window = new NameWindow();
     private long credit;
@@ -159,9 +162,21 @@ final class NameFeed implements CooperativeTask {
      * Gives the place of a listener to one that {@link #open} starts. The new one gets what was not
      * acknowledged, unless its client goes on to handle that. The former one learns nothing yet.
      *
+     * @param define makes the queue collect for the new listener
      * @return false if the former listener has ended
      */
-    boolean replace(ListenerAdapter from, SubscribeRequest request) {
+    boolean replace(ListenerAdapter from, SubscribeRequest request, Runnable define) {
+        changing = true;
+        try {
+            define.run();
+            return replace(from, request);
+        } finally {
+            changing = false;
+            directory.reviewLater(this);
+        }
+    }
+
+    private boolean replace(ListenerAdapter from, SubscribeRequest request) {
         synchronized (lock) {
             if (listener != from) {
                 return false;
@@ -177,6 +192,17 @@ final class NameFeed implements CooperativeTask {
             }
         }
         return true;
+    }
+
+    /**
+     * Ends a sharer whose queue collects for other terms, so that it discards no message of theirs.
+     */
+    void review() {
+        if (!changing && directory.isOutdated(this, terms)) {
+            end(NameErrors.taken(name));
+        } else {
+            wake();
+        }
     }
 
     /** Grants credit, if the listener is still the current one. */
@@ -223,12 +249,16 @@ final class NameFeed implements CooperativeTask {
         wake();
     }
 
+    private boolean delivers() {
+        return open && listener != null && credit > 0 && !directory.isOutdated(this, terms);
+    }
+
     /** Asks the queue for more, and starts a run if one is needed. */
     private void wake() {
         int more;
         boolean starts;
         synchronized (lock) {
-            boolean delivers = open && listener != null && credit > 0;
+            boolean delivers = delivers();
             more = delivers ? window.ask(credit) : 0;
             starts = delivers && !running && window.waiting() > 0;
             running |= starts;
@@ -261,6 +291,17 @@ final class NameFeed implements CooperativeTask {
 
     @Override
     public boolean step() {
+        try {
+            return deliverSome();
+        } catch (RuntimeException | Error e) {
+            // The window may lack a delivery now. The queue has them all for the next subscriber.
+            NameErrors.warnOfFailure(name, e);
+            end(e);
+            return false;
+        }
+    }
+
+    private boolean deliverSome() {
         DeliveryRecorder deliveries = new DeliveryRecorder(shared.events);
         for (int i = 0; i < BATCHES_PER_TURN; i++) {
             NameBatch batch = take();
@@ -282,7 +323,7 @@ final class NameFeed implements CooperativeTask {
     private @Nullable NameBatch take() {
         synchronized (lock) {
             ListenerAdapter to = listener;
-            running = to != null && open && credit > 0 && window.waiting() > 0;
+            running = delivers() && window.waiting() > 0;
             if (to == null || !running) {
                 return null;
             }

@@ -126,9 +126,20 @@ final class NameLine implements Runnable {
             if (next == null) {
                 return;
             }
-            queues.send(queue, next.entry).whenComplete((receipt, failure) -> end(next, failure));
+            send(next);
         }
         resume();
+    }
+
+    /* Nothing may escape, or no thread would send the later messages. */
+    private void send(Send next) {
+        CompletableFuture<?> stored;
+        try {
+            stored = queues.send(queue, next.entry);
+        } catch (RuntimeException | Error e) {
+            stored = CompletableFuture.failedFuture(e);
+        }
+        stored.whenComplete((receipt, failure) -> end(next, failure));
     }
 
     private synchronized @Nullable Send take() {

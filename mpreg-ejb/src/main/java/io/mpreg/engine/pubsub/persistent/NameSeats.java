@@ -97,7 +97,7 @@ final class NameSeats {
         for (int attempt = 1; ; attempt++) {
             boolean created = directory.find(queue).isEmpty() && create(queue, request, before);
             try {
-                return new Seated(attach(queue, request, before), created);
+                return attach(queue, request, before, created);
             } catch (MpregException e) {
                 boolean occupied =
                         e.code() == ErrorCode.CONFLICT && request.tenancy() == Tenancy.IN_PROCESS;
@@ -128,20 +128,54 @@ final class NameSeats {
     }
 
     /* A refused change must end no subscriber, but a queue that may be another instance's must not change. */
-    private NameFeed attach(
-            String queue, SubscribeRequest request, @Nullable LocalSubscription before) {
-        checkConnected(request);
-        if (request.tenancy() != Tenancy.IN_PROCESS || !directory.feeds(queue).isEmpty()) {
-            define(queue, request);
-        }
-        NameFeed feed = displace(queue, request, before);
+    private Seated attach(
+            String queue,
+            SubscribeRequest request,
+            @Nullable LocalSubscription before,
+            boolean created) {
+        Seated seated;
         try {
-            define(queue, request);
-        } catch (MpregException e) {
-            feed.end(null);
+            checkConnected(request);
+            if (request.tenancy() != Tenancy.IN_PROCESS || !directory.feeds(queue).isEmpty()) {
+                define(queue, request);
+            }
+            seated = new Seated(displace(queue, request, before), created);
+        } catch (RuntimeException e) {
+            if (created) {
+                removeUnused(queue, 0);
+            }
             throw e;
         }
-        return feed;
+        try {
+            define(queue, request);
+        } catch (RuntimeException e) {
+            abandon(seated);
+            throw e;
+        }
+        return seated;
+    }
+
+    /**
+     * Ends the feed of a subscription that has failed, and removes the queue that it has created.
+     */
+    void abandon(Seated seated) {
+        seated.feed.end(null);
+        if (seated.created) {
+            removeUnused(seated.feed.queue(), 1);
+        }
+    }
+
+    /* Another subscriber, such as the same client after a reconnection, may rely on the queue by now. */
+    private void removeUnused(String queue, int ownConsumers) {
+        try {
+            if (!queues.isCurrent() && !queues.isProvisional(queue)) {
+                NameErrors.warnOfLeftover(queue, "this node is not current");
+            } else if (queues.isUnused(queue, ownConsumers)) {
+                queues.delete(queue);
+            }
+        } catch (RuntimeException e) {
+            NameErrors.warnOfLeftover(queue, String.valueOf(e.getMessage()));
+        }
     }
 
     /**
@@ -214,6 +248,9 @@ final class NameSeats {
             } else {
                 feed.end(e);
             }
+        } catch (RuntimeException e) {
+            NameErrors.warnOfFailure(feed.name, e);
+            feed.end(e);
         }
     }
 }

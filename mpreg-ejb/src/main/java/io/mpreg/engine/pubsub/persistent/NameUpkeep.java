@@ -6,6 +6,7 @@ import io.mpreg.engine.queue.spi.client.SubscriptionQueues;
 import io.mpreg.engine.queue.spi.subscription.SubscriptionLimits;
 import io.mpreg.engine.time.Deadlines;
 import io.mpreg.engine.time.Scheduler;
+import io.mpreg.wire.text.LogText;
 import java.lang.System.Logger;
 import java.time.Duration;
 import java.util.Comparator;
@@ -46,7 +47,14 @@ final class NameUpkeep {
         long pause = Math.min(MAX_PAUSE_MS, lifetime);
         for (NameReceiver receiver :
                 directory.served().sorted(Comparator.comparing(NameReceiver::queue)).toList()) {
-            pause = Math.min(pause, keep(receiver));
+            try {
+                pause = Math.min(pause, keep(receiver));
+            } catch (RuntimeException e) {
+                LOG.log(
+                        e instanceof MpregException ? Logger.Level.DEBUG : Logger.Level.WARNING,
+                        "the upkeep of a durable name is put off",
+                        LogText.of(e));
+            }
         }
         workers.after(Duration.ofMillis(Math.max(MIN_PAUSE_MS, pause)), this::round);
     }
@@ -61,18 +69,13 @@ final class NameUpkeep {
                 queues.gauges(receiver.queue())
                         .map(gauges -> gauges.idleMillis().orElse(0))
                         .orElse(0L);
-        try {
-            if (idle >= lifetime) {
-                queues.delete(receiver.queue());
-                shared.events.controlEvents.deleted(receiver.name.name(), receiver.terms(), "");
-                return MAX_PAUSE_MS;
-            }
-            SubscriptionLimits limits = NameSeats.limits(shared.settings);
-            queues.change(receiver.queue(), present -> present.with(limits));
-            return lifetime - idle;
-        } catch (MpregException e) {
-            LOG.log(Logger.Level.DEBUG, "the upkeep of a durable name is put off", e);
+        if (idle >= lifetime) {
+            queues.delete(receiver.queue());
+            shared.events.controlEvents.deleted(receiver.name.name(), receiver.terms(), "");
             return MAX_PAUSE_MS;
         }
+        SubscriptionLimits limits = NameSeats.limits(shared.settings);
+        queues.change(receiver.queue(), present -> present.with(limits));
+        return lifetime - idle;
     }
 }

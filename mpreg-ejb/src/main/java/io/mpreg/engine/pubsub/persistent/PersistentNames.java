@@ -84,22 +84,30 @@ public final class PersistentNames implements AutoCloseable {
             SubscribeRequest request, @Nullable LocalSubscription before, MessagesInMemory memory) {
         boolean redefined =
                 directory.of(request.name()).stream()
-                        .anyMatch(one -> !coversAlike(one.terms(), request.terms()));
+                        .anyMatch(one -> !NameDirectory.coverAlike(one.terms(), request.terms()));
         if (request.tenancy() == Tenancy.SHARED) {
             collectFromInstances(request);
         }
         NameSeats.Seated seated =
                 kept(request, before).orElseGet(() -> seats.take(request, before));
         NameFeed feed = seated.feed();
+        boolean removable = seated.created();
         try {
             MessagesInMemory.Collected past = memory.collect(seated.created());
             store(feed.queue(), request, past.messages());
-            past.discard().run();
+            if (!removable) {
+                past.discard().run();
+            }
             NameStart start = start(seated, past.messages());
             long replayed =
                     redefined && start.depth() > 0
                             ? covered(feed.queue(), request.terms())
                             : start.replays();
+            if (removable) {
+                // From here on the new queue may have the only copy of a message.
+                removable = false;
+                past.discard().run();
+            }
             dropOwnQueueIfShared(feed, before);
             if (before != null) {
                 before.unsubscribe();
@@ -110,14 +118,13 @@ public final class PersistentNames implements AutoCloseable {
             }
             return new NameHandle(feed, request, replayed + feed.open(start), past.truncated());
         } catch (RuntimeException e) {
-            feed.end(null);
+            if (removable) {
+                seats.abandon(seated);
+            } else {
+                feed.end(null);
+            }
             throw e;
         }
-    }
-
-    private static boolean coversAlike(SubscriptionTerms one, SubscriptionTerms other) {
-        return one.patterns().patterns().equals(other.patterns().patterns())
-                && one.filter().equals(other.filter());
     }
 
     /* A replacement under the same name keeps the consumer, so nothing is repeated. */
@@ -129,8 +136,8 @@ public final class PersistentNames implements AutoCloseable {
                 || handle.feed.tenancy != request.tenancy()) {
             return Optional.empty();
         }
-        seats.define(handle.feed.queue(), request);
-        return handle.feed.replace(handle.listener, request)
+        return handle.feed.replace(
+                        handle.listener, request, () -> seats.define(handle.feed.queue(), request))
                 ? Optional.of(new NameSeats.Seated(handle.feed, false))
                 : Optional.empty();
     }

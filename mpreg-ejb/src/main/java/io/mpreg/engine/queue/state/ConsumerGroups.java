@@ -376,6 +376,10 @@ public final class ConsumerGroups {
         consumer.markAvailable(step.now());
     }
 
+    long highestRank() {
+        return highestRank;
+    }
+
     boolean isCallingRoll() {
         return rollCalls > 0;
     }

@@ -18,6 +18,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -43,6 +44,8 @@ public final class QueueState {
     // Null unless the queue is a stream.
     @Nullable StreamFeeds feeds;
     private @Nullable StreamGroups streamGroups;
+
+    private boolean takenOver;
 
     private final String name;
     private final Duration groupTime;
@@ -198,9 +201,20 @@ public final class QueueState {
      * Records that another owner, or an earlier life of this node, may have delivered until now.
      */
     public void tookOver() {
+        takenOver = true;
         if (deliveries.throttle != null) {
             deliveries.throttle.tookOver();
         }
+    }
+
+    /**
+     * Returns the number of consumers that the queue has ever had; empty while it has one, or if it
+     * has had another owner or life.
+     */
+    public OptionalLong pastConsumers() {
+        return takenOver || !groups.consumers().isEmpty()
+                ? OptionalLong.empty()
+                : OptionalLong.of(groups.highestRank());
     }
 
     /** Begins to wait for the consumers of a former owner; see {@link ConsumerGroups}. */

@@ -181,18 +181,77 @@ class NameSubscribersTest {
         }
     }
 
+    /** Returns a listener whose connection ends after an action. */
+    private static BatchedListener goneAfter(Runnable action) {
+        return new BatchedListener() {
+            @Override
+            public void onMessages(MessageBatch batch) {}
+
+            @Override
+            public boolean isConnected() {
+                action.run();
+                return false;
+            }
+        };
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aFailedSubscriptionRemovesItsNewQueueUnlessAnotherHasComeToIt(boolean replicated) {
+        try (NameLab lab = replicated ? NameLab.replicated() : NameLab.ofThree()) {
+            TopicClient topics = lab.nodes.remoteClient("b").topics();
+            assertThatThrownBy(() -> topics.subscribe(NAME, Payload.class, goneAfter(() -> {})))
+                    .isInstanceOf(MpregUnavailableException.class);
+            assertThat(lab.queues("a")).isEmpty();
+
+            BatchedListener overtaken = goneAfter(() -> lab.define("c", NAME));
+            assertThatThrownBy(() -> topics.subscribe(NAME, Payload.class, overtaken))
+                    .isInstanceOf(MpregUnavailableException.class);
+            assertThat(lab.queues("a")).hasSize(1);
+        }
+    }
+
+    @Test
+    void aSharerWithOtherPatternsTakesTheNameFromThoseThatWouldDiscardItsMessages() {
+        try (NameLab lab = NameLab.ofThree()) {
+            SubscriptionSpec old =
+                    SubscriptionSpec.of("u").durable("n").persistent(true).shared(true);
+            List<Listener> before = List.of(lab.instance("a", old), lab.instance("b", old));
+            Listener first = lab.instance("c", SHARED);
+            lab.confirm("a", 0, 3);
+            Listener second = lab.instance("a", SHARED);
+            lab.confirm("b", 3, 5);
+            first.subscription.close();
+            lab.confirm("b", 5, 7);
+
+            assertThat(first.numbers()).isEqualTo(numbers(0, 5));
+            assertThat(second.numbers()).isEqualTo(numbers(5, 7));
+            before.forEach(Listener::assertDisplaced);
+        }
+    }
+
+    @Test
+    void aSharerThatChangesItsOwnPatternsGoesOn() {
+        try (NameLab lab = NameLab.ofThree()) {
+            TopicClient topics = lab.client("b").topics();
+            var unused =
+                    new Listener(
+                            topics,
+                            SubscriptionSpec.of("u")
+                                    .durable("n")
+                                    .persistent(true)
+                                    .shared(true)
+                                    .id("s"));
+            Listener after = new Listener(topics, SHARED.id("s"));
+            lab.confirm("a", 0, 3);
+            assertThat(after.numbers()).isEqualTo(numbers(0, 3));
+            assertThat(after.hasEnded()).isFalse();
+        }
+    }
+
     @Test
     void theRequestOfAClientThatIsGoneDisplacesNobody() {
-        BatchedListener gone =
-                new BatchedListener() {
-                    @Override
-                    public void onMessages(MessageBatch batch) {}
-
-                    @Override
-                    public boolean isConnected() {
-                        return false;
-                    }
-                };
+        BatchedListener gone = goneAfter(() -> {});
         try (NameLab lab = NameLab.ofThree()) {
             Listener present = lab.client("a", NAME);
             TopicClient topics = lab.nodes.remoteClient("b").topics();

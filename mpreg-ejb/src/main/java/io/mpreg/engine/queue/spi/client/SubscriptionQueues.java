@@ -72,6 +72,12 @@ public interface SubscriptionQueues {
     /** Returns the number of waiting messages. */
     long depth(String queue);
 
+    /**
+     * Returns whether a queue has no consumer, and is known never to have had more than a number of
+     * them.
+     */
+    boolean isUnused(String queue, int consumers);
+
     /** Passes the waiting messages to a sink, in order. */
     void browse(String queue, Consumer<WaitingMessage> sink);
 
