@@ -4,6 +4,7 @@ import io.mpreg.api.Correlation;
 import io.mpreg.api.Headers;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.MpregLimitException;
+import io.mpreg.api.MpregRequestException;
 import io.mpreg.api.Ulid;
 import io.mpreg.api.queue.QueueMessage;
 import io.mpreg.api.queue.RoutedReceipt;
@@ -26,6 +27,7 @@ import io.mpreg.engine.queue.spi.DeliveryTerms;
 import io.mpreg.engine.queue.spi.MessageContent;
 import io.mpreg.engine.queue.spi.client.OrderedSends;
 import io.mpreg.engine.route.UnifiedMessage;
+import io.mpreg.engine.time.MessageSeries;
 import io.mpreg.engine.topic.TopicName;
 import java.util.List;
 import java.util.Optional;
@@ -311,6 +313,11 @@ final class ClientSends {
     }
 
     private MessageContent content(Optional<String> topic, QueueMessage message) {
+        if (MessageSeries.isReserved(message.dedupeId())
+                && context.caller().origin() != Caller.Origin.NODE) {
+            throw MpregRequestException.field(
+                    "dedupeId", "ids below 'mpreg.series.' belong to schedules; choose another");
+        }
         if (topic.isPresent()) {
             context.gate().admitPublish(context.caller(), TopicName.of(topic.get()));
             // Consumers take the topic for the message's origin, also after a direct send.

@@ -3,6 +3,7 @@ package io.mpreg.engine.queue;
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.NodeInfo;
 import io.mpreg.api.queue.QueueClient;
+import io.mpreg.api.queue.QueueSettings;
 import io.mpreg.api.queue.QueueSpec;
 import io.mpreg.api.queue.SendStrategy;
 import io.mpreg.engine.cluster.Cluster;
@@ -198,6 +199,11 @@ public final class QueueEngine implements AutoCloseable {
     /** Returns the strategy of a topic-routed send that names none. */
     public SendStrategy strategy() {
         return served.shared().settings.sends().strategy();
+    }
+
+    /** Returns whether this node knows a stream of that name, on any member. */
+    public boolean isStream(String queue) {
+        return placement.settings(queue).filter(QueueSettings::isStream).isPresent();
     }
 
     /** Returns the figures of the queues that this node owns or leads, by name. */

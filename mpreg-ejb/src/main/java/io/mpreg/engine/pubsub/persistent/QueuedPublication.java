@@ -15,6 +15,7 @@ import io.mpreg.engine.route.MessageKind;
 import io.mpreg.engine.route.Provenance;
 import io.mpreg.engine.route.UnifiedMessage;
 import io.mpreg.engine.time.Deadlines;
+import io.mpreg.engine.time.MessageSeries;
 import io.mpreg.engine.topic.TopicName;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -58,7 +59,13 @@ final class QueuedPublication {
                                 0,
                                 expires ? message.deadline() : DeliveryTerms.NEVER,
                                 key,
-                                Optional.empty(),
+                                MessageSeries.includes(
+                                                message.guarantee(),
+                                                message.id(),
+                                                message.headers())
+                                        ? Optional.of(
+                                                MessageSeries.Rule.NEXT.dedupeId(message.id()))
+                                        : Optional.empty(),
                                 1)
                         .undirected()
                         .canonical());

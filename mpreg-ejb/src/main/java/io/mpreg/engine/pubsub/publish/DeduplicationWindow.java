@@ -4,7 +4,9 @@ import io.mpreg.api.Ulid;
 import io.mpreg.engine.memory.MemoryAccount;
 import io.mpreg.engine.memory.MemoryBudget;
 import io.mpreg.engine.pubsub.deliver.StorageOutcomes;
+import io.mpreg.engine.route.UnifiedMessage;
 import io.mpreg.engine.time.Clock;
+import io.mpreg.engine.time.MessageSeries;
 import java.time.Duration;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
@@ -15,7 +17,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The ids of recent EXACTLY_ONCE publications. Ids expire after the window. Beyond {@value
  * #MAX_IDS} ids or a quarter of the node's memory, the oldest are evicted and counted. The account
- * is not reclaimable, so a shortage elsewhere does not weaken the guarantee.
+ * is not reclaimable, so a shortage elsewhere does not weaken the guarantee. Of a {@link
+ * MessageSeries} only the latest id is kept, and it does not expire.
  *
  * <p><b>Threads.</b> Guarded by the sequencer lock, except {@link #evicted}.
  */
@@ -41,12 +44,19 @@ final class DeduplicationWindow {
         }
     }
 
+    private static final First OVERTAKEN = new First(0, new StorageOutcomes().ofListeners(), 0);
+
     private final long window;
     private final Clock clock;
     private final MemoryAccount account;
     private final long maxBytes;
     private final LongAdder evicted = new LongAdder();
     private final Map<Ulid, First> firsts = new LinkedHashMap<>(0);
+
+    /** The latest publication of each series, by its number; the longest silent comes first. */
+    private final Map<Long, Latest> series = new LinkedHashMap<>(0);
+
+    private record Latest(Ulid id, First first) {}
 
     DeduplicationWindow(Duration window, Clock clock, MemoryBudget memory) {
         this.window = window.toNanos();
@@ -55,14 +65,27 @@ final class DeduplicationWindow {
         this.maxBytes = memory.limit() / 4;
     }
 
-    /** Returns the first publication with an id; null if none is in the window. */
-    @Nullable First find(Ulid id) {
+    /** Returns the publication of which a message is a duplicate; null if none is in the window. */
+    @Nullable First find(UnifiedMessage message) {
+        Ulid id = message.id();
+        if (isInSeries(message)) {
+            Latest latest = series.get(MessageSeries.numberOf(id));
+            if (latest == null || latest.id.compareTo(id) < 0) {
+                return null;
+            }
+            return latest.id.equals(id) ? latest.first : OVERTAKEN;
+        }
         First first = firsts.get(id);
         return first == null || clock.nanos() - first.end >= 0 ? null : first;
     }
 
     /** Remembers the first message with an id. */
-    void add(Ulid id, int matched, StorageOutcomes.Listeners listeners) {
+    void add(UnifiedMessage message, int matched, StorageOutcomes.Listeners listeners) {
+        Ulid id = message.id();
+        if (isInSeries(message)) {
+            keep(new Latest(id, new First(matched, listeners, 0)));
+            return;
+        }
         // An expired id that is used again moves to the end of the order.
         First expired = firsts.remove(id);
         if (expired != null) {
@@ -75,7 +98,12 @@ final class DeduplicationWindow {
     }
 
     /** Replaces the outcomes of an id after a duplicate. Its expiry stays. */
-    void update(Ulid id, StorageOutcomes.Listeners listeners) {
+    void update(UnifiedMessage message, StorageOutcomes.Listeners listeners) {
+        Ulid id = message.id();
+        Latest latest = isInSeries(message) ? series.get(MessageSeries.numberOf(id)) : null;
+        if (latest != null && latest.id.equals(id)) {
+            keep(new Latest(id, new First(latest.first.matched, listeners, 0)));
+        }
         First before = firsts.get(id);
         if (before != null) {
             First after = new First(before.matched, listeners, before.end);
@@ -83,6 +111,22 @@ final class DeduplicationWindow {
             account.release(before.bytes());
             account.add(after.bytes());
         }
+    }
+
+    private static boolean isInSeries(UnifiedMessage message) {
+        return MessageSeries.includes(message.guarantee(), message.id(), message.headers());
+    }
+
+    private void keep(Latest latest) {
+        long number = MessageSeries.numberOf(latest.id);
+        Latest gone = series.remove(number);
+        if (series.size() >= MessageSeries.MAX_PER_RECEIVER) {
+            gone = series.remove(series.keySet().iterator().next());
+            evicted.increment();
+        }
+        series.put(number, latest);
+        account.add(latest.first.bytes());
+        account.release(gone == null ? 0 : gone.first.bytes());
     }
 
     /** Releases the expired ids, and the oldest ids beyond the limits. */

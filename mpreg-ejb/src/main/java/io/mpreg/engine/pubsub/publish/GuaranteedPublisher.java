@@ -22,6 +22,7 @@ import io.mpreg.engine.route.InterestKind;
 import io.mpreg.engine.route.MessageKind;
 import io.mpreg.engine.route.Target;
 import io.mpreg.engine.route.UnifiedMessage;
+import io.mpreg.engine.time.MessageSeries;
 import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -179,6 +180,9 @@ public final class GuaranteedPublisher {
             return;
         }
         QueueMessage plain = copy(publication, message.id());
+        if (MessageSeries.includes(message.guarantee(), message.id(), message.headers())) {
+            plain = plain.dedupeId(MessageSeries.Rule.NEXT.dedupeId(message.id()));
+        }
         QueueMessage copy = publisher.isArrival(context.caller()) ? plain.park(true) : plain;
         for (int i = 0; i < names.size(); i++) {
             String queue = names.get(i);

@@ -32,6 +32,7 @@ import io.mpreg.engine.route.Provenance;
 import io.mpreg.engine.route.Target;
 import io.mpreg.engine.route.UnifiedMessage;
 import io.mpreg.engine.time.Deadlines;
+import io.mpreg.engine.time.MessageSeries;
 import io.mpreg.engine.time.UlidSequence;
 import io.mpreg.engine.topic.TopicName;
 import java.time.Duration;
@@ -292,13 +293,14 @@ public final class Publisher {
     UnifiedMessage message(ClientContext context, Publication publication) {
         TopicName topic = admitted(context, publication);
         Payload payload = context.encode(publication.payload());
-        return message(
-                publication.messageId().orElseGet(shared.ulids::next),
-                topic,
-                publication,
-                payload,
-                headers(context, publication),
-                shared.platform.clock().millis());
+        Ulid id = publication.messageId().orElseGet(shared.ulids::next);
+        Headers headers = headers(context, publication);
+        // A client or another cluster that passes such a message on does not keep the order.
+        if (MessageSeries.includes(publication.guarantee(), id, headers)
+                && context.caller().origin() != Caller.Origin.NODE) {
+            headers = headers.without(MessageSeries.HEADER);
+        }
+        return message(id, topic, publication, payload, headers, shared.platform.clock().millis());
     }
 
     /**
@@ -362,17 +364,17 @@ public final class Publisher {
         shared.outcomes(outcomes);
         try {
             boolean exact = message.guarantee() == Guarantee.EXACTLY_ONCE;
-            DeduplicationWindow.First first = exact ? deduplication.find(message.id()) : null;
+            DeduplicationWindow.First first = exact ? deduplication.find(message) : null;
             if (first == null) {
                 int matched = dispatch.getAsInt();
                 if (exact) {
-                    deduplication.add(message.id(), matched, outcomes.ofListeners());
+                    deduplication.add(message, matched, outcomes.ofListeners());
                 }
                 return matched;
             }
             onDuplicate.run();
             outcomes.repeat(first.listeners(), message);
-            deduplication.update(message.id(), outcomes.ofListeners());
+            deduplication.update(message, outcomes.ofListeners());
             return first.matched();
         } finally {
             shared.outcomes(before);

@@ -12,6 +12,7 @@ import io.mpreg.engine.queue.spi.DeliveryTerms;
 import io.mpreg.engine.queue.spi.MessageContent;
 import io.mpreg.engine.queue.spi.StoredMark;
 import io.mpreg.engine.time.Deadlines;
+import io.mpreg.engine.time.MessageSeries;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.Iterator;
@@ -26,7 +27,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The keys of an EXACTLY_ONCE message are pinned while it is in the queue, unless that is a
  * stream. Other keys last for the window, unless their message is discarded; beyond {@link
- * #MAX_KEYS} of them the oldest go first.
+ * #MAX_KEYS} of them the oldest go first. The messages of a {@link MessageSeries} have one key,
+ * which follows the rules of {@link SeriesKeys}.
  */
 public final class Deduplication {
 
@@ -41,6 +43,9 @@ public final class Deduplication {
     /** The fingerprints by message id, since a copy has no field for one. */
     private final Map<Ulid, DedupeKey> prints = new HashMap<>(0);
 
+    /** Null until the queue gets a message of a series. */
+    private @Nullable SeriesKeys series;
+
     public Deduplication(QueueSettings settings) {
         this.dedupe = settings.dedupe();
         this.window = Deadlines.millis(settings.dedupeWindow());
@@ -49,6 +54,13 @@ public final class Deduplication {
     public void configure(QueueSettings settings) {
         dedupe = settings.dedupe();
         window = Deadlines.millis(settings.dedupeWindow());
+    }
+
+    private SeriesKeys series() {
+        if (series == null) {
+            series = new SeriesKeys();
+        }
+        return series;
     }
 
     /** Returns whether a message with these terms has any keys. */
@@ -68,6 +80,10 @@ public final class Deduplication {
         boolean exact = terms.guarantee() == Guarantee.EXACTLY_ONCE;
         if (!exact && dedupe == Dedupe.OFF) {
             return List.of();
+        }
+        DedupeKey place = terms.seriesKey(id);
+        if (place != null) {
+            return List.of(place);
         }
         List<DedupeKey> keys = new ArrayList<>(2);
         if (print != null) {
@@ -93,6 +109,9 @@ public final class Deduplication {
     public @Nullable FirstSend find(List<DedupeKey> keys, long now) {
         forget(now);
         for (DedupeKey key : keys) {
+            if (key instanceof DedupeKey.InSeries place) {
+                return series().find(place);
+            }
             FirstSend held = pinned.get(key);
             if (held != null) {
                 return held;
@@ -105,16 +124,27 @@ public final class Deduplication {
         return null;
     }
 
+    /** Returns whether a message from another part of the queue has been in this part too. */
+    public boolean hasHad(DeliveryTerms terms, Ulid id, long now) {
+        DedupeKey.InSeries place = terms.seriesKey(id);
+        // An earlier message of a series may have gone to the other part alone.
+        return place != null ? series().hasHad(place) : find(lasting(terms, id), now) != null;
+    }
+
     /**
      * Registers the keys of a send for the window.
      *
      * @param lasting the subset to pin until the message is released
      */
     public void add(List<DedupeKey> keys, List<DedupeKey> lasting, FirstSend first, long now) {
-        // Another message may have taken a key while this one was a dead letter.
-        lasting.forEach(key -> pinned.putIfAbsent(key, first));
+
         for (DedupeKey key : keys) {
-            if (!lasting.contains(key)) {
+            if (key instanceof DedupeKey.InSeries place) {
+                series().add(place, first, !lasting.isEmpty());
+            } else if (lasting.contains(key)) {
+                // Another message may have taken a key while this one was a dead letter.
+                pinned.putIfAbsent(key, first);
+            } else {
                 add(key, first, Deadlines.after(now, window), now);
             }
         }
@@ -122,6 +152,10 @@ public final class Deduplication {
 
     /** Registers a key until a monotonic time, at most for the window. */
     public void add(DedupeKey key, FirstSend first, long until, long now) {
+        if (key instanceof DedupeKey.InSeries place) {
+            series().end(place);
+            return;
+        }
         Mark before = recent.remove(key);
         if (before != null) {
             prints.remove(before.first.id(), key);
@@ -135,6 +169,9 @@ public final class Deduplication {
 
     /** Unpins the keys of an acknowledged message and starts their window. */
     public void release(DeliveryTerms terms, Ulid id, long now) {
+        if (endsInSeries(terms, id)) {
+            return;
+        }
         for (DedupeKey key : pinnable(terms, id)) {
             if (unpin(key, id)) {
                 add(key, FirstSend.known(id), Deadlines.after(now, window), now);
@@ -144,7 +181,17 @@ public final class Deduplication {
 
     /** Unpins the keys of a message that has ended without an acknowledgement. */
     public void remove(DeliveryTerms terms, Ulid id) {
-        pinnable(terms, id).forEach(key -> unpin(key, id));
+        if (!endsInSeries(terms, id)) {
+            pinnable(terms, id).forEach(key -> unpin(key, id));
+        }
+    }
+
+    private boolean endsInSeries(DeliveryTerms terms, Ulid id) {
+        DedupeKey.InSeries place = terms.seriesKey(id);
+        if (place != null) {
+            series().end(place);
+        }
+        return place != null;
     }
 
     /** Removes the unpinned keys of a discarded message, so that it can be sent again. */
@@ -184,6 +231,9 @@ public final class Deduplication {
     /** Removes the keys of a failed send. */
     public void remove(List<DedupeKey> keys, FirstSend first) {
         for (DedupeKey key : keys) {
+            if (key instanceof DedupeKey.InSeries place) {
+                series().withdraw(place, first);
+            }
             unpin(key, first.id());
             removeRecent(key, first.id());
         }
@@ -198,6 +248,10 @@ public final class Deduplication {
      */
     public List<StoredMark> marks(int queue, DeliveryTerms terms, Ulid id, long now, long millis) {
 
+        DedupeKey.InSeries place = terms.seriesKey(id);
+        if (place != null) {
+            return place.leavesMark() ? List.of(StoredMark.ofSeries(queue, id)) : List.of();
+        }
         List<StoredMark> marks = new ArrayList<>(2);
         for (DedupeKey key : keys(terms, id, prints.get(id))) {
             Mark mark = recent.get(key);
@@ -213,6 +267,9 @@ public final class Deduplication {
         forget(now);
         List<StoredMark> marks = new ArrayList<>(recent.size());
         recent.forEach((key, mark) -> marks.add(mark.stored(queue, key, now, millis)));
+        if (series != null) {
+            marks.addAll(series.marks(queue));
+        }
         return marks;
     }
 

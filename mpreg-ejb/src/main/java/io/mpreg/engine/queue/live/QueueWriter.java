@@ -188,7 +188,9 @@ public final class QueueWriter {
         }
         long until = Deadlines.after(shared.millis(), queue.settings().dedupeWindow());
         Ulid id = pending.message.head().id();
+
         return pending.keys.stream()
+                .filter(DedupeKey::leavesMark)
                 .map(key -> new StoredMark(queue.number(), key, id, until))
                 .toList();
     }

@@ -8,6 +8,7 @@ import io.mpreg.engine.queue.spi.StoredCopies;
 import io.mpreg.engine.queue.spi.StoredMark;
 import io.mpreg.engine.queue.spi.StoredQueue;
 import io.mpreg.engine.queue.store.RecordFormats;
+import io.mpreg.engine.time.MessageSeries;
 import io.mpreg.wire.bin.BinaryReader;
 import io.mpreg.wire.bin.BinaryWriter;
 import java.util.ArrayDeque;
@@ -16,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * The state that all replicas of a group agree on: the content of a queue store, without the
@@ -43,6 +45,8 @@ final class ReplicatedState {
     private final UnfinishedMessages messages = new UnfinishedMessages();
     private final Map<Long, StoredCopies> copies = new HashMap<>();
     private final Map<Integer, ArrayDeque<StoredMark>> marks = new TreeMap<>();
+    private final Map<StoredMark.Slot, StoredMark> series =
+            RecentMap.lastAdded(MessageSeries.MAX_PER_RECEIVER);
     private final Map<String, RecentSends> origins = RecentMap.lastUsed(MAX_ORIGINS);
     private final StreamStates streams = new StreamStates();
     private int highestNumber;
@@ -166,6 +170,7 @@ final class ReplicatedState {
         if (queues.remove(number) != null) {
             streams.drop(number, changes);
             marks.remove(number);
+            series.keySet().removeIf(slot -> slot.queue() == number);
             messages.removeQueue(number);
             copies.keySet().removeIf(ref -> !messages.contains(ref));
         }
@@ -189,7 +194,12 @@ final class ReplicatedState {
     }
 
     private void mark(StoredMark mark) {
-        if (has(mark.queue())) {
+        if (has(mark.queue()) && mark.isOfSeries()) {
+            StoredMark before = series.remove(mark.slot());
+            series.put(
+                    mark.slot(),
+                    before != null && before.id().compareTo(mark.id()) > 0 ? before : mark);
+        } else if (has(mark.queue())) {
             ArrayDeque<StoredMark> all =
                     marks.computeIfAbsent(mark.queue(), key -> new ArrayDeque<>());
             all.add(mark);
@@ -203,12 +213,17 @@ final class ReplicatedState {
     private List<StoredMark> currentMarks() {
         marks.values().forEach(all -> all.removeIf(mark -> mark.until() <= time));
         marks.values().removeIf(ArrayDeque::isEmpty);
-        return marks.values().stream().flatMap(ArrayDeque::stream).toList();
+        return Stream.concat(
+                        marks.values().stream().flatMap(ArrayDeque::stream),
+                        series.values().stream())
+                .toList();
     }
 
     long heapBytes() {
         return messages.size() * MESSAGE_BYTES
-                + (copies.size() + marks.values().stream().mapToLong(ArrayDeque::size).sum())
+                + (copies.size()
+                                + series.size()
+                                + marks.values().stream().mapToLong(ArrayDeque::size).sum())
                         * OBJECT_BYTES
                 + origins.values().stream().mapToLong(RecentSends::heapBytes).sum()
                 + streams.heapBytes();

@@ -1,6 +1,7 @@
 package io.mpreg.engine.queue.spi;
 
 import io.mpreg.api.Ulid;
+import io.mpreg.engine.time.MessageSeries;
 import java.nio.ByteBuffer;
 import java.util.Base64;
 import java.util.Objects;
@@ -13,11 +14,17 @@ public sealed interface DedupeKey {
     /** Returns the stored form, which is unique within the kind. */
     String text();
 
+    /** Returns whether the key is stored when its message has ended. */
+    default boolean leavesMark() {
+        return true;
+    }
+
     /** The kinds of keys. Their ordinals are stored. */
     enum Kind {
         MESSAGE_ID,
         GIVEN,
-        FINGERPRINT
+        FINGERPRINT,
+        SERIES
     }
 
     /** Parses a stored key. */
@@ -25,6 +32,7 @@ public sealed interface DedupeKey {
         return switch (kind) {
             case MESSAGE_ID -> new MessageId(Ulid.parse(text));
             case GIVEN -> new Given(text);
+            case SERIES -> new InSeries(Ulid.parse(text), MessageSeries.Rule.NEXT);
             case FINGERPRINT -> {
                 ByteBuffer sum = ByteBuffer.wrap(Base64.getUrlDecoder().decode(text));
                 yield new Sha256(sum.getLong(), sum.getLong(), sum.getLong(), sum.getLong());
@@ -58,6 +66,25 @@ public sealed interface DedupeKey {
         @Override
         public Kind kind() {
             return Kind.GIVEN;
+        }
+    }
+
+    /** The place of a message in a {@link MessageSeries}. Only its id is stored. */
+    record InSeries(Ulid id, MessageSeries.Rule rule) implements DedupeKey {
+
+        @Override
+        public boolean leavesMark() {
+            return rule != MessageSeries.Rule.EXTRA;
+        }
+
+        @Override
+        public Kind kind() {
+            return Kind.SERIES;
+        }
+
+        @Override
+        public String text() {
+            return id.toString();
         }
     }
 

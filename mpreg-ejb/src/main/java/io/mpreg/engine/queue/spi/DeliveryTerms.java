@@ -4,8 +4,10 @@ import io.mpreg.api.Guarantee;
 import io.mpreg.api.Ulid;
 import io.mpreg.api.queue.QueueSettings;
 import io.mpreg.engine.time.Deadlines;
+import io.mpreg.engine.time.MessageSeries;
 import java.util.Objects;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The delivery options of a message.
@@ -48,6 +50,13 @@ public record DeliveryTerms(
     /** Returns the deduplication key that the sender has given; by default, the message's id. */
     public DedupeKey givenKey(Ulid id) {
         return new DedupeKey.Given(dedupeId.orElseGet(id::toString));
+    }
+
+    /** Returns the only key of a message in a {@link MessageSeries}; null for any other message. */
+    public DedupeKey.@Nullable InSeries seriesKey(Ulid id) {
+        MessageSeries.Rule rule =
+                guarantee == Guarantee.EXACTLY_ONCE ? MessageSeries.ruleOf(dedupeId) : null;
+        return rule == null ? null : new DedupeKey.InSeries(id, rule);
     }
 
     /**

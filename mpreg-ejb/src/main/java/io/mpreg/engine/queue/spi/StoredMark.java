@@ -1,6 +1,8 @@
 package io.mpreg.engine.queue.spi;
 
 import io.mpreg.api.Ulid;
+import io.mpreg.engine.time.Deadlines;
+import io.mpreg.engine.time.MessageSeries;
 import java.util.Objects;
 
 /**
@@ -8,7 +10,8 @@ import java.util.Objects;
  *
  * @param queue the queue number
  * @param id the message id
- * @param until the end of the window in milliseconds since 1970
+ * @param until the end of the window in milliseconds since 1970; the mark of a {@link
+ *     MessageSeries} has none, and is replaced by the next
  */
 public record StoredMark(int queue, DedupeKey key, Ulid id, long until) {
 
@@ -18,5 +21,24 @@ public record StoredMark(int queue, DedupeKey key, Ulid id, long until) {
     public StoredMark {
         Objects.requireNonNull(key, "key");
         Objects.requireNonNull(id, "id");
+        until = key.kind() == DedupeKey.Kind.SERIES ? Deadlines.NEVER : until;
+    }
+
+    /** A series in a queue, which needs only its latest mark. */
+    public record Slot(int queue, long series) {}
+
+    /** Returns the mark of a series whose latest message has an id. */
+    public static StoredMark ofSeries(int queue, Ulid id) {
+        return new StoredMark(
+                queue, new DedupeKey.InSeries(id, MessageSeries.Rule.NEXT), id, Deadlines.NEVER);
+    }
+
+    public boolean isOfSeries() {
+        return key.kind() == DedupeKey.Kind.SERIES;
+    }
+
+    /** Returns the slot of the mark of a series. */
+    public Slot slot() {
+        return new Slot(queue, MessageSeries.numberOf(id));
     }
 }

@@ -1,15 +1,21 @@
 package io.mpreg.engine.queue.store;
 
+import io.mpreg.api.Ulid;
 import io.mpreg.engine.journal.Journal;
 import io.mpreg.engine.journal.spi.AppendListener;
 import io.mpreg.engine.journal.spi.SyncLevel;
 import io.mpreg.engine.queue.spi.StoredMark;
+import io.mpreg.engine.time.MessageSeries;
 import io.mpreg.engine.time.Platform;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.PriorityQueue;
+import java.util.function.LongConsumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Writes and expires deduplication marks. Messages that are released together share one record,
@@ -28,6 +34,7 @@ final class MarkWriter {
     private final OpenJournal work;
     private final Journal journal;
     private final Platform platform;
+    final SeriesMarks series;
     private final Object lock = new Object();
 
     // Guarded by lock.
@@ -40,6 +47,7 @@ final class MarkWriter {
         this.work = work;
         this.journal = journal;
         this.platform = platform;
+        this.series = new SeriesMarks(journal, work::discard);
     }
 
     /** Registers a recovered record. */
@@ -53,6 +61,19 @@ final class MarkWriter {
      * @throws io.mpreg.api.MpregException if the journal refuses them
      */
     void write(List<StoredMark> marks, SyncLevel level) {
+        List<StoredMark> expiring = marks;
+        if (marks.stream().anyMatch(StoredMark::isOfSeries)) {
+            marks.stream()
+                    .filter(StoredMark::isOfSeries)
+                    .forEach(mark -> series.write(mark, level));
+            expiring = marks.stream().filter(mark -> !mark.isOfSeries()).toList();
+        }
+        if (!expiring.isEmpty()) {
+            writeExpiring(expiring, level);
+        }
+    }
+
+    private void writeExpiring(List<StoredMark> marks, SyncLevel level) {
         long until = marks.stream().mapToLong(StoredMark::until).max().orElse(0);
         List<byte[]> forms = MarkRecord.write(marks);
         for (byte[] form : forms) {
@@ -107,4 +128,68 @@ final class MarkWriter {
 
     /** A record with the number of its marks, and the end of the last one. */
     record Kept(long position, int marks, long until) {}
+
+    /**
+     * Writes the marks of {@link MessageSeries}. Each has a record of its own, which the next mark
+     * of its series replaces. Beyond {@link #MAX_SERIES}, the one that was written longest ago is
+     * dropped.
+     */
+    static final class SeriesMarks {
+
+        private static final int MAX_SERIES = 2 * MessageSeries.MAX_PER_RECEIVER;
+
+        private record Written(long position, Ulid id) {}
+
+        private final Journal journal;
+        private final LongConsumer discard;
+
+        // Guarded by this.
+        private final Map<StoredMark.Slot, Written> latest = new LinkedHashMap<>();
+
+        SeriesMarks(Journal journal, LongConsumer discard) {
+            this.journal = journal;
+            this.discard = discard;
+        }
+
+        /**
+         * Writes a mark, unless the journal has a later one.
+         *
+         * @throws io.mpreg.api.MpregException if the journal refuses it
+         */
+        void write(StoredMark mark, SyncLevel level) {
+            if (!isOutdated(mark)) {
+                byte[] record = RecordFormats.bytes(mark);
+                known(
+                        journal.tryAppend(
+                                JournalStore.MARKS, record, NOTHING, level, AppendListener.IGNORED),
+                        mark);
+            }
+        }
+
+        /**
+         * Registers a record. The one that it replaces is released after it, so one always stays.
+         */
+        void known(long position, StoredMark mark) {
+            Written surplus = keep(new Written(position, mark.id()), mark);
+            if (surplus != null) {
+                discard.accept(surplus.position);
+            }
+        }
+
+        private synchronized boolean isOutdated(StoredMark mark) {
+            Written present = latest.get(mark.slot());
+            return present != null && present.id.compareTo(mark.id()) >= 0;
+        }
+
+        private synchronized @Nullable Written keep(Written written, StoredMark mark) {
+            if (isOutdated(mark)) {
+                return written;
+            }
+            Written replaced = latest.remove(mark.slot());
+            latest.put(mark.slot(), written);
+            return latest.size() > MAX_SERIES
+                    ? latest.remove(latest.keySet().iterator().next())
+                    : replaced;
+        }
+    }
 }

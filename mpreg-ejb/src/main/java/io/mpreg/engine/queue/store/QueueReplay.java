@@ -18,6 +18,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -31,6 +32,7 @@ final class QueueReplay implements ReplayListener {
     private final Map<Long, List<Integer>> replaced = new HashMap<>();
     private final Map<Integer, List<StoredMark>> marks = new TreeMap<>();
     private final List<MarkWriter.Kept> markRecords = new ArrayList<>();
+    private final Map<Long, StoredMark> seriesRecords = new LinkedHashMap<>();
     private final List<Long> superseded = new ArrayList<>();
     private final List<Note> notes = new ArrayList<>();
     private final StreamReplay streams = new StreamReplay();
@@ -82,6 +84,10 @@ final class QueueReplay implements ReplayListener {
     }
 
     private void marks(long position, List<StoredMark> found) {
+        if (found.size() == 1 && found.get(0).isOfSeries()) {
+            seriesRecords.put(position, found.get(0));
+            return;
+        }
         long until = found.stream().mapToLong(StoredMark::until).max().orElse(0);
         markRecords.add(new MarkWriter.Kept(position, found.size(), until));
         found.forEach(this::remember);
@@ -134,7 +140,17 @@ final class QueueReplay implements ReplayListener {
             recovery.queue(definition.value);
         }
         streams.presentCursors(recovery);
-        streams.marks().forEach(this::remember);
+        streams.marks()
+                .forEach(
+                        mark -> {
+                            if (mark.isOfSeries()) {
+                                recovery.mark(mark);
+                            } else {
+                                remember(mark);
+                            }
+                        });
+        seriesRecords.values().forEach(recovery::mark);
+        seriesRecords.forEach(work.marks.series::known);
         marks.values().forEach(QueueReplay::keepLast);
         marks.values().forEach(ofQueue -> ofQueue.forEach(recovery::mark));
         marks.clear();

@@ -5,7 +5,6 @@ import io.mpreg.api.MpregException;
 import io.mpreg.api.Ulid;
 import io.mpreg.api.queue.Durability;
 import io.mpreg.concurrent.Futures;
-import io.mpreg.engine.queue.dedupe.Deduplication;
 import io.mpreg.engine.queue.live.LiveQueue;
 import io.mpreg.engine.queue.live.QueueRecovery;
 import io.mpreg.engine.queue.live.WriteResult;
@@ -202,17 +201,10 @@ final class BatchImport {
         return !batch.handOver()
                 && head.terms().guarantee() == Guarantee.EXACTLY_ONCE
                 && queue.call(
-                        state -> {
-                            Deduplication.FirstSend first =
-                                    state.deduplication()
-                                            .find(
-                                                    state.deduplication()
-                                                            .lasting(head.terms(), head.id()),
-                                                    state.now());
-                            return first != null
-                                    && (Long.bitCount(queue.receivers()) == 1
-                                            || !waitingHere(state).containsKey(head.id()));
-                        });
+                        state ->
+                                state.deduplication().hasHad(head.terms(), head.id(), state.now())
+                                        && (Long.bitCount(queue.receivers()) == 1
+                                                || !waitingHere(state).containsKey(head.id())));
     }
 
     private Map<Ulid, Long> waitingHere(QueueState state) {

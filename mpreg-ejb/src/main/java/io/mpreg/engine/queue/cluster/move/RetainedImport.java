@@ -108,10 +108,8 @@ final class RetainedImport {
     private boolean isDuplicate(StoredHead head) {
         return head.terms().guarantee() == Guarantee.EXACTLY_ONCE
                 && queue.call(
-                        state -> {
-                            var keys = state.deduplication().lasting(head.terms(), head.id());
-                            return state.deduplication().find(keys, state.now()) != null;
-                        });
+                        state ->
+                                state.deduplication().hasHad(head.terms(), head.id(), state.now()));
     }
 
     private WriteResult append(StoredMessage from) {
