@@ -16,6 +16,7 @@ import io.mpreg.api.route.Explanation;
 import io.mpreg.api.route.RouteKind;
 import io.mpreg.api.route.RoutingClient;
 import io.mpreg.api.rpc.RpcClient;
+import io.mpreg.api.schedule.ScheduleClient;
 import io.mpreg.api.topic.TopicClient;
 import io.mpreg.api.transaction.TransactionClient;
 import io.mpreg.client.cache.RemoteCache;
@@ -36,6 +37,7 @@ import io.mpreg.client.route.RemoteFederation;
 import io.mpreg.client.route.RemoteRouting;
 import io.mpreg.client.rpc.RemoteProviders;
 import io.mpreg.client.rpc.RemoteRpc;
+import io.mpreg.client.schedule.RemoteSchedules;
 import io.mpreg.client.topic.RemoteTopics;
 import io.mpreg.client.transaction.RemoteTransactions;
 import io.mpreg.wire.Fields;
@@ -200,6 +202,11 @@ final class ProtocolClient implements RemoteMpregClient {
     @Override
     public FederationClient federation() {
         return new RemoteFederation(connection);
+    }
+
+    @Override
+    public ScheduleClient schedules() {
+        return new RemoteSchedules(connection, codec);
     }
 
     @Override

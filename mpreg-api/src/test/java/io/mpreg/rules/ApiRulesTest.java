@@ -52,6 +52,7 @@ class ApiRulesTest {
         "io.mpreg.client.transaction",
         "io.mpreg.client.cache",
         "io.mpreg.client.monitor",
+        "io.mpreg.client.schedule",
         "io.mpreg.client.route"
     };
 

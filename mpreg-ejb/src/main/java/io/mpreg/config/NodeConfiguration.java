@@ -106,6 +106,7 @@ public record NodeConfiguration(
                         queues.queues(),
                         queues.journal(),
                         systems.cache(),
+                        systems.schedules(),
                         systems.locks(),
                         systems.monitor(),
                         transport.session(gate, socket, pubSub),

@@ -12,6 +12,7 @@ import io.mpreg.engine.pubsub.spi.PubSubSettings;
 import io.mpreg.engine.route.RouterSettings;
 import io.mpreg.engine.rpc.spi.DurableSettings;
 import io.mpreg.engine.rpc.spi.RpcSettings;
+import io.mpreg.engine.schedule.ScheduleSettings;
 import io.mpreg.wire.DurationText;
 import java.time.Duration;
 import java.util.EnumMap;
@@ -157,6 +158,21 @@ final class SystemKeys {
                         "mpreg.cache.quorum-time",
                         "0 or a duration from 1ms to 365d, such as 500ms, 30s or PT1M",
                         text -> ValueParser.within(DurationText.of(text), INSTANT, YEAR)));
+    }
+
+    ScheduleSettings schedules() {
+        ScheduleSettings preset = ScheduleSettings.defaults();
+        return new ScheduleSettings(
+                keys.number(
+                        "mpreg.schedule.max-schedules",
+                        preset.maxSchedules(),
+                        0,
+                        ScheduleSettings.MOST_SCHEDULES),
+                keys.duration(
+                        "mpreg.schedule.missed-after",
+                        preset.missedAfter(),
+                        Duration.ofSeconds(1),
+                        Duration.ofDays(365)));
     }
 
     LockSettings locks() {

@@ -47,6 +47,10 @@ import io.mpreg.api.rpc.ProgressOptions;
 import io.mpreg.api.rpc.Ref;
 import io.mpreg.api.rpc.RpcClient;
 import io.mpreg.api.rpc.RpcRequest;
+import io.mpreg.api.schedule.MissedPolicy;
+import io.mpreg.api.schedule.OverlapPolicy;
+import io.mpreg.api.schedule.ScheduleClient;
+import io.mpreg.api.schedule.ScheduleSpec;
 import io.mpreg.api.stream.StreamPosition;
 import io.mpreg.api.topic.GroupChoice;
 import io.mpreg.api.topic.Publication;
@@ -157,6 +161,33 @@ class RecordedClientTest {
         log.call("unsubscribe", made.get(2)::unsubscribe);
         log.call("publish", () -> topics.publish(publication()));
         log.call("latest", () -> topics.latest("orders.*", 5));
+        recording.compare();
+    }
+
+    @Test
+    void schedules() throws Exception {
+        ScheduleClient schedules = start("schedules").schedules();
+        ScheduleSpec full =
+                ScheduleSpec.of("nightly")
+                        .cron("0 3 * * *")
+                        .zone("Europe/Berlin")
+                        .queue("reports")
+                        .payload("text")
+                        .missed(MissedPolicy.SKIP)
+                        .overlap(OverlapPolicy.SKIP);
+        ScheduleSpec plain = ScheduleSpec.of("tick").every(Duration.ofHours(1)).topic("ticks");
+
+        log.call("put", () -> schedules.put(full));
+        log.call("declare", () -> schedules.declare("shop", List.of(plain)));
+        log.call("declare", () -> schedules.declare("shop", List.of()));
+        log.run("pause", () -> schedules.pause("tick"));
+        log.call("list", schedules::list);
+        log.run("resume", () -> schedules.resume("tick"));
+        log.call("run", () -> schedules.run("nightly"));
+        log.call("find", () -> schedules.find("nightly"));
+        log.call("remove", () -> schedules.remove("nightly"));
+        log.call("find", () -> schedules.find("nightly"));
+        log.run("pause", () -> schedules.pause("nightly"));
         recording.compare();
     }
 

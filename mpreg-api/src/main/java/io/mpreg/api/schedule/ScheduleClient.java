@@ -18,10 +18,11 @@ import java.util.Optional;
  * <p><b>Transactions.</b> A change takes effect at once, whatever becomes of the caller's
  * transaction.
  *
- * <p><b>Failure.</b> Changes need the registry's majority, and fail with {@link
- * io.mpreg.api.ErrorCode#UNAVAILABLE} without it. A user needs the action {@code schedule} on the
- * name and the right to send to the schedule's queue or to publish on its topic; other schedules
- * are not listed, and their changes fail with {@link io.mpreg.api.ErrorCode#FORBIDDEN}.
+ * <p><b>Failure.</b> Schedules fire only while the registry has its majority. Without it, a change
+ * is provisional or fails with {@link io.mpreg.api.ErrorCode#UNAVAILABLE}, as that of a queue does.
+ * A user needs the action {@code schedule} on the name and the right to send to the schedule's
+ * queue or to publish on its topic, and {@code administer} for the schedule of another user;
+ * otherwise a change fails with {@link io.mpreg.api.ErrorCode#FORBIDDEN}.
  *
  * @since 0.1
  */
@@ -67,7 +68,8 @@ public interface ScheduleClient {
     void pause(String schedule);
 
     /**
-     * Ends the pause of a schedule, if it has one.
+     * Ends the pause of a schedule, if it has one. The schedule goes on from now, even if it was
+     * behind when it was paused.
      *
      * @throws io.mpreg.api.MpregRequestException {@link io.mpreg.api.ErrorCode#NOT_FOUND}
      */

@@ -87,7 +87,13 @@ public enum AlertType {
             Unit.COUNT,
             1,
             100,
-            "The number of undecided transactions on node '{subject}' is {value}");
+            "The number of undecided transactions on node '{subject}' is {value}"),
+    SCHEDULE_FAILING(
+            "schedule",
+            Unit.SECONDS,
+            10,
+            300,
+            "Schedule '{subject}' has been unable to send for {value}");
 
     /** The unit of a value and its thresholds. */
     public enum Unit {

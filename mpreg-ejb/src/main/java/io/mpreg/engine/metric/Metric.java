@@ -59,6 +59,12 @@ public enum Metric {
     COUNTERS(Type.GAUGE, "Durable counters, at the registry's leader"),
     COUNTER_ADDITIONS(Type.COUNTER, "Additions to counters, at the node of the client", "outcome"),
 
+    SCHEDULES(Type.GAUGE, "Schedules in the cluster"),
+    SCHEDULES_FAILING(Type.GAUGE, "Schedules that cannot send, at the registry's leader"),
+    SCHEDULE_FIRED(Type.COUNTER, "Due times that were sent"),
+    SCHEDULE_MISSED(Type.COUNTER, "Due times that the missed policy dropped"),
+    SCHEDULE_SKIPPED(Type.COUNTER, "Due times that the overlap policy dropped"),
+    SCHEDULE_LATE_SECONDS(Type.HISTOGRAM, "Time from a due time until its message was stored"),
     CONNECTIONS(Type.GAUGE, "Open connections", "kind"),
     CONNECTION_BYTES(Type.COUNTER, "Traffic of connections", "kind", "direction"),
     JOURNAL_FORCE_SECONDS(Type.HISTOGRAM, "Time to force the journal to disk"),

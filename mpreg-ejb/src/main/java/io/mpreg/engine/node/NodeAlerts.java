@@ -55,6 +55,7 @@ final class NodeAlerts implements AutoCloseable {
         alerts.watch(this::measureNode);
         alerts.watchDuration(AlertType.LEADER_MISSING, systems.replicas()::leaderless);
         alerts.watchDuration(AlertType.REPLICA_MISSING, systems.replicas()::incomplete);
+        alerts.watchDuration(AlertType.SCHEDULE_FAILING, systems.schedules()::failing);
         alerts.reportTo(this::report);
         for (Alert.Severity severity : Alert.Severity.values()) {
             systems.metrics()

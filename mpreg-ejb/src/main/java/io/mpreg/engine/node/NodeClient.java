@@ -25,6 +25,7 @@ import io.mpreg.engine.pubsub.Burst;
 import io.mpreg.engine.queue.spi.client.NodeQueueClient;
 import io.mpreg.engine.route.MessageKind;
 import io.mpreg.engine.rpc.spi.SessionRpc;
+import io.mpreg.engine.schedule.NodeSchedules;
 import io.mpreg.engine.session.spi.ClusterAdministration;
 import io.mpreg.engine.session.spi.SessionClient;
 import io.mpreg.engine.topic.TopicName;
@@ -250,6 +251,11 @@ final class NodeClient implements SessionClient {
     @Override
     public FederationClient federation() {
         return new LocalFederation(node().cluster(), systems.federation(), permissions);
+    }
+
+    @Override
+    public NodeSchedules schedules() {
+        return systems.schedules().client(context);
     }
 
     @Override

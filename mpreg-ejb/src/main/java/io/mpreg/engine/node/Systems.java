@@ -9,6 +9,7 @@ import io.mpreg.engine.event.EventSource;
 import io.mpreg.engine.federation.FederationEngine;
 import io.mpreg.engine.federation.spi.FederatedNode;
 import io.mpreg.engine.federation.spi.FederationPort;
+import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.gate.Gate;
 import io.mpreg.engine.journal.spi.JournalStatus;
 import io.mpreg.engine.lock.LockEngine;
@@ -23,6 +24,7 @@ import io.mpreg.engine.queue.QueueReplicas;
 import io.mpreg.engine.registry.ClusterRegistry;
 import io.mpreg.engine.route.UnifiedRouter;
 import io.mpreg.engine.rpc.RpcEngine;
+import io.mpreg.engine.schedule.ScheduleEngine;
 import io.mpreg.engine.session.PayloadCodec;
 import io.mpreg.engine.system.CacheSystem;
 import io.mpreg.engine.system.CallSystem;
@@ -58,6 +60,7 @@ final class Systems implements AutoCloseable {
     private final MonitorQueries queries;
     private final Optional<FederationPort> federation;
     private final TransactionEngine transactions;
+    private final ScheduleEngine schedules;
     private final LockEngine locks;
 
     /**
@@ -105,6 +108,19 @@ final class Systems implements AutoCloseable {
                                 platform(),
                                 memory()));
         metrics().add(locks::report);
+        schedules =
+                parts.add(
+                        new ScheduleEngine(
+                                settings().schedules(),
+                                node.registry(),
+                                new ScheduleEngine.Receivers(
+                                        queues(),
+                                        exchange(),
+                                        node.context(Caller.NODE, new PayloadCodec())),
+                                platform(),
+                                ulids(),
+                                memory()));
+        metrics().add(schedules::report);
         parts.add(new NodeAlerts(this));
         DenialEvents.register(this);
         cluster().ifPresent(this::start);
@@ -250,6 +266,10 @@ final class Systems implements AutoCloseable {
 
     LockEngine locks() {
         return locks;
+    }
+
+    ScheduleEngine schedules() {
+        return schedules;
     }
 
     CacheEngine cache() {

@@ -8,6 +8,7 @@ import io.mpreg.engine.session.admin.FederationOperations;
 import io.mpreg.engine.session.admin.MonitorOperations;
 import io.mpreg.engine.session.admin.ReplicaOperations;
 import io.mpreg.engine.session.admin.RouteOperations;
+import io.mpreg.engine.session.admin.ScheduleOperations;
 import io.mpreg.engine.session.admin.SecurityOperations;
 import io.mpreg.engine.session.cache.CacheOperations;
 import io.mpreg.engine.session.core.OperationContext;
@@ -69,6 +70,7 @@ public final class OperationTable {
         ProviderOperations.operations(handlers.on(SessionHandlers::providers));
 
         ReplicaOperations.operations(client.on(SessionClient::replicas));
+        ScheduleOperations.operations(client.on(SessionClient::schedules));
         RouteOperations.operations(client);
         MonitorOperations.operations(all);
         ClusterOperations.operations(client);

@@ -11,6 +11,7 @@ import io.mpreg.engine.pubsub.spi.PubSubSettings;
 import io.mpreg.engine.queue.spi.QueueEngineSettings;
 import io.mpreg.engine.route.RouterSettings;
 import io.mpreg.engine.rpc.spi.RpcSettings;
+import io.mpreg.engine.schedule.ScheduleSettings;
 import io.mpreg.engine.session.spi.SessionSettings;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -28,6 +29,7 @@ import java.util.Optional;
  * @param queue the limits and defaults of queues
  * @param journal the sizes of the queues' journal
  * @param cache the limits of the cache
+ * @param schedules the limits of schedules
  * @param monitor the recording of events
  * @param session the limits of connections
  * @param cluster the settings of gossip and links
@@ -44,6 +46,7 @@ public record NodeSettings(
         QueueEngineSettings queue,
         JournalSettings journal,
         CacheSettings cache,
+        ScheduleSettings schedules,
         LockSettings locks,
         MonitorSettings monitor,
         SessionSettings session,
@@ -63,6 +66,7 @@ public record NodeSettings(
                 queue,
                 journal,
                 cache,
+                schedules,
                 locks,
                 monitor,
                 session,
@@ -88,6 +92,7 @@ public record NodeSettings(
                 QueueEngineSettings.defaults(),
                 JournalSettings.defaults(),
                 CacheSettings.defaults(),
+                ScheduleSettings.defaults(),
                 LockSettings.defaults(),
                 MonitorSettings.defaults(),
                 SessionSettings.defaults(),

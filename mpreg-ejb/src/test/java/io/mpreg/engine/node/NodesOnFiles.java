@@ -62,6 +62,7 @@ final class NodesOnFiles implements AutoCloseable {
                         all.queue(),
                         all.journal().sizes(64 << 10, 0),
                         all.cache(),
+                        all.schedules(),
                         all.locks(),
                         all.monitor(),
                         all.session(),

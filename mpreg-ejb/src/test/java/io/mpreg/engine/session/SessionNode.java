@@ -42,6 +42,7 @@ import io.mpreg.engine.route.UnifiedRouter;
 import io.mpreg.engine.rpc.RpcEngine;
 import io.mpreg.engine.rpc.spi.RpcSettings;
 import io.mpreg.engine.rpc.spi.SessionRpc;
+import io.mpreg.engine.schedule.NodeSchedules;
 import io.mpreg.engine.session.spi.ClusterAdministration;
 import io.mpreg.engine.session.spi.SessionClient;
 import io.mpreg.engine.session.spi.SessionSettings;
@@ -275,6 +276,11 @@ public final class SessionNode implements AutoCloseable {
                                     caller, context.codec(), context.gate(), new Trampoline()));
             topics = exchange.client(context);
             queueing = queues.client(context);
+        }
+
+        @Override
+        public NodeSchedules schedules() {
+            throw MpregException.of(ErrorCode.UNAVAILABLE, "this node has no registry");
         }
 
         @Override

@@ -44,6 +44,7 @@ public final class EngineNode implements AutoCloseable {
                                 preset.queue(),
                                 preset.journal(),
                                 preset.cache(),
+                                preset.schedules(),
                                 preset.locks(),
                                 monitor,
                                 preset.session(),

@@ -13,6 +13,7 @@ import io.mpreg.engine.queue.spi.client.NodeQueueClient;
 import io.mpreg.engine.route.MessageKind;
 import io.mpreg.engine.route.Router;
 import io.mpreg.engine.rpc.spi.SessionRpc;
+import io.mpreg.engine.schedule.NodeSchedules;
 import io.mpreg.wire.lock.LeaseService;
 import java.util.Optional;
 import java.util.Set;
@@ -33,6 +34,9 @@ public interface SessionClient extends MpregClient {
 
     @Override
     SessionRpc rpc();
+
+    @Override
+    NodeSchedules schedules();
 
     /** Returns the cluster; empty for a node that is configured to be alone. */
     default Optional<Cluster> cluster() {

@@ -1,0 +1,8 @@
+/**
+ * Schedules over a connection. {@link io.mpreg.client.ProtocolClient} uses them. Start at {@link
+ * io.mpreg.client.schedule.RemoteSchedules}.
+ */
+@NullMarked
+package io.mpreg.client.schedule;
+
+import org.jspecify.annotations.NullMarked;

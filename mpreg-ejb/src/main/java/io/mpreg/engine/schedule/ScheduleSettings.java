@@ -1,0 +1,26 @@
+package io.mpreg.engine.schedule;
+
+import io.mpreg.engine.SettingRanges;
+import io.mpreg.engine.time.MessageSeries;
+import java.time.Duration;
+
+/**
+ * The limits of schedules.
+ *
+ * @param maxSchedules the number of schedules in the cluster
+ * @param missedAfter the time after which a due time that is not sent counts as missed
+ */
+public record ScheduleSettings(int maxSchedules, Duration missedAfter) {
+
+    /** The highest limit, so that a queue can remember the series of every schedule. */
+    public static final int MOST_SCHEDULES = MessageSeries.MAX_PER_RECEIVER;
+
+    public ScheduleSettings {
+        SettingRanges.between("maxSchedules", maxSchedules, 0, MOST_SCHEDULES);
+        SettingRanges.positive("missedAfter", missedAfter);
+    }
+
+    public static ScheduleSettings defaults() {
+        return new ScheduleSettings(20_000, Duration.ofMinutes(1));
+    }
+}

@@ -1,0 +1,34 @@
+package io.mpreg.engine.session.admin;
+
+import static io.mpreg.engine.gate.Action.SCHEDULE;
+import static io.mpreg.engine.session.core.Threading.WORKER;
+
+import io.mpreg.engine.schedule.NodeSchedules;
+import io.mpreg.engine.session.core.OperationRows;
+import io.mpreg.wire.schedule.ScheduleForms;
+
+/** The operations that show and change schedules. */
+public final class ScheduleOperations {
+
+    private ScheduleOperations() {}
+
+    public static void operations(OperationRows<NodeSchedules> rows) {
+        rows.add(ScheduleForms.PUT, SCHEDULE, WORKER, NodeSchedules::put)
+                .provisionalIf((client, spec) -> client.hasProvisionalChanges());
+        rows.add(
+                        ScheduleForms.DECLARE,
+                        SCHEDULE,
+                        WORKER,
+                        (schedules, all) -> schedules.declare(all.application(), all.schedules()))
+                .provisionalIf((client, all) -> client.hasProvisionalChanges());
+        rows.add(ScheduleForms.REMOVE, SCHEDULE, WORKER, NodeSchedules::remove)
+                .provisionalIf((client, name) -> client.hasProvisionalChanges());
+        rows.addVoid(ScheduleForms.PAUSE, SCHEDULE, WORKER, NodeSchedules::pause)
+                .provisionalIf((client, name) -> client.hasProvisionalChanges());
+        rows.addVoid(ScheduleForms.RESUME, SCHEDULE, WORKER, NodeSchedules::resume)
+                .provisionalIf((client, name) -> client.hasProvisionalChanges());
+        rows.add(ScheduleForms.RUN, SCHEDULE, WORKER, NodeSchedules::run);
+        rows.add(ScheduleForms.GET, SCHEDULE, WORKER, NodeSchedules::find);
+        rows.add(ScheduleForms.LIST, SCHEDULE, WORKER, NodeSchedules::page);
+    }
+}
