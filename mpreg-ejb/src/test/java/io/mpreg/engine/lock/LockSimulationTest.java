@@ -85,7 +85,7 @@ class LockSimulationTest {
                 }
                 restore();
             }
-            traffic(1_000);
+            traffic(5_000);
             List.copyOf(holders).forEach(this::release);
             check("grants", lock.check());
             check("additions", counter.check());
