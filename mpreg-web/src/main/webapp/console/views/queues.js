@@ -12,7 +12,7 @@ export const QUEUE_COLUMNS = [
     "Queue",
     "queue",
     (name, row) =>
-      html`${link("queues", name)} <small>${list([isStream(row) && `stream of ${bytes(row.retainedBytes)}`, name.startsWith("mpreg.") && `on ${row.node}`, row.paused && "paused"])}</small>`,
+      html`${link("queues", name)} <small>${list([isStream(row) && `stream of ${bytes(row.retainedBytes)}`, name.startsWith("mpreg.") && `on ${row.node}`, row.paused && "paused", row.throttled && "throttled"])}</small>`,
   ),
   numeric("Ready", "ready"),
   numeric("Unacked", "unacknowledged"),

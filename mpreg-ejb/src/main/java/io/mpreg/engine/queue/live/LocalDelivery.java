@@ -291,11 +291,11 @@ public final class LocalDelivery extends DeliveryState implements NodeDelivery {
     public boolean buffer() {
         return consumer.live.settings().ratePerSecond().isPresent()
                 && hasCopy()
-                && consumer.live.call(s -> s.deliveries().buffer(this));
+                && consumer.live.call(s -> enterBuffer());
     }
 
     @Override
     public void passed() {
-        consumer.live.run(s -> s.deliveries().passed(this));
+        consumer.live.run(s -> leaveBuffer());
     }
 }

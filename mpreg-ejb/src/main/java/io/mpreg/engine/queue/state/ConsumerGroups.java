@@ -218,15 +218,6 @@ public final class ConsumerGroups {
                         && consumer.group.consumers.get(0) == consumer);
     }
 
-    /** Returns whether a consumer could take a delivery, were it not for the throttle. */
-    boolean hasDeliverable(ConsumerState consumer) {
-        boolean copy =
-                consumer.ready.deliverable() > 0
-                        || (isActive(consumer) && consumer.group.ready.deliverable() > 0);
-        return !consumer.urgent.isEmpty()
-                || (copy && !paused && !consumer.gone && consumer.credit() > 0);
-    }
-
     /** Returns the next active consumer that can take a FIRE_AND_FORGET message. */
     @Nullable ConsumerState nextForUrgent(ConsumerGroup group) {
         int there = group.consumers.size();
@@ -248,22 +239,6 @@ public final class ConsumerGroups {
         consumer.activity = ConsumerState.Activity.IDLE;
         if (isActive(consumer)) {
             consumer.group.idle.addLast(consumer);
-        }
-    }
-
-    /** Makes a consumer wait for its turn. Another one of its group may not have to. */
-    void hold(ConsumerState consumer) {
-        consumer.activity = ConsumerState.Activity.HELD;
-        if (consumer.group.hasWork()) {
-            wakeOne(consumer.group);
-        }
-    }
-
-    /** Wakes a consumer if it waits for its turn. */
-    void release(ConsumerState consumer) {
-        if (consumer.activity == ConsumerState.Activity.HELD) {
-            consumer.activity = ConsumerState.Activity.BUSY;
-            step.effects().wake(consumer);
         }
     }
 

@@ -69,18 +69,6 @@ public final class Deliveries {
             inFlight.select(any -> true).forEach(d -> inFlight.extend(d, d.deadline));
         }
         redelivery = new RedeliveryPolicy(changed, maxBackoff);
-        limit(changed);
-    }
-
-    /** Sets, changes or removes the throttle. */
-    void limit(QueueSettings settings) {
-        if (settings.isThrottled()) {
-            throttle = throttle == null ? new Throttle(groups, inFlight, step) : throttle;
-            throttle.configure(settings);
-        } else if (throttle != null) {
-            throttle.lift();
-            throttle = null;
-        }
     }
 
     /** Gives a FIRE_AND_FORGET message to one consumer in each group that can take it now. */
@@ -106,29 +94,11 @@ public final class Deliveries {
      *     woken
      */
     public int take(ConsumerState consumer, DeliveryState[] into) {
-        return throttle == null
-                ? take(consumer, into, into.length)
-                : takeInTurn(consumer, into, throttle);
+        return throttle == null ? take(consumer, into, into.length) : throttle.take(consumer, into);
     }
 
-    private int takeInTurn(ConsumerState consumer, DeliveryState[] into, Throttle turns) {
-        if (!groups.hasDeliverable(consumer)) {
-            turns.leave(consumer);
-            return take(consumer, into, 0);
-        }
-        int allowed = turns.admit(consumer);
-        if (allowed == 0) {
-            groups.hold(consumer);
-            return 0;
-        }
-        int count = take(consumer, into, Math.min(allowed, into.length));
-        if (count > 0) {
-            turns.took(consumer.group, count);
-        }
-        return count;
-    }
-
-    private int take(ConsumerState consumer, DeliveryState[] into, int limit) {
+    /** Takes up to a number of deliveries, whatever the throttle says. */
+    int take(ConsumerState consumer, DeliveryState[] into, int limit) {
         int count = 0;
         DeliveryState urgent;
         while (count < limit && (urgent = pollUrgent(consumer)) != null) {
@@ -195,23 +165,6 @@ public final class Deliveries {
         inFlight.add(delivery);
         step.tickBy(delivery.deadline);
         return delivery;
-    }
-
-    /** Records that a delivery waits in a buffer, until it has {@link #passed} or is settled. */
-    public boolean buffer(DeliveryState delivery) {
-        if (!delivery.settled && !delivery.buffered) {
-            delivery.buffered = true;
-            delivery.consumer().buffered++;
-        }
-        return delivery.buffered;
-    }
-
-    /** Records that a delivery has left its buffer. */
-    public void passed(DeliveryState delivery) {
-        if (delivery.buffered) {
-            delivery.buffered = false;
-            delivery.consumer().buffered--;
-        }
     }
 
     // Settling. Each command returns false if the delivery is already settled or has no copy.
@@ -341,7 +294,7 @@ public final class Deliveries {
         }
         delivery.settled = true;
         inFlight.remove(delivery);
-        passed(delivery);
+        delivery.leaveBuffer();
         delivery.consumer().unsettled--;
         delivery.consumer().bytesLeft += delivery.copy().size;
         groups.credited(delivery.consumer());

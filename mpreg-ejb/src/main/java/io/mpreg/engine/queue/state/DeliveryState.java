@@ -15,7 +15,7 @@ public abstract class DeliveryState {
     volatile boolean settled;
 
     /** True while it counts among the {@link ConsumerState#buffered} ones. */
-    boolean buffered;
+    private boolean buffered;
 
     /** The monotonic time before which it does not time out. */
     long aliveUntil = Long.MIN_VALUE;
@@ -52,6 +52,23 @@ public abstract class DeliveryState {
 
     public final Copy copy() {
         return Objects.requireNonNull(copy, "a FIRE_AND_FORGET delivery has no copy");
+    }
+
+    /** Records that the delivery waits in a buffer; returns false if it is settled already. */
+    public final boolean enterBuffer() {
+        if (!settled && !buffered) {
+            buffered = true;
+            consumer().buffered++;
+        }
+        return buffered;
+    }
+
+    /** Records that the delivery has left its buffer, if it was in one. */
+    public final void leaveBuffer() {
+        if (buffered) {
+            buffered = false;
+            consumer().buffered--;
+        }
     }
 
     public final boolean isSettled() {

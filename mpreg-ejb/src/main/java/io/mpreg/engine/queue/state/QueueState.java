@@ -100,7 +100,7 @@ public final class QueueState {
                 queue.subscription()
                         .map(terms -> new SubscriptionRules(name, terms, this, capacity))
                         .orElse(null);
-        deliveries.limit(settings);
+        limit(settings);
         step.begin(now, 0);
     }
 
@@ -304,10 +304,24 @@ public final class QueueState {
 
     public void configure(QueueSettings changed, Duration maxBackoff) {
         deliveries.configure(changed, maxBackoff);
+        limit(changed);
         if (feeds == null) {
             capacity.messages().limit(changed.maxDepth());
         }
         copies.configure(changed);
+    }
+
+    /** Sets, changes or removes the throttle. */
+    private void limit(QueueSettings settings) {
+        Throttle throttle = deliveries.throttle;
+        if (settings.isThrottled()) {
+            throttle = throttle == null ? new Throttle(groups, deliveries, step) : throttle;
+            throttle.configure(settings);
+            deliveries.throttle = throttle;
+        } else if (throttle != null) {
+            throttle.lift();
+            deliveries.throttle = null;
+        }
     }
 
     /** Discards all waiting copies and a stream's retained messages, and counts the messages. */

@@ -35,7 +35,7 @@ final class Throttle {
     }
 
     private final ConsumerGroups groups;
-    private final AckTimeouts inFlight;
+    private final Deliveries deliveries;
     private final QueueStep step;
 
     /** The group that was served last is at the end. */
@@ -57,9 +57,9 @@ final class Throttle {
     private long heldUntil = Long.MIN_VALUE;
     private long heldMs;
 
-    Throttle(ConsumerGroups groups, AckTimeouts inFlight, QueueStep step) {
+    Throttle(ConsumerGroups groups, Deliveries deliveries, QueueStep step) {
         this.groups = groups;
-        this.inFlight = inFlight;
+        this.deliveries = deliveries;
         this.step = step;
     }
 
@@ -75,10 +75,40 @@ final class Throttle {
         usedUntil = (double) step.now();
     }
 
+    /** Works like {@link Deliveries#take}, but only in the consumer's turn. */
+    int take(ConsumerState consumer, DeliveryState[] into) {
+        if (!hasDeliverable(consumer)) {
+            leave(consumer);
+            return deliveries.take(consumer, into, 0);
+        }
+        int allowed = admit(consumer);
+        if (allowed == 0) {
+            consumer.activity = ConsumerState.Activity.HELD;
+            // Another consumer of the group may have an empty buffer.
+            if (consumer.group.hasWork()) {
+                groups.wakeOne(consumer.group);
+            }
+            return 0;
+        }
+        int count = deliveries.take(consumer, into, Math.min(allowed, into.length));
+        if (count > 0) {
+            took(consumer.group, count);
+        }
+        return count;
+    }
+
+    private boolean hasDeliverable(ConsumerState consumer) {
+        boolean copy =
+                consumer.ready.deliverable() > 0
+                        || (groups.isActive(consumer) && consumer.group.ready.deliverable() > 0);
+        return !consumer.urgent.isEmpty()
+                || (copy && !groups.isPaused() && !consumer.gone && consumer.credit() > 0);
+    }
+
     /**
      * Returns the number of deliveries that a consumer with work may take; after 0 it is in line.
      */
-    int admit(ConsumerState consumer) {
+    private int admit(ConsumerState consumer) {
         line(consumer.group).consumers.add(consumer);
         int permits = permits();
         if (permits <= 0 || first() != consumer) {
@@ -94,7 +124,7 @@ final class Throttle {
     }
 
     /** Spends the permits of a take, and ends the group's turn. */
-    void took(ConsumerGroup group, int count) {
+    private void took(ConsumerGroup group, int count) {
         usedUntil = Math.max(usedUntil, step.now() - (burst + 1) * interval) + count * interval;
         Line line = line(group);
         line.servedAt = step.now();
@@ -113,7 +143,7 @@ final class Throttle {
 
     /** Wakes all consumers in line, because the limits have gone. */
     void lift() {
-        lines.values().forEach(line -> line.consumers.forEach(groups::release));
+        lines.values().forEach(line -> line.consumers.forEach(this::wake));
     }
 
     /** Wakes the consumer whose turn has come, or requests a tick for it. Ends each step. */
@@ -126,7 +156,7 @@ final class Throttle {
         boolean before = holding;
         holding = !groups.isPaused() && isAnybodyWaiting();
         heldUntil = before || holding ? now : heldUntil;
-        if (!holding || inFlight.size() >= maxInFlight) {
+        if (!holding || deliveries.unsettled() >= maxInFlight) {
             return;
         }
         if (permits() <= 0) {
@@ -137,10 +167,17 @@ final class Throttle {
         if (first != null && first != called) {
             called = first;
             calledAt = now;
-            groups.release(first);
+            wake(first);
         }
         if (first != null) {
             step.tickBy(calledAt + PATIENCE_MS);
+        }
+    }
+
+    private void wake(ConsumerState consumer) {
+        if (consumer.activity == ConsumerState.Activity.HELD) {
+            consumer.activity = ConsumerState.Activity.BUSY;
+            step.effects().wake(consumer);
         }
     }
 
@@ -209,7 +246,7 @@ final class Throttle {
      * those that no other group could use; else the slowest group would come to hold them all.
      */
     private int room(ConsumerGroup group) {
-        int free = maxInFlight - inFlight.size();
+        int free = maxInFlight - deliveries.unsettled();
         if (maxInFlight == Integer.MAX_VALUE || free <= 0 || groups.all().size() == 1) {
             return free;
         }
