@@ -31,14 +31,12 @@ const MAX_ID_LENGTH = 256;
 /** Operations that carry a correlation id. */
 const CORRELATED = /^(publish|queue\.send|queue\.sendVia|rpc\.call|rpc\.submit|cache\..+)$/;
 /** Operations that finish work of their own connection. */
-const BOUND = /^(queue\.(ack|nack|extend)|subscription\.ack|rpc\.(return|progress|cancel))$/;
+const BOUND = /^(queue\.(ack|nack|extend)|lock\.cancel|subscription\.ack|rpc\.(return|progress|cancel))$/;
 /** Operations whose replies hold 64-bit numbers that must not be rounded. */
 const EXACT = /^(lock|counter)\./;
 const LEASE_MS = 10_000;
 /** The part of a lease that its holder gives up, for late timers and for clocks that run at different rates. */
 const LEASE_MARGIN = 0.1;
-/** The longest wait of one request for leadership. The node knows of a closed campaign only when its request ends. */
-const CAMPAIGN_MS = 60_000;
 const LOCK_RETRY_MS = 1000;
 const DRAIN_POLL_MS = 20;
 const ACK_RETRY_MS = 1000;
@@ -1168,10 +1166,7 @@ export class Mpreg {
     const run = async () => {
       for (let warned; !signal.aborted; won = null) {
         try {
-          won ??= await this.#acquire(name, { ttlMs, waitMs: CAMPAIGN_MS, signal });
-          if (!won) {
-            continue;
-          }
+          won ??= await this.#acquire(name, { ttlMs, waitMs: Infinity, signal });
           warned = undefined;
           await serve(won);
         } catch (failure) {
@@ -1219,7 +1214,7 @@ export class Mpreg {
     this.#contenders.add(contender);
   }
 
-  /* The protocol cannot withdraw a request, so a lock that is granted after the abort is released at once. */
+  /* A grant may cross the cancellation of its request, and is then released at once. */
   async #acquire(name, { ttlMs = LEASE_MS, waitMs = 0, signal }) {
     signal?.throwIfAborted();
     const contender = new AbortController();
@@ -1227,12 +1222,16 @@ export class Mpreg {
     const aborted = new Promise((resolve) => contender.signal.addEventListener("abort", () => resolve(null)));
     signal?.addEventListener("abort", abort);
     this.#enlist(contender);
-    const contest = this.#contend(name, ttlMs, waitMs, contender.signal);
+    const requestId = waitMs > 0 ? this.#name("w") : undefined;
+    const contest = this.#contend(name, { ttlMs, waitMs, requestId }, contender.signal);
     try {
       const won = await Promise.race([contest, aborted]);
       contender.signal.throwIfAborted();
       return won;
     } catch (failure) {
+      if (requestId && (contender.signal.aborted || failure.code === TIMED_OUT)) {
+        this.request("lock.cancel", { requestId }).catch(() => {});
+      }
       contest.then((late) => late?.lease.release()).catch(() => {});
       throw failure;
     } finally {
@@ -1242,13 +1241,13 @@ export class Mpreg {
   }
 
   /* Asks again, within the time to wait, if the connection breaks or a lease has ended before its grant arrives. */
-  async #contend(name, ttlMs, waitMs, signal) {
+  async #contend(name, { ttlMs, waitMs, requestId }, signal) {
     const waited = stopwatch();
     let left = waitMs;
     do {
       try {
         const age = stopwatch();
-        const fields = { lock: name, ttlMs, waitMs: left, detached: true };
+        const fields = { lock: name, ttlMs, waitMs: left, detached: true, requestId };
         const grant = await this.request("lock.acquire", fields, { timeoutMs: left + this.#options.timeoutMs });
         if (!grant.acquired) {
           return null;

@@ -150,13 +150,15 @@ test("a wait goes on at the next node, for the time that is left", async (t) => 
   assert.equal(await result(waiting), null);
 });
 
-test("a lock that is granted after its wait was aborted is released", async (t) => {
-  const { mpreg, pass, result, reply, released } = await start(t, { "lock.acquire": silence });
+test("an aborted wait is cancelled, and a lock that is granted nevertheless is released", async (t) => {
+  const { it, mpreg, pass, result, reply, released } = await start(t, { "lock.acquire": silence });
   const controller = new AbortController();
   const waiting = mpreg.acquireLock("a", { waitMs: 20_000, signal: controller.signal });
   await pass(5000);
   controller.abort();
   await assert.rejects(result(waiting), { name: "AbortError" });
+  assert.match(it.of("lock.cancel")[0].requestId, /^w-/);
+  assert.equal(it.of("lock.cancel")[0].requestId, it.of("lock.acquire")[0].requestId);
   reply("lock.acquire", GRANT);
   await pass();
   assert.deepEqual(released(), ["late"]);
