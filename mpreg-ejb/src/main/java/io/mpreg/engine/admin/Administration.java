@@ -83,7 +83,8 @@ public final class Administration implements AutoCloseable {
                         platform,
                         settings.data(),
                         configuration,
-                        Row.of(api.document().fields()));
+                        Row.of(api.document().fields()),
+                        refused::increment);
         node.monitor().gauge("rest.refused", refused::sum);
         sampling = new Scheduler(platform.workers(), platform, () -> closed).loop();
         sampling.every(MetricHistory.STEP, this::sample);
@@ -137,6 +138,10 @@ public final class Administration implements AutoCloseable {
                                     "replaced",
                                     "messageId",
                                     "offset",
+                                    "fence",
+                                    "value",
+                                    "released",
+                                    "due",
                                     "task",
                                     "state",
                                     "total");

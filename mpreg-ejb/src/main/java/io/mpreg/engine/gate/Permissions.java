@@ -70,6 +70,11 @@ public final class Permissions {
         return unrestricted || grant(action).allows(name);
     }
 
+    /** Returns whether a role or rule allows an action on any name; a denial may still apply. */
+    public boolean allowsAny(Action action) {
+        return !grant(action).isEmpty();
+    }
+
     /** Returns whether a rule denies an action on any name. */
     public boolean hasDenials(Action action) {
         return grant(action).hasDenials();

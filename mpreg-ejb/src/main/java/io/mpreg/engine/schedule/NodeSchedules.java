@@ -281,6 +281,11 @@ public final class NodeSchedules implements ScheduleClient {
         return node.book.after("").stream().filter(rights::sees).map(this::info).toList();
     }
 
+    /** Returns whether a schedule exists, and the caller may change it. */
+    public boolean mayChange(String schedule) {
+        return node.book.find(schedule).filter(rights::mayChange).isPresent();
+    }
+
     /** Returns as many of the schedules after a name as fit into a reply. */
     public ScheduleForms.Listed page(Optional<String> after) {
         List<ScheduleInfo> page = new ArrayList<>();

@@ -46,6 +46,8 @@ class RecordedRestTest extends RestFixture {
                     "queues",
                     "streams",
                     "systems",
+                    "locks",
+                    "schedules",
                     "permissions",
                     "cluster",
                     "repair",
@@ -63,9 +65,9 @@ class RecordedRestTest extends RestFixture {
     private static final Pattern SUCCESS =
             Pattern.compile("> (\\w+) ([^ ?\n]+).*\n< (20\\d) .*\n(?:< \\w+: .*\n)*< (.*)");
     private static final Pattern ULID = Pattern.compile("(?<![0-9A-Z])0[0-9A-HJKMNP-TV-Z]{25}");
-    private static final Pattern VARIABLE = Pattern.compile("(?<!\")\\$(\\w+)");
+    private static final Pattern VARIABLE = Pattern.compile("(?<!\")\\$\\w+|\\$lease");
     private static final Pattern REMEMBERED =
-            Pattern.compile("\"(cursor|session|task)\":\"([^\"]+)\"");
+            Pattern.compile("\"(cursor|session|task|lease)\":\"([^\"]+)\"");
     private static final String TEXT = "\"(?:[^\"\\\\]|\\\\.)*+\"";
     private static final String VALUE = "(?:" + TEXT + "|-?[0-9][0-9.E-]*)";
     private static final Pattern FIELD =

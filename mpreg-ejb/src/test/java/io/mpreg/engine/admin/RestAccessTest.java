@@ -40,6 +40,15 @@ class RestAccessTest extends RestFixture {
                         "POST /queues/q/dead-letters/redrive",
                         "POST /topics/t/messages {'payload':1}",
                         "POST /regions/r/invalidate {'key':'k'}",
+                        "POST /locks/l/acquire {'ttlMs':1000}",
+                        "POST /locks/l/revoke",
+                        "POST /counters/c/add",
+                        "DELETE /counters/c",
+                        "PUT /schedules/s {'cron':'@daily','queue':'q'}",
+                        "POST /schedules/s/pause",
+                        "POST /schedules/s/resume",
+                        "POST /schedules/s/run",
+                        "DELETE /schedules/s",
                         "DELETE /sessions/s",
                         "DELETE /sessions?user=ann",
                         "POST /breakers/s/open",
@@ -52,7 +61,7 @@ class RestAccessTest extends RestFixture {
         assertThat(get("/queues/q")).containsEntry("may", List.of("browse"));
         assertThat(Fields.of(get("/me?name=t")).texts("may"))
                 .contains("session.list", "subscribe")
-                .doesNotContain("session.end", "publish");
+                .doesNotContain("session.end", "publish", "schedule.put");
     }
 
     @Test
@@ -70,13 +79,30 @@ class RestAccessTest extends RestFixture {
     }
 
     @Test
+    void aClientIsOfferedOnlyItsOwnSchedules() {
+        send(201, "PUT /schedules/foreign {'cron':'@daily','queue':'q'}");
+        caller = CLIENT;
+        send(201, "PUT /schedules/own {'cron':'@daily','queue':'q'}");
+        assertThat(column("/schedules", "may")).containsExactly(List.of(), List.of("schedule"));
+        send(403, "POST /schedules/foreign/pause");
+    }
+
+    @Test
     void aRuleHidesANameFromListsAndMetrics() {
         kill("payroll", "x");
         nodes.client("a").cache("payroll").put("k", 1);
+        send(200, "POST /locks/payroll/acquire {'ttlMs':60000}");
+        send(200, "POST /counters/payroll/add");
+        send(201, "PUT /schedules/payroll {'cron':'@daily','queue':'q'}");
         assertThat(scrape().toString()).contains("payroll");
         caller = VIEWER;
         assertThat(List.of(scrape(), get("/queues"), get("/regions"), get("/overview")).toString())
                 .doesNotContain("payroll");
+        assertThat(List.of(get("/locks"), get("/counters"), get("/schedules")).toString())
+                .doesNotContain("payroll");
+        send(404, "GET /locks/payroll");
+        send(403, "GET /counters/payroll");
+        send(404, "GET /schedules/payroll");
         for (String path :
                 List.of("", "/messages", "/dead-letters", "/dead-letters/causes", "/consumers")) {
             send(403, "GET /queues/payroll" + path);
@@ -103,7 +129,8 @@ class RestAccessTest extends RestFixture {
     }
 
     @Test
-    void changesAndRefusalsAreAuditedWithoutPayloads() {
+    void changesAndRefusalsAreAuditedWithoutPayloadsOrSecrets() {
+        String lease;
         List<String> lines = new ArrayList<>();
         var log = Logger.getLogger("io.mpreg.audit");
         log.setLevel(Level.INFO);
@@ -113,15 +140,20 @@ class RestAccessTest extends RestFixture {
             get("/queues");
             caller = VIEWER;
             send(403, "DELETE /queues/q");
+            caller = CLIENT;
+            lease = send(200, "POST /locks/l/acquire {'ttlMs':1000}").text("lease");
+            send(200, "POST /leases/release {'lease':'" + lease + "'}");
         } finally {
             log.setFilter(null);
             log.setLevel(null);
         }
-        assertThat(lines).hasSize(2);
+        assertThat(lines).hasSize(4).noneMatch(line -> line.contains(lease.substring(0, 16)));
         assertThat(lines.get(0))
                 .contains("user 'olga'", "sendMessage queue='q': ok")
                 .doesNotContain("salary");
         assertThat(lines.get(1)).contains("user 'vera'", "deleteQueue", "MPREG-1403");
+        assertThat(lines.get(2)).contains("user 'carl'", "acquireLock lock='l'", "ok {fence=");
+        assertThat(lines.get(3)).contains("releaseLease lease='*:l': ok {released=true}");
     }
 
     @Test

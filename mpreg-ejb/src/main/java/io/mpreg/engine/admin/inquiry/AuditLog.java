@@ -14,18 +14,15 @@ public final class AuditLog {
 
     private AuditLog() {}
 
-    /** Writes one line. The payload and headers of a message are left out. */
+    /**
+     * Writes one line. The payload and headers of a message, and the secret of a lease, are left
+     * out.
+     */
     public static void write(Caller caller, String action, Map<?, ?> fields, String outcome) {
         String arguments =
                 fields.entrySet().stream()
                         .filter(field -> !Set.of("payload", "headers").contains(field.getKey()))
-                        .map(
-                                field ->
-                                        " "
-                                                + field.getKey()
-                                                + "='"
-                                                + LogText.of(field.getValue())
-                                                + "'")
+                        .map(field -> " " + field.getKey() + "='" + LogText.of(shown(field)) + "'")
                         .collect(Collectors.joining());
         LOG.log(
                 Level.INFO,
@@ -37,5 +34,11 @@ public final class AuditLog {
                 action,
                 arguments,
                 LogText.of(outcome));
+    }
+
+    /* A lease is its secret, a colon, and the name of its lock. */
+    private static String shown(Map.Entry<?, ?> field) {
+        String text = String.valueOf(field.getValue());
+        return field.getKey().equals("lease") ? text.replaceFirst("[^:]*", "*") : text;
     }
 }

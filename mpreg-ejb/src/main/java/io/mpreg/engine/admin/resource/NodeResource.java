@@ -23,6 +23,7 @@ import io.mpreg.engine.time.Clock;
 import io.mpreg.wire.Fields;
 import io.mpreg.wire.form.Form;
 import io.mpreg.wire.monitor.MonitorForms;
+import io.mpreg.wire.schedule.ScheduleForms;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.HashMap;
@@ -89,6 +90,10 @@ final class NodeResource {
                         may.addAll(in.may(in.text("name"), action));
                     }
                 });
+        // The name of a new schedule is not known in advance.
+        if (rights.allowsAny(Action.SCHEDULE)) {
+            may.add(ScheduleForms.PUT.name());
+        }
         return new Row()
                 .with("user", in.caller().principal())
                 .with("roles", in.caller().roles().stream().sorted().toList())

@@ -26,14 +26,19 @@ public final class Routes {
     private final Map<String, Function<Inquiry, Row>> handlers = new HashMap<>();
     private final MemberSteps steps;
 
-    /** Builds the table, and answers other members from now on. */
+    /**
+     * Builds the table, and answers other members from now on.
+     *
+     * @param onRefusal counts a request for which there is no room
+     */
     public Routes(
             LocalNode node,
             MetricHistory history,
             Platform platform,
             Path data,
             List<EffectiveSetting> configuration,
-            Row document) {
+            Row document,
+            Runnable onRefusal) {
         steps = new MemberSteps(node);
         add("GET /openapi.json", in -> document);
 
@@ -117,6 +122,27 @@ public final class Routes {
         add("GET /regions/{region}/entries", RegionResource::keys);
         add("GET /regions/{region}/entries/{key}", regions::entry);
         add("POST /regions/{region}/invalidate", RegionResource::invalidate);
+
+        LockResource locks = new LockResource(onRefusal);
+        add("GET /locks", LockResource::list);
+        add("GET /locks/{lock}", LockResource::get);
+        add("POST /locks/{lock}/acquire", locks::acquire);
+        add("POST /locks/{lock}/revoke", LockResource::revoke);
+        add("POST /leases/renew", LockResource::renew);
+        add("POST /leases/release", LockResource::release);
+
+        add("GET /counters", CounterResource::list);
+        add("GET /counters/{counter}", CounterResource::get);
+        add("POST /counters/{counter}/add", CounterResource::add);
+        add("DELETE /counters/{counter}", CounterResource::remove);
+
+        add("GET /schedules", ScheduleResource::list);
+        add("GET /schedules/{schedule}", ScheduleResource::get);
+        add("PUT /schedules/{schedule}", ScheduleResource::put);
+        add("DELETE /schedules/{schedule}", ScheduleResource::remove);
+        add("POST /schedules/{schedule}/pause", ScheduleResource::pause);
+        add("POST /schedules/{schedule}/resume", ScheduleResource::resume);
+        add("POST /schedules/{schedule}/run", ScheduleResource::run);
 
         ConnectionResource connections = new ConnectionResource(steps);
         addList("GET /sessions", ConnectionResource.SESSIONS, ConnectionResource::sessions);

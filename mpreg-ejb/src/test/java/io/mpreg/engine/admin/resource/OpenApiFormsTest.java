@@ -22,11 +22,14 @@ import io.mpreg.wire.federation.FederationForms;
 import io.mpreg.wire.form.Form;
 import io.mpreg.wire.form.Operation;
 import io.mpreg.wire.json.Json;
+import io.mpreg.wire.lock.CounterForms;
+import io.mpreg.wire.lock.LockForms;
 import io.mpreg.wire.monitor.MonitorForms;
 import io.mpreg.wire.queue.QueueForms;
 import io.mpreg.wire.queue.StreamForms;
 import io.mpreg.wire.replica.ReplicaForms;
 import io.mpreg.wire.route.RouteForms;
+import io.mpreg.wire.schedule.ScheduleForms;
 import io.mpreg.wire.transaction.TransactionForms;
 import java.io.IOException;
 import java.io.InputStream;
@@ -72,6 +75,20 @@ class OpenApiFormsTest {
                 arguments("Edge", FederationForms.EDGE.names()),
                 arguments("Route", Form.of(FederationPlan.Route.class).names()),
                 arguments("ReplicaGroup", ReplicaForms.GROUP.names()),
+                arguments("Lock", with(LockForms.INFO, "may")),
+                arguments(
+                        "Acquisition",
+                        without(
+                                LockForms.ACQUIRE.request().names(),
+                                "lock",
+                                "detached",
+                                "requestId")),
+                arguments("Grant", without(LockForms.ACQUIRE.reply().names(), "holder")),
+                arguments("Lease", LockForms.RENEW.request().names()),
+                arguments("Counter", CounterForms.INFO.names()),
+                arguments("Addition", without(CounterForms.ADD.request().names(), "counter")),
+                arguments("ScheduleDefinition", without(ScheduleForms.SPEC.names(), "schedule")),
+                arguments("Schedule", with(ScheduleForms.INFO, "bytes", "may")),
                 arguments("Registry", ClusterForms.REGISTRY.reply().names()),
                 arguments("RegistryNode", Form.of(RegistryStatus.Node.class).names()),
                 arguments("Forgotten", ClusterForms.FORGET.reply().names()),
@@ -123,8 +140,8 @@ class OpenApiFormsTest {
         return schema.object("properties").texts().keySet();
     }
 
-    private static List<String> with(Form<?> form, String name) {
-        return Stream.concat(form.names().stream(), Stream.of(name)).toList();
+    private static List<String> with(Form<?> form, String... names) {
+        return Stream.concat(form.names().stream(), Stream.of(names)).toList();
     }
 
     private static List<String> without(List<String> names, String... others) {
