@@ -21,6 +21,9 @@ import io.mpreg.cli.command.StreamCommands;
 import io.mpreg.cli.command.TopCommand;
 import io.mpreg.cli.command.TopicCommands;
 import io.mpreg.cli.connection.Connector;
+import io.mpreg.cli.coordination.CounterCommands;
+import io.mpreg.cli.coordination.LockCommands;
+import io.mpreg.cli.coordination.ScheduleCommands;
 import io.mpreg.cli.terminal.CommandFailure;
 import io.mpreg.cli.terminal.PositionText;
 import io.mpreg.cli.terminal.Terminal;
@@ -159,6 +162,9 @@ public final class Main {
         root.addSubcommand(new CallCommand(connector))
                 .addSubcommand(queue)
                 .addSubcommand(new CacheCommands(connector))
+                .addSubcommand(new LockCommands(connector))
+                .addSubcommand(new CounterCommands(connector))
+                .addSubcommand(new ScheduleCommands(connector))
                 .addSubcommand(new TopCommand(connector));
         new MonitorCommands(connector).all().forEach(root::addSubcommand);
         root.addSubcommand(new ClusterCommands(connector))

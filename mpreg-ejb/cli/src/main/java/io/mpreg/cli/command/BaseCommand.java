@@ -9,23 +9,23 @@ import io.mpreg.cli.terminal.Terminal;
 /** A command that talks to a node. */
 public abstract class BaseCommand {
     final Connector connector;
-    final Terminal terminal;
+    protected final Terminal terminal;
 
-    BaseCommand(Connector connector) {
+    protected BaseCommand(Connector connector) {
         this.connector = connector;
         this.terminal = connector.terminal();
     }
 
-    final RestClient rest() {
+    protected final RestClient rest() {
         return connector.rest();
     }
 
-    final MpregClient client() {
+    protected final MpregClient client() {
         return connector.client();
     }
 
     /** Returns the value of an option that must be at least 1. */
-    static long positive(String option, long value) {
+    protected static long positive(String option, long value) {
         if (value < 1) {
             throw CommandFailure.wrongUse(option + " must be greater than 0");
         }

@@ -7,14 +7,14 @@ import java.util.function.Predicate;
 import picocli.CommandLine.Option;
 
 /** The question before a change, and the option that skips it. */
-final class Confirmation {
+public final class Confirmation {
     @Option(
             names = {"-y", "--yes"},
             description = "Does not ask.")
     boolean yes;
 
     /** Fails unless the user agrees. */
-    void require(Terminal terminal, String effect) {
+    public void require(Terminal terminal, String effect) {
         require(terminal, effect + " Continue? [y/N]", answer -> answer.matches("(?i)y|yes"));
     }
 
@@ -31,7 +31,7 @@ final class Confirmation {
     }
 
     /** Fails unless the user types the name; for changes that cannot be undone. */
-    void requireName(Terminal terminal, String effect, String name) {
+    public void requireName(Terminal terminal, String effect, String name) {
         require(
                 terminal,
                 effect + " This cannot be undone. Type " + name + " to continue:",

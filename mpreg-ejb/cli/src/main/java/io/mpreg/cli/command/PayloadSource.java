@@ -15,13 +15,15 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /** The options that say where a payload comes from and what it is. */
-final class PayloadSource {
-    static final String ARGUMENT = "JSON, other text for a string, or - for the standard input.";
+public final class PayloadSource {
+    public static final String ARGUMENT =
+            "JSON, other text for a string, or - for the standard input.";
 
     private static final int MAX_BYTES = 64 << 20;
 
@@ -48,6 +50,13 @@ final class PayloadSource {
         boolean saidJson =
                 contentType != null || String.valueOf(file).matches("(?i).*\\.(json|jsonl|ndjson)");
         return saidJson ? Payloads.parseJson(name(), text) : Payloads.parse(text);
+    }
+
+    /** Reads a payload that may be left out, as the value of a field in JSON. */
+    public Optional<Object> jsonIfGiven(Terminal terminal, @Nullable String argument) {
+        return argument == null && file == null && contentType == null
+                ? Optional.empty()
+                : Optional.of(Payloads.json(whole(terminal, argument)));
     }
 
     /** Reads one line as a payload. */

@@ -40,9 +40,9 @@ public final class Formats {
         return scaled(bytes, SIZES);
     }
 
-    /** Formats the local time, with the date if it is more than 12 hours ago. */
+    /** Formats the local time, with the date if it is more than 12 hours away. */
     public static String time(Instant instant) {
-        return (Duration.between(instant, Instant.now()).toHours() < 12 ? TIME : DATE)
+        return (Duration.between(instant, Instant.now()).abs().toHours() < 12 ? TIME : DATE)
                 .format(instant);
     }
 

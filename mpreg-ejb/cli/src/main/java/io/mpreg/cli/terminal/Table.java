@@ -43,7 +43,18 @@ public final class Table {
     }
 
     public Table time(String title, String field) {
-        return text(title, row -> Formats.time(Instant.parse(row.text(field))));
+        return text(
+                title,
+                row ->
+                        row.text(field).isEmpty()
+                                ? "-"
+                                : Formats.time(Instant.parse(row.text(field))));
+    }
+
+    /** Adds a column of whole numbers that a double could round. */
+    public Table digits(String field) {
+        columns.add(new Column(field, true, row -> row.text(field)));
+        return this;
     }
 
     public Table number(String title, String field) {

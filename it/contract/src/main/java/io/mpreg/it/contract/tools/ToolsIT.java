@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.mpreg.api.lock.FencedLock;
 import io.mpreg.api.queue.ConsumerSpec;
 import io.mpreg.api.queue.Refusal;
 import io.mpreg.api.rpc.FunctionSpec;
@@ -177,6 +178,37 @@ public class ToolsIT {
     }
 
     @Test
+    void aCommandRunsUnderALock(@TempDir Path folder) throws IOException {
+        Path script = Files.writeString(folder.resolve("job"), "echo $MPREG_FENCE >$0.out; exit 9");
+        String run = "lock run cli-job --user=ann -- sh " + script;
+        long earlier;
+        try (RemoteMpregClient client = client();
+                FencedLock lock = client.locks().tryAcquire("cli-job").orElseThrow()) {
+            earlier = lock.fence();
+            assertThat(mpreg(0, "lock ls --filter cli-job")).contains(" " + earlier + " ");
+            assertThat(mpreg(1, run)).contains("did not run");
+        }
+        mpreg(9, run);
+        assertThat(Long.parseLong(Files.readString(folder.resolve("job.out")).strip()))
+                .isGreaterThan(earlier);
+        assertThat(mpreg(1, "lock revoke cli-job -y")).contains("MPREG-1404");
+    }
+
+    @Test
+    void aCounterCountsAndAScheduleSends() {
+        assertThat(mpreg(0, "counter add cli/n 9007199254740993")).contains("9007199254740993");
+        assertThat(mpreg(0, "counter get cli/n")).contains("9007199254740993");
+        mpreg(0, "counter rm cli/n -y");
+        mpreg(0, "schedule put cli-job [1.50] --cron @yearly --queue cli-jobs");
+        mpreg(0, "schedule pause cli-job");
+        assertThat(mpreg(0, "schedule ls --filter cli-job")).contains("@yearly", "paused");
+        mpreg(0, "schedule run cli-job");
+        assertThat(mpreg(0, "queue consume cli-jobs -n 1 --for 1m")).contains("[1.50]");
+        mpreg(0, "schedule rm cli-job -y");
+        mpreg(0, "queue rm cli-jobs -y");
+    }
+
+    @Test
     void theSessionsOfAUserAreEnded() {
         RemoteOptions options =
                 RemoteOptions.to(Node.webSocket())
@@ -222,7 +254,7 @@ public class ToolsIT {
                 Main.run(
                         new Terminal(
                                 InputStream.nullInputStream(), stream, stream, ENVIRONMENT, false),
-                        (line + " --user=ann").split(" "));
+                        (line.contains("--user=") ? line : line + " --user=ann").split(" "));
         assertThat(exit).as("%s: %s", line, output.toString(UTF_8)).isEqualTo(expectedExit);
         return output.toByteArray();
     }
