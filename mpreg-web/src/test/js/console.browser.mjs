@@ -25,7 +25,7 @@ const see = (text, within = page) => within.getByText(text).filter({ visible: tr
 const press = (name, within = page) => within.getByRole("button", { name, exact: true }).first().click();
 const row = (text) => page.getByRole("row").filter({ hasText: text });
 
-/* Runs in the page: a small shop with dead letters, a stream, a graph that keeps running, and a cache. */
+/* Runs in the page: a small shop with dead letters, a stream, a graph that keeps running, a cache, and nightly work. */
 async function fillNode(markup) {
   const { connect, ticket } = await import("/mpreg/mpreg.js");
   const shop = await connect(undefined, { ticket, client: "shop", timeoutMs: 300_000 });
@@ -46,6 +46,14 @@ async function fillNode(markup) {
   for (const group of ["audit", undefined]) await (await shop.consume("ledger", () => {}, { group })).close();
   for (let entry = 0; entry < 12; entry++)
     await shop.send("ledger", { entry, note: markup }, { topic: `booked.${entry % 2 ? "eu" : "us"}` });
+  await shop.putSchedule({ schedule: "nightly", cron: "0 3 1 1 *", zone: "Europe/Berlin", queue: "reports", payload: markup });
+  await shop.putSchedule({ schedule: "eu/tick", everyMs: 90_000, topic: "clock.tick" });
+  await shop.request("schedule.declare", { application: "shop", schedules: [{ schedule: "cleanup", cron: "@yearly", queue: "reports" }] });
+  await shop.request("schedule.declare", { application: "shop", schedules: [] });
+  await shop.counter("ids").add(Number.MAX_SAFE_INTEGER);
+  globalThis.longValue = String(await shop.counter("ids").add(2));
+  globalThis.importing = await shop.acquireLock("eu/import", { ttlMs: 15_000 });
+  shop.withLock("eu/import", () => shop.counter("imports").add(), { waitMs: Infinity });
   await shop.register("prices.total", () => 119);
   await shop.register("stock.reserve", ({ progress }) => new Promise(() => progress(40, markup)));
   const commands = [
@@ -73,6 +81,9 @@ for (const [name, address, expected] of [
   ["cache", "cache", "orders"],
   ["region", "cache/orders", "Without a majority"],
   ["entry", "cache/orders?key=order%2F1", "cached on web1"],
+  ["schedules", "schedules", "no longer declared"],
+  ["schedule", "schedules/nightly", "Europe/Berlin"],
+  ["locks", "locks", "eu/import"],
   ["cluster", "cluster", "this one"],
   ["configuration", "cluster/web1?configuration.filter=mpreg.node", "mpreg.node.id"],
   ["clients", "clients", "shop"],
@@ -118,6 +129,9 @@ test("a viewer sees figures and no actions", async () => {
   const viewer = await open({ extraHTTPHeaders: { Authorization: viewerAuthorization } }, "queues/invoices");
   await see("5 dead letters", viewer);
   await viewer.locator("[aria-busy=true]").first().waitFor({ state: "detached" });
+  assert.equal(await viewer.getByRole("button", { name: "…" }).count(), 0);
+  await viewer.goto(`${origin}/mpreg/#/locks`);
+  await see("eu/import", viewer);
   assert.equal(await viewer.getByRole("button", { name: "…" }).count(), 0);
   await viewer.close();
 });
@@ -214,6 +228,58 @@ test("a group is moved, and deleted only with its name", async () => {
   await page.getByLabel("retainMs").fill("3600000");
   await press("Configure");
   await see("keeps 1 h");
+});
+
+test("a schedule is created, run, paused, and removed only with its name", async () => {
+  await visit("schedules");
+  await page.getByLabel("only no longer declared").check();
+  await row("nightly").waitFor({ state: "detached" });
+  await see("cleanup");
+  await press("Create…");
+  await dialog.getByLabel("Name").fill("eu/report");
+  await dialog.getByLabel("Queue or topic").fill("eu-reports");
+  await dialog.getByLabel("Payload").fill(JSON.stringify(MARKUP));
+  await dialog.getByLabel("Cron, or an interval").fill(MARKUP);
+  await press("Create");
+  await see("MPREG-1400", dialog);
+  await dialog.getByLabel("Cron, or an interval").fill("12h");
+  await press("Create");
+  await dialog.getByRole("link", { name: "eu/report" }).click();
+  await see("12 h");
+  await press("Show payload");
+  await see(MARKUP);
+  await press("Run now…");
+  await press("Run now");
+  await see("Ran eu/report");
+  await press("Close");
+  await press("Pause…");
+  await press("Pause");
+  await press("Resume…");
+  await press("Resume");
+  await press("Remove…");
+  await press("Remove");
+  await see("Type eu/report to confirm.", dialog.getByRole("status"));
+  await dialog.getByRole("textbox").fill("eu/report");
+  await press("Remove");
+  await see("nightly");
+  assert.equal(await row("eu/report").count(), 0);
+  await visit("queues/eu-reports");
+  await see("1 ready");
+});
+
+test("a revoked lock is lost and passes to its waiter, and a counter keeps its digits", async () => {
+  await visit("locks");
+  await see("9007199254740993", row("ids"));
+  assert.equal(await page.evaluate("longValue"), "9007199254740993");
+  await press("Revoke…", row("eu/import"));
+  await press("Revoke");
+  await page.evaluate(async () => {
+    const lock = globalThis.importing;
+    if (lock.held) await new Promise((resolve) => lock.signal.addEventListener("abort", resolve));
+    await lock.close();
+  });
+  await see("imports");
+  await see("No lock is held");
 });
 
 test("a published message appears live", async () => {

@@ -9,9 +9,11 @@ import { Clients } from "./views/clients.js";
 import { Cluster, Configuration } from "./views/cluster.js";
 import { Events, Timeline } from "./views/events.js";
 import { Find } from "./views/find.js";
+import { Locks } from "./views/locks.js";
 import { Overview } from "./views/overview.js";
 import { Queue } from "./views/queue.js";
 import { Queues } from "./views/queues.js";
+import { Schedule, Schedules } from "./views/schedules.js";
 import { Topics } from "./views/topics.js";
 
 /* A page with a key is in the menu, and opens by `g` and that key. `Item` is its view for one name. */
@@ -21,6 +23,8 @@ const PAGES = [
   { page: "topics", title: "Topics", key: "t", View: Topics },
   { page: "calls", title: "Calls", key: "r", View: Calls, Item: Call },
   { page: "cache", title: "Cache", key: "c", View: Cache, Item: Region },
+  { page: "schedules", title: "Schedules", key: "h", View: Schedules, Item: Schedule },
+  { page: "locks", title: "Locks", key: "l", View: Locks },
   { page: "cluster", title: "Cluster", key: "n", View: Cluster, Item: Configuration },
   { page: "clients", title: "Clients", key: "s", View: Clients },
   { page: "events", title: "Events", key: "e", View: Events, Item: Timeline },

@@ -42,13 +42,14 @@ export function Payload({ payload }) {
 export const payloadFields = () =>
   html`<label>Payload<textarea name="payload" rows="6" /></label>${choice("Format", "format", ["JSON", "Text"])}`;
 
-/** The body of a request that sends the payload of a form. JSON is passed on as it was typed. */
-export function messageBody({ payload, format, guarantee }) {
+/** The body of a request with the payload of a form, and further fields. JSON is passed on as it was typed. */
+export function messageBody({ payload, format, guarantee }, fields) {
   const json = format === "JSON" ? payload.trim() || "null" : JSON.stringify(payload);
   try {
     JSON.parse(json);
   } catch (failure) {
     throw new Error(`The payload is not JSON: ${failure.message}. Correct it, or choose the format Text.`);
   }
-  return `{"payload":${json}${guarantee ? `,"guarantee":"${guarantee}"` : ""}}`;
+  const others = JSON.stringify({ guarantee: guarantee || undefined, ...fields }).slice(1, -1);
+  return `{"payload":${json}${others && `,${others}`}}`;
 }

@@ -1,15 +1,20 @@
-// The results of the search field: queues, functions, regions and events with that name or id.
+// The results of the search field: queues, functions, regions, schedules, locks, counters and events with that name or id.
 import { html } from "../preact.js";
 import { href } from "../route.js";
 import { List } from "../ui/table.js";
 import { REGION_COLUMNS } from "./cache.js";
 import { FUNCTION_COLUMNS } from "./calls.js";
 import { EVENT_COLUMNS } from "./events.js";
+import { COUNTER_COLUMNS, LOCK_COLUMNS } from "./locks.js";
 import { QUEUE_COLUMNS } from "./queues.js";
+import { SCHEDULE_COLUMNS } from "./schedules.js";
 
 export const Find = ({ name }) => html`<h1>Results for “${name}”</h1>
   <a href=${href("topics", name)}>Open it as a topic or pattern</a>
   <${List} title="Queues" from="queues" query=${{ filter: name }} columns=${QUEUE_COLUMNS} />
   <${List} title="Functions" from="functions" query=${{ filter: name }} columns=${FUNCTION_COLUMNS} />
   <${List} title="Regions" from="regions" query=${{ filter: name }} columns=${REGION_COLUMNS} />
+  <${List} title="Schedules" from="schedules" optional query=${{ filter: name }} columns=${SCHEDULE_COLUMNS} />
+  <${List} title="Locks" from="locks" optional query=${{ filter: name }} columns=${LOCK_COLUMNS} />
+  <${List} title="Counters" from="counters" optional query=${{ filter: name }} columns=${COUNTER_COLUMNS} />
   <${List} title="Events with this id" from="timeline" query=${{ id: name }} ordered columns=${EVENT_COLUMNS} />`;
