@@ -83,6 +83,36 @@ groups:
         keep_firing_for: 2m
         labels: {severity: warning}
         annotations: {summary: "More than 5% of the calls of {{ $labels.function }} fail"}
+      - alert: MpregSchedulesFail
+        expr: max by (job) (mpreg_schedules_failing) > 0
+        for: 2m
+        keep_firing_for: 2m
+        labels: {severity: warning}
+        annotations: {summary: "{{ $value }} schedules cannot send; see /mpreg/api/v1/schedules?failing=true"}
+      - alert: MpregDueTimesMissed
+        expr: sum by (job) (increase(mpreg_schedule_missed_total[10m])) > 0
+        for: 0m
+        keep_firing_for: 2m
+        labels: {severity: warning}
+        annotations: {summary: "Schedules have dropped due times after an outage; the log names them"}
+      - alert: MpregLeasesExpire
+        expr: sum by (job) (increase(mpreg_locks_expired_total[10m])) > 0
+        for: 15m
+        keep_firing_for: 2m
+        labels: {severity: warning}
+        annotations: {summary: "Leases keep ending by their time; their holders die, pause, or do not release them"}
+      - alert: MpregLockRequestsFail
+        expr: sum by (job) (rate(mpreg_lock_requests_total{outcome="failed"}[5m])) / sum by (job) (rate(mpreg_lock_requests_total[5m])) > 0.05
+        for: 10m
+        keep_firing_for: 2m
+        labels: {severity: warning}
+        annotations: {summary: "More than 5% of the requests for locks fail; see /mpreg/api/v1/cluster/registry"}
+      - alert: MpregCounterAdditionsFail
+        expr: sum by (job) (rate(mpreg_counter_additions_total{outcome="failed"}[5m])) / sum by (job) (rate(mpreg_counter_additions_total[5m])) > 0.05
+        for: 10m
+        keep_firing_for: 2m
+        labels: {severity: warning}
+        annotations: {summary: "More than 5% of the additions to counters fail; see /mpreg/api/v1/cluster/registry"}
       - alert: MpregSlowDisk
         expr: histogram_quantile(0.99, rate({__name__=~"mpreg_journal_force_seconds_bucket(_total)?"}[5m])) > 0.1
         for: 10m
