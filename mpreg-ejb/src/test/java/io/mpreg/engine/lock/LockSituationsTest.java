@@ -11,6 +11,7 @@ import io.mpreg.api.lock.FencedLock;
 import io.mpreg.api.lock.LeadershipListener;
 import io.mpreg.api.lock.LockInfo;
 import io.mpreg.api.lock.LockSpec;
+import io.mpreg.api.queue.QueueSpec;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -178,11 +179,18 @@ class LockSituationsTest {
     void aDeadFollowerDelaysNothing() {
         lab.form("a", "b", "c");
         List<String> others = lab.followers();
+        lab.at(others.get(1)).create(QueueSpec.named("q"));
+        lab.pass(5_000);
         lab.kill(others.get(0));
         CompletableFuture<Long> added =
                 lab.counters(others.get(1)).addAsync("n", 5).toCompletableFuture();
         lab.pass(100);
         assertThat(added).isCompletedWithValue(5L);
+
+        // A request that finds its definition made waits only for recent changes of definitions.
+        long before = lab.nodes.network().time().millis();
+        assertThat(lab.at(others.get(1)).create(QueueSpec.named("q"))).isFalse();
+        assertThat(lab.nodes.network().time().millis() - before).as("virtual time").isLessThan(100);
     }
 
     @Test

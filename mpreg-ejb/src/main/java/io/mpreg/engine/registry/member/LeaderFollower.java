@@ -216,7 +216,7 @@ final class LeaderFollower {
                                             old.label(),
                                             from.lineage.label(),
                                             from.member.node()));
-            if (delta.whole().isPresent() || !delta.isEmpty()) {
+            if (delta.isBinding()) {
                 // Before anybody can see the change.
                 changedAt = context.now();
             }

@@ -36,6 +36,18 @@ public record Delta(
         return whole.isEmpty() && entries.isEmpty() && deleted.isEmpty();
     }
 
+    /**
+     * Returns whether it has a change that must reach all nodes before it is answered, unlike a
+     * tenure's.
+     */
+    public boolean isBinding() {
+        return whole.isPresent()
+                || !deleted.isEmpty()
+                || entries.values().stream()
+                        .flatMap(Optional::stream)
+                        .anyMatch(one -> !one.isUntracked());
+    }
+
     /** Returns the approximate heap size. */
     public long weight() {
         long bytes = Definitions.ENTRY_BYTES + (long) deleted.size() * Tombstones.BYTES;
