@@ -2,6 +2,7 @@ package io.mpreg.client;
 
 import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofSeconds;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import io.mpreg.api.Guarantee;
 import io.mpreg.api.Headers;
@@ -50,6 +51,7 @@ import io.mpreg.api.rpc.RpcRequest;
 import io.mpreg.api.schedule.MissedPolicy;
 import io.mpreg.api.schedule.OverlapPolicy;
 import io.mpreg.api.schedule.ScheduleClient;
+import io.mpreg.api.schedule.ScheduleInfo;
 import io.mpreg.api.schedule.ScheduleSpec;
 import io.mpreg.api.stream.StreamPosition;
 import io.mpreg.api.topic.GroupChoice;
@@ -67,6 +69,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -189,6 +192,19 @@ class RecordedClientTest {
         log.call("find", () -> schedules.find("nightly"));
         log.run("pause", () -> schedules.pause("nightly"));
         recording.compare();
+    }
+
+    @Test
+    void aListOfSchedulesTakesSeveralReplies() {
+        ScheduleClient schedules = start("schedules").schedules();
+        List<String> names = IntStream.range(10, 50).mapToObj(n -> "s" + n).toList();
+        String payload = "x".repeat(15_000);
+        names.forEach(
+                name ->
+                        schedules.put(
+                                ScheduleSpec.of(name).cron("@daily").queue("q").payload(payload)));
+
+        assertThat(schedules.list()).extracting(ScheduleInfo::name).isEqualTo(names);
     }
 
     @Test

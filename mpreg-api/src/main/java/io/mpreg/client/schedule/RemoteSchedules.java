@@ -1,13 +1,12 @@
 package io.mpreg.client.schedule;
 
-import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
-import io.mpreg.api.MpregRequestException;
 import io.mpreg.api.codec.ValueCodec;
 import io.mpreg.api.schedule.ScheduleClient;
 import io.mpreg.api.schedule.ScheduleInfo;
 import io.mpreg.api.schedule.ScheduleSpec;
 import io.mpreg.client.connection.Connection;
+import io.mpreg.client.request.ClientFailures;
 import io.mpreg.wire.form.Operation;
 import io.mpreg.wire.schedule.ScheduleForms;
 import java.time.Instant;
@@ -74,15 +73,8 @@ public record RemoteSchedules(Connection connection, ValueCodec codec) implement
     private <Q, R> R call(Operation<Q, R> operation, Q request) {
         try {
             return connection.call(operation, request);
-        } catch (MpregRequestException e) {
-            if ("op".equals(e.details().get("field"))) {
-                throw MpregException.of(
-                        ErrorCode.BAD_REQUEST,
-                        "this client's node has no schedules; upgrade the node",
-                        e.details(),
-                        e);
-            }
-            throw e;
+        } catch (MpregException e) {
+            throw ClientFailures.ofNewOperation(operation.name(), e);
         }
     }
 }
