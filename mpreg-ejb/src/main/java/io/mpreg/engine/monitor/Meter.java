@@ -35,6 +35,8 @@ final class Meter {
     private final Histogram scratch = histogram();
     private int at;
     private double rate;
+    private long collectedAt;
+    private boolean idle;
 
     Meter() {
         Arrays.setAll(histograms, interval -> histogram());
@@ -123,7 +125,9 @@ final class Meter {
             long total = operations();
             rate = (total - operationsBefore[at]) / (interval.toNanos() / 1e9);
             at = (at + 1) % WINDOW;
-            histograms[at].reset();
+            if (histograms[at].getTotalCount() > 0) {
+                histograms[at].reset();
+            }
             operationsBefore[at] = total;
             errorsBefore[at] = errors.sum();
         }
@@ -131,7 +135,8 @@ final class Meter {
 
     MeterSnapshot read() {
         synchronized (lock) {
-            Histogram all = window();
+            collect();
+            Histogram all = hasLatencies() ? window() : histograms[at];
             int first = (at + 1) % WINDOW;
             long failed = errors.sum();
             long total = Math.max(failed, operations());
@@ -149,6 +154,15 @@ final class Meter {
         }
     }
 
+    private boolean hasLatencies() {
+        for (Histogram interval : histograms) {
+            if (interval.getTotalCount() > 0) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     private long operations() {
         long sum = operations.sum();
         for (LongSupplier more : externalCounts) {
@@ -157,8 +171,15 @@ final class Meter {
         return sum;
     }
 
+    /* An operation is counted before its latency, so a meter is idle only after a further look. */
     private void collect() {
+        long counted = operations.sum();
+        if (idle && counted == collectedAt) {
+            return;
+        }
         latencies.getIntervalHistogramInto(scratch);
+        idle = counted == collectedAt && scratch.getTotalCount() == 0;
+        collectedAt = counted;
         add(scratch, histograms[at]);
     }
 
