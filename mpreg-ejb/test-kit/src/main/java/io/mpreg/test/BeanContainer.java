@@ -61,6 +61,7 @@ final class BeanContainer implements AutoCloseable {
                             .addExtensions(
                                     extension(
                                             application, () -> keys.over(Configuration.of(loader))))
+                            .addExtensions(new OneReplica())
                             .addBeanClasses(Placeholder.class)
                             .addBeanClasses(beans)
                             .initialize());

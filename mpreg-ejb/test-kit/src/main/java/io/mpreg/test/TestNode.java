@@ -6,6 +6,8 @@ import io.mpreg.api.MpregRequestException;
 import io.mpreg.api.cdi.node.Application;
 import io.mpreg.api.codec.ApplicationCodec;
 import io.mpreg.api.codec.Codecs;
+import io.mpreg.api.lock.FencedLock;
+import io.mpreg.api.lock.LockSpec;
 import io.mpreg.engine.node.LocalNode;
 import io.mpreg.engine.queue.MemoryStore;
 import io.mpreg.engine.system.NodeSettings;
@@ -14,6 +16,8 @@ import java.lang.annotation.Annotation;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,6 +30,9 @@ import org.jspecify.annotations.Nullable;
  * <p><b>Threads.</b> The thread that starts a node drives and closes it. Its client is thread-safe.
  */
 public final class TestNode implements AutoCloseable {
+    private static final Duration LONGEST_LEASE = Duration.ofHours(24);
+    private static final Duration LONGEST_WAIT = Duration.ofDays(30);
+
     private final VirtualPlatform platform = new VirtualPlatform();
     private final ApplicationCodec codec = Codecs.standard(Application.contextLoader());
     private final LocalNode node;
@@ -109,6 +116,25 @@ public final class TestNode implements AutoCloseable {
             throw MpregRequestException.field("time", "it must not be negative, was " + time);
         }
         platform.advance(time);
+    }
+
+    /**
+     * Takes a lock from its holder, as another node would after the holder's failure. Virtual time
+     * passes until the holder has been told and its lease has ended. Close the result to let
+     * others, such as a deposed leader, have the lock again.
+     */
+    public FencedLock takeOver(String lock) {
+        CompletableFuture<Optional<FencedLock>> mine =
+                client.locks()
+                        .acquireAsync(LockSpec.of(lock).ttl(LONGEST_LEASE).waitFor(LONGEST_WAIT))
+                        .toCompletableFuture();
+        settle();
+        while (!mine.isDone()) {
+            // Each holder that is ahead in the line loses the lock too.
+            client.locks().revoke(lock);
+            advance(Duration.ofSeconds(1));
+        }
+        return mine.join().orElseThrow();
     }
 
     /** Returns the virtual time, which starts at the first instant of 2026. */

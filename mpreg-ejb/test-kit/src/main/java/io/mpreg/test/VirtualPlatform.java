@@ -50,9 +50,7 @@ final class VirtualPlatform implements AutoCloseable {
     synchronized void advance(Duration duration) {
         long until = time.nanos() + duration.toNanos();
         workers.reconsider();
-        do {
-            workers.awaitRest();
-        } while (time.runNext(until));
+        workers.repeatAtRest(() -> time.runNext(until));
     }
 
     /** Fires timers whenever a thread waits for the node and nothing else can end its wait. */
