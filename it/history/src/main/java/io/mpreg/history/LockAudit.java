@@ -229,6 +229,13 @@ public final class LockAudit {
             }
         }
 
+        /** Records that the caller renews no more, but believes until its deadline. */
+        public void silent() {
+            synchronized (LockAudit.this) {
+                lastWord = now();
+            }
+        }
+
         /** Records an answer by which the lease no longer exists, such as that to a release. */
         public void released() {
             synchronized (LockAudit.this) {

@@ -2,8 +2,8 @@
  * Recorded histories of concurrent operations, and their checks. The engine's simulations and the
  * fault rig use them. Start at {@link io.mpreg.history.DeliveryAudit} for messages, at {@link
  * io.mpreg.history.StreamAudit} for offsets, at {@link io.mpreg.history.LockAudit} and {@link
- * io.mpreg.history.CounterAudit} for locks and counters, and at {@link
- * io.mpreg.history.Linearizability} for other objects.
+ * io.mpreg.history.CounterAudit} for locks and counters, at {@link io.mpreg.history.ScheduleAudit}
+ * for schedules, and at {@link io.mpreg.history.Linearizability} for other objects.
  */
 @NullMarked
 package io.mpreg.history;

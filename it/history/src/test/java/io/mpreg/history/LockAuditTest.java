@@ -54,6 +54,7 @@ class LockAuditTest {
     void aBeliefEndsAtItsDeadline() {
         Attempt first = hold(1);
         first.believesUntil(now + SECOND);
+        first.silent();
         now += SECOND;
         hold(2);
         assertThat(kinds()).isEmpty();
