@@ -13,6 +13,7 @@ import io.mpreg.bench.footprint.FootprintWorkload;
 import io.mpreg.bench.fuzz.FuzzWorkload;
 import io.mpreg.bench.gate.GateWorkload;
 import io.mpreg.bench.kill.KillWorkload;
+import io.mpreg.bench.locks.LocksWorkload;
 import io.mpreg.bench.monitor.MonitorCostWorkload;
 import io.mpreg.bench.monitor.ScrapeWorkload;
 import io.mpreg.bench.monitor.SystemsWorkload;
@@ -115,6 +116,11 @@ public final class Workloads {
                     WorkloadSpec.of("registry", RegistryWorkload::new)
                             .on("mixed", StartMode.BRIEF)
                             .takes("queues samples nodes ear port mpreg.*"),
+                    WorkloadSpec.of("locks", LocksWorkload::new)
+                            .on("liberty", StartMode.BRIEF)
+                            .beside("hazelcast")
+                            .takes("rounds seconds warm-up parts callers schedules period")
+                            .takes("port mpreg.*"),
                     WorkloadSpec.of("cache", CacheWorkload::new)
                             .beside("caffeine hazelcast redis")
                             .takes("rounds keys operations monitor"),
@@ -162,7 +168,8 @@ public final class Workloads {
                             .takes("rounds cuts restarts rate seed port"),
                     WorkloadSpec.of("faults", FaultsWorkload::new)
                             .on("mixed", StartMode.BRIEF)
-                            .takes("restarts rounds faults seed rate link nodes ear port mpreg.*"),
+                            .takes("restarts rounds faults sleep seed rate link")
+                            .takes("nodes ear port mpreg.*"),
                     WorkloadSpec.of("scenarios", ScenariosWorkload::new)
                             .on("mixed", StartMode.BRIEF)
                             .takes("only nodes ear port mpreg.*"),

@@ -2,6 +2,7 @@ package io.mpreg.bench.faults;
 
 import io.mpreg.bench.load.FlowArrivals;
 import io.mpreg.bench.load.RecordedLoad;
+import io.mpreg.bench.once.OnceLoad;
 import io.mpreg.bench.rig.Fault;
 import io.mpreg.bench.rig.Rig;
 import io.mpreg.bench.rig.RigNode;
@@ -14,7 +15,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 
-/** Faults of a rig under all flows of a recorded load, one fault at a time. */
+/** Faults of a rig under all flows of the recorded loads, one fault at a time. */
 final class FaultRun implements AutoCloseable {
     /** The rounds after which the durable names are read, long before they are full. */
     private static final int ROUNDS_BETWEEN_RESTS = 10;
@@ -22,7 +23,9 @@ final class FaultRun implements AutoCloseable {
     private final Rig rig;
     private final DeliveryAudit audit = new DeliveryAudit();
     private final RecordedLoad load;
+    private final OnceLoad once;
     private int rounds;
+    private String phase = "start";
 
     /** Starts the servers, whose build decides the flows. */
     FaultRun(Rig rig, int rate, long seed) throws IOException, InterruptedException {
@@ -30,12 +33,14 @@ final class FaultRun implements AutoCloseable {
         RecordedLoad.checkRate(rate);
         rig.makeWhole();
         load = new RecordedLoad(rig, audit, RecordedLoad.allFlows(rig, audit, seed), rate);
+        once = new OnceLoad(rig, seed);
     }
 
     /** Starts the load. */
     void start() throws InterruptedException {
-        audit.phase("start");
+        audit.phase(phase);
         load.start();
+        once.start();
     }
 
     /**
@@ -47,15 +52,16 @@ final class FaultRun implements AutoCloseable {
      */
     String round(Fault fault, RigNode victim, Duration hold)
             throws IOException, InterruptedException {
-        String name = "round " + ++rounds + ", " + fault.label() + " of " + victim;
+        phase = "round " + ++rounds + ", " + fault.label() + " of " + victim;
         // Without a rest, a wipe would excuse the losses of the rounds before it.
         if (fault == Fault.WIPE || rounds % ROUNDS_BETWEEN_RESTS == 0) {
             load.rest(victim);
             load.resume();
             load.awaitTraffic();
         }
-        audit.phase(name);
+        audit.phase(phase);
         load.disturb(detachedBy(fault, victim));
+        once.disturb();
         rig.strike(fault, victim);
         if (fault == Fault.WIPE) {
             load.diskLost();
@@ -66,8 +72,33 @@ final class FaultRun implements AutoCloseable {
         }
         TimeUnit.MILLISECONDS.sleep(hold.toMillis());
         rig.makeWhole();
+        recover();
+        return phase;
+    }
+
+    /**
+     * Stops all nodes in order, starts them again after an outage, and waits until all flows run.
+     *
+     * @return the name of the round
+     */
+    String stopAll(Duration outage) throws IOException, InterruptedException {
+        phase = "round " + ++rounds + ", stop of all nodes";
+        audit.phase(phase);
+        load.disturb(rig.nodes());
+        once.disturb();
+        once.allStopping();
+        rig.stop(rig.nodes());
+        TimeUnit.MILLISECONDS.sleep(outage.toMillis());
+        rig.makeWhole();
+        once.allStarted();
+        recover();
+        return phase;
+    }
+
+    private void recover() throws InterruptedException {
+        long whole = System.nanoTime();
         load.recover();
-        return name;
+        once.recover(whole);
     }
 
     /** Returns the nodes whose consumers may lose their queues. */
@@ -84,6 +115,7 @@ final class FaultRun implements AutoCloseable {
     /** Ends the load, waits for its messages, and returns the queues that do not become empty. */
     Map<String, String> drain() throws InterruptedException {
         RigNode first = rig.nodes().get(0);
+        once.finish();
         load.rest(first);
         Map<String, String> backlog = new TreeMap<>(FlowArrivals.awaitEmpty(first, ""));
         if (rig.far().isPresent()) {
@@ -94,6 +126,15 @@ final class FaultRun implements AutoCloseable {
 
     DeliveryAudit.Findings findings() {
         return audit.check();
+    }
+
+    /** Returns the name of the latest round. */
+    String phase() {
+        return phase;
+    }
+
+    OnceLoad once() {
+        return once;
     }
 
     boolean hasReplicatedNames() {
@@ -110,6 +151,7 @@ final class FaultRun implements AutoCloseable {
 
     @Override
     public void close() {
+        once.close();
         load.close();
     }
 }

@@ -16,16 +16,21 @@ import io.mpreg.history.StreamAudit;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.Set;
+import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
  * A check: a cluster goes through rolling restarts and seeded random faults under a recorded load.
  * No message may be lost, doubled, reordered or falsely confirmed, and all readers of a stream must
- * see the same offsets without a silent gap.
+ * see the same offsets without a silent gap. Locks, counters and atomic cache operations must be
+ * linearizable, and each due time of a schedule must be one message. The last faults are a long
+ * pause of the registry's leader and a stop of all nodes.
  */
 public final class FaultsWorkload implements Workload {
     /** The number of rounds from which an archive of classes pays. */
@@ -39,6 +44,14 @@ public final class FaultsWorkload implements Workload {
      */
     private static final Duration LATE_JOIN = Duration.ofMillis(500);
 
+    /** The long pause of the registry's leader, which outlasts the timeouts of 30 s. */
+    private static final int SLEEP_SECONDS = 35;
+
+    /** The time between the stop of all nodes and their start. */
+    private static final Duration OUTAGE = Duration.ofSeconds(5);
+
+    private static final int EXAMPLES = 5;
+
     private final Path root;
 
     private record Round(Fault fault, int victim, Duration hold) {}
@@ -51,6 +64,8 @@ public final class FaultsWorkload implements Workload {
     public void measure(Options options, Lines lines) throws Exception {
         RigPlan plan =
                 NameFlow.replicating(RigPlan.of("faults", options))
+                        // With the default no fault would last long enough to miss a due time.
+                        .withDefault("mpreg.schedule.missed-after", "2s")
                         .withFederation(options.choice("link", "true", "false").equals("true"));
         List<Fault> possible = Stream.of(Fault.values()).filter(one -> one.fits(plan)).toList();
         String chosen = options.settings().get("faults");
@@ -58,6 +73,8 @@ public final class FaultsWorkload implements Workload {
         int restarts = options.number("restarts", options.quick() ? 1 : 50);
         int count = options.number("rounds", options.quick() ? 2 : 100);
         int seed = options.number("seed", 1);
+        Duration sleep =
+                Duration.ofSeconds(options.number("sleep", options.quick() ? 0 : SLEEP_SECONDS));
         List<Round> rounds = new ArrayList<>();
         for (int i = 0; i < restarts; i++) {
             rounds.add(
@@ -89,11 +106,33 @@ public final class FaultsWorkload implements Workload {
                                     ? "in this build durable names are no queues"
                                     : "they need three nodes");
                 }
+                run.once()
+                        .obstacle()
+                        .ifPresent(why -> lines.skipped("locks, counters and schedules", why));
                 run.start();
-                play(rounds, rig.nodes(), run, lines);
+                List<Callable<String>> steps = new ArrayList<>();
+                for (Round round : rounds) {
+                    RigNode victim = rig.nodes().get(round.victim);
+                    steps.add(() -> run.round(round.fault, victim, round.hold));
+                }
+                if (run.once().obstacle().isEmpty()) {
+                    if (!sleep.isZero() && faults.contains(Fault.PAUSE)) {
+                        steps.add(() -> run.round(Fault.PAUSE, registryLeader(rig), sleep));
+                    }
+                    steps.add(() -> run.stopAll(OUTAGE));
+                }
+                play(steps, run, lines);
                 judge(run, lines, settings);
             }
         }
+    }
+
+    private static RigNode registryLeader(Rig rig) {
+        String id = rig.nodes().get(0).probe().registry().orElseThrow().text("leader", "");
+        return rig.nodes().stream()
+                .filter(node -> node.id().equals(id))
+                .findFirst()
+                .orElseThrow(() -> new IllegalStateException("the registry has no leader"));
     }
 
     private static void judge(FaultRun run, Lines lines, Map<String, ?> settings)
@@ -101,7 +140,12 @@ public final class FaultsWorkload implements Workload {
         Map<String, String> backlog = run.drain();
         lines.result("unhandled", Series.of(run.unhandled()), settings);
         List<StreamAudit.Violation> ofStreams = AuditReport.print(run.streams(), lines, settings);
+        run.once().print(lines, settings);
         AuditReport.print(run.findings(), lines, settings);
+        List<String> ofOnce = run.once().violations();
+        if (!ofOnce.isEmpty()) {
+            throw new IllegalStateException(ofOnce.size() + " violations; " + ofOnce.get(0));
+        }
         if (!ofStreams.isEmpty()) {
             throw new IllegalStateException(
                     ofStreams.size() + " violations of offsets; " + ofStreams.get(0).text());
@@ -117,16 +161,23 @@ public final class FaultsWorkload implements Workload {
         return random.nextBoolean() && fault.endsProcess() ? Duration.ZERO : hold;
     }
 
-    private static void play(List<Round> rounds, List<RigNode> nodes, FaultRun run, Lines lines)
+    private static void play(List<Callable<String>> rounds, FaultRun run, Lines lines)
             throws Exception {
         long began = System.nanoTime();
-        for (Round round : rounds) {
+        Set<String> told = new HashSet<>();
+        for (Callable<String> round : rounds) {
             String name;
             try {
-                name = run.round(round.fault, nodes.get(round.victim), round.hold);
+                name = round.call();
             } catch (IllegalStateException e) {
-                lines.progress(round + " did not end; with those on their way: " + run.findings());
+                lines.progress(
+                        run.phase() + " did not end; with those on their way: " + run.findings());
                 throw e;
+            } finally {
+                run.once().violations().stream()
+                        .filter(told::add)
+                        .limit(EXAMPLES)
+                        .forEach(lines::progress);
             }
             Findings findings = run.findings();
             lines.progress(
@@ -135,7 +186,9 @@ public final class FaultsWorkload implements Workload {
                                     TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - began),
                                     name,
                                     findings.confirmed(),
-                                    findings.violations().size() - findings.count(Kind.LOST)));
+                                    findings.violations().size()
+                                            - findings.count(Kind.LOST)
+                                            + told.size()));
         }
     }
 }

@@ -51,7 +51,15 @@ public final class PeerProcess implements AutoCloseable {
      */
     public static PeerProcess java(Class<?> main, int port, String... arguments)
             throws IOException, InterruptedException {
-        List<String> program = new ArrayList<>(List.of(main.getName(), Integer.toString(port)));
+        return java(List.of(), main, port, arguments);
+    }
+
+    /** Runs an adapter in a JVM with further options. */
+    public static PeerProcess java(
+            List<String> options, Class<?> main, int port, String... arguments)
+            throws IOException, InterruptedException {
+        List<String> program = new ArrayList<>(options);
+        program.addAll(List.of(main.getName(), Integer.toString(port)));
         program.addAll(List.of(arguments));
         return start(
                 jvm(main.getClassLoader(), program)

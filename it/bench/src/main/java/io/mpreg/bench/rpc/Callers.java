@@ -9,7 +9,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.LongAdder;
 
 /** Load generators for asynchronous calls. */
-final class Callers {
+public final class Callers {
 
     private static final double NANOS_PER_MICRO = 1e3;
     private static final double NANOS_PER_SECOND = 1e9;
@@ -17,7 +17,7 @@ final class Callers {
 
     /** The target of the calls. */
     @FunctionalInterface
-    interface Callee {
+    public interface Callee {
         CompletionStage<?> call();
     }
 
@@ -37,7 +37,7 @@ final class Callers {
     }
 
     /** Returns the calls per second of concurrent callers, each with one call in flight. */
-    static double throughput(Callee callee, int callers, double seconds)
+    public static double throughput(Callee callee, int callers, double seconds)
             throws InterruptedException, ExecutionException, TimeoutException {
         LongAdder answered = new LongAdder();
         long begun = System.nanoTime();

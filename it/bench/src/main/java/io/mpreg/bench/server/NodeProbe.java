@@ -157,8 +157,17 @@ public final class NodeProbe implements AutoCloseable {
 
     /** Returns whether the node's release has streams. */
     public boolean hasStreams() {
+        return knows("queue.read", Map.of("queue", "absent", "from", "FIRST"));
+    }
+
+    /** Returns whether the node's release has locks, counters and schedules. */
+    public boolean hasLocks() {
+        return knows("lock.list", Map.of());
+    }
+
+    private boolean knows(String operation, Map<String, ?> fields) {
         try {
-            ask("queue.read", Map.of("queue", "absent", "from", "FIRST"));
+            ask(operation, fields);
             return true;
         } catch (RequestRefused e) {
             return !e.isUnknownOperation();

@@ -1,5 +1,6 @@
 package io.mpreg.bench.server;
 
+import io.mpreg.api.ErrorCode;
 import io.mpreg.wire.Fields;
 
 /** An error reply of a node. */
@@ -8,6 +9,7 @@ public final class RequestRefused extends IllegalStateException {
 
     private final String code;
     private final boolean unknownOperation;
+    private final boolean uncertain;
 
     RequestRefused(String node, String operation, Fields reply) {
         super(
@@ -16,11 +18,17 @@ public final class RequestRefused extends IllegalStateException {
         code = reply.text("code");
         unknownOperation =
                 reply.has("details") && "op".equals(reply.object("details").fields().get("field"));
+        uncertain = reply.has("details") && reply.object("details").flag("uncertain", false);
     }
 
     /** Returns the code, such as {@code MPREG-1503}. */
     public String code() {
         return code;
+    }
+
+    /** Returns whether the node was unavailable, and is certain that nothing has happened. */
+    public boolean isWithoutEffect() {
+        return code.equals(ErrorCode.UNAVAILABLE.id()) && !uncertain;
     }
 
     /** Returns whether the node's release lacks the operation. */

@@ -50,6 +50,8 @@ class ShortFaultsIT {
             Map<String, String> backlog = run.drain();
             assertThat(run.findings().violations()).as("%s", run.findings()).isEmpty();
             assertThat(run.streams()).hasSize(4).flatMap(StreamAudit::check).isEmpty();
+            assertThat(run.once().obstacle()).isEmpty();
+            assertThat(run.once().violations()).isEmpty();
             assertThat(backlog).isEmpty();
         }
     }
