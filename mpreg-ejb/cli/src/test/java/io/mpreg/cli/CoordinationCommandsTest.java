@@ -19,8 +19,6 @@ class CoordinationCommandsTest extends ScriptedNode {
             strings = {
                 "lock run a",
                 "lock run a --",
-                "lock run a psql --user ann",
-                "lock run a git log -- file",
                 "lock run a --wait soon -- true",
                 "counter add c 0",
                 "counter add c 1.5",
@@ -36,6 +34,16 @@ class CoordinationCommandsTest extends ScriptedNode {
     void wrongUseSendsNothing(String line) {
         assertThat(run(line.split(" ")).exit()).isEqualTo(2);
         assertThat(requests).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "lock run a psql --user ann, put -- before the command",
+        "lock run a git log -- file, put -- before the command",
+        "lock run a --ttl 1ms -- git log --json -- file, MPREG-1400: ttlMs"
+    })
+    void aCommandKeepsItsOwnOptions(String line, String refusal) {
+        assertThat(run(line.split(" ")).err()).contains(refusal).startsWith("MPREG-1400");
     }
 
     @Test

@@ -60,9 +60,8 @@ public final class LockCommands extends BaseCommand {
             @Option(
                             names = "--wait",
                             paramLabel = "DURATION",
-                            defaultValue = "0s",
                             description = "The time to wait for the lock. Default: none.")
-                    Duration wait,
+                    @Nullable Duration wait,
             @Option(
                             names = "--ttl",
                             paramLabel = "DURATION",
@@ -72,7 +71,7 @@ public final class LockCommands extends BaseCommand {
                                             + " Default: 10s.")
                     Duration ttl) {
         checkDelimited(command);
-        LockSpec wanted = new LockSpec(name, ttl, wait);
+        LockSpec wanted = new LockSpec(name, ttl, wait == null ? Duration.ZERO : wait);
         FencedLock lock = client().locks().tryAcquire(wanted).orElseThrow(() -> taken(name));
         return new LockedProcess(lock, ttl).run(command);
     }
