@@ -7,9 +7,9 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Makes a CDI bean compete for a leadership, and marks the method that is called when one begins.
- * At most one instance of the application leads at a time. The bean also needs a method with {@link
- * MpregDeposed}.
+ * Makes a CDI bean that is no EJB compete for a leadership, and marks the method that is called
+ * when one begins. At most one instance of the application leads at a time. The bean also needs a
+ * method with {@link MpregDeposed}.
  *
  * <pre>
  * &#64;MpregElected("importer")

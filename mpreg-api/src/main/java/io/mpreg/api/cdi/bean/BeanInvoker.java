@@ -89,18 +89,11 @@ public final class BeanInvoker implements AutoCloseable {
     }
 
     /**
-     * Calls another method on the same instance, which matters for a dependent bean.
-     *
-     * @param other the invoker of that method
+     * Calls another method of a bean that is no EJB. A dependent bean has one instance for both.
      */
-    public void callOnSameInstance(BeanInvoker other) throws Exception {
-        // The views of an EJB are different objects.
-        if (other.view.isInterface()) {
-            other.call();
-        } else {
-            other.method.trySetAccessible();
-            inContext(() -> other.method.invoke(instance()));
-        }
+    public void callOnSameInstance(Method other) throws Exception {
+        other.trySetAccessible();
+        inContext(() -> other.invoke(instance()));
     }
 
     /** Runs work with a request context and a class loader that sees the bean. */

@@ -28,16 +28,6 @@ public final class Annotations {
                                 (self, member, arguments) -> value(found, member, arguments)));
     }
 
-    /** Returns the member {@code value} of an annotation whose type may be absent, as text. */
-    public static String value(Annotation annotation) {
-        try {
-            return String.valueOf(
-                    annotation.annotationType().getMethod("value").invoke(annotation));
-        } catch (ReflectiveOperationException e) {
-            throw new IllegalStateException("cannot read " + annotation, e);
-        }
-    }
-
     private static Object value(Annotation literal, Method member, Object @Nullable [] arguments)
             throws Throwable {
         try {

@@ -2,7 +2,6 @@ package io.mpreg.api.cdi.lock;
 
 import io.mpreg.api.MpregRequestException;
 import io.mpreg.api.cdi.bean.BeanMethod;
-import io.mpreg.api.cdi.definition.Annotations;
 import io.mpreg.api.cdi.definition.DefinitionErrors;
 import io.mpreg.api.cdi.definition.MethodSignature;
 import io.mpreg.api.cdi.transaction.Demarcation;
@@ -14,7 +13,6 @@ import io.mpreg.wire.DurationText;
 import io.mpreg.wire.name.NameGrammar;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.context.Dependent;
-import jakarta.enterprise.inject.spi.Annotated;
 import jakarta.inject.Singleton;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.Modifier;
@@ -32,20 +30,34 @@ record LeaderDefinition(LockSpec spec, BeanMethod begin, BeanMethod end) {
     private static final Set<Class<?>> SINGLE_INSTANCE =
             Set.of(ApplicationScoped.class, Singleton.class, Dependent.class);
 
+    private static final Set<String> EJBS =
+            Set.of("jakarta.ejb.Singleton", "jakarta.ejb.Stateless", "jakarta.ejb.Stateful");
+
     /** Validates a pair of methods, and returns their leadership unless its lock is invalid. */
     static Optional<LeaderDefinition> of(
             MpregElected annotation, BeanMethod begin, BeanMethod end, DefinitionErrors problems) {
         checkMethod(MpregElected.class, List.of(FencedLock.class), begin, problems);
         checkMethod(MpregDeposed.class, List.of(), end, problems);
-        if (!SINGLE_INSTANCE.contains(begin.bean().getScope())
-                || ejb(begin.type(), "Stateless").isPresent()
-                || ejb(begin.type(), "Stateful").isPresent()) {
+        if (begin.type().getAnnotations().stream()
+                .anyMatch(one -> EJBS.contains(one.annotationType().getName()))) {
+            problems.add(
+                    MpregElected.class,
+                    begin.method(),
+                    "a server may stop an EJB before it can be told the end; move both methods to an @ApplicationScoped bean");
+        } else if (!SINGLE_INSTANCE.contains(begin.bean().getScope())) {
             problems.add(
                     MpregElected.class,
                     begin.method(),
                     "beginning and end could reach different instances; make the bean @ApplicationScoped");
         }
-        checkExclusion(begin, end, problems);
+        if (Modifier.isSynchronized(begin.method().getModifiers() & end.method().getModifiers())) {
+            problems.add(
+                    MpregDeposed.class,
+                    end.method(),
+                    "it would wait for a running "
+                            + begin.method().getName()
+                            + ", while another node begins; remove 'synchronized'");
+        }
         try {
             return Optional.of(new LeaderDefinition(spec(annotation), begin, end));
         } catch (MpregRequestException e) {
@@ -74,7 +86,6 @@ record LeaderDefinition(LockSpec spec, BeanMethod begin, BeanMethod end) {
             List<Class<?>> parameters,
             BeanMethod found,
             DefinitionErrors problems) {
-        found.checkVisible(annotation, problems);
         var unused = MethodSignature.ofCallback(annotation, parameters, found.method(), problems);
         if (found.method().getReturnType() != void.class) {
             problems.add(annotation, found.method(), "nothing waits for its result; make it void");
@@ -85,43 +96,5 @@ record LeaderDefinition(LockSpec spec, BeanMethod begin, BeanMethod end) {
                     found.method(),
                     "beginning and end could overtake each other; remove @Asynchronous");
         }
-    }
-
-    private static void checkExclusion(
-            BeanMethod begin, BeanMethod end, DefinitionErrors problems) {
-        String reason =
-                "it would wait for a running "
-                        + begin.method().getName()
-                        + ", while another node begins; ";
-        if (Modifier.isSynchronized(begin.method().getModifiers() & end.method().getModifiers())) {
-            problems.add(MpregDeposed.class, end.method(), reason + "remove 'synchronized'");
-        }
-        boolean containerLocks =
-                ejb(begin.type(), "Singleton").isPresent()
-                        && !says(ejb(begin.type(), "ConcurrencyManagement"), "BEAN");
-        if (containerLocks && !(locksForReading(begin) && locksForReading(end))) {
-            problems.add(
-                    MpregDeposed.class,
-                    end.method(),
-                    reason
-                            + "give both methods @Lock(READ), or the bean @ConcurrencyManagement(BEAN)");
-        }
-    }
-
-    private static boolean locksForReading(BeanMethod found) {
-        return says(
-                ejb(found.annotated(), "Lock")
-                        .or(() -> ejb(found.annotated().getDeclaringType(), "Lock")),
-                "READ");
-    }
-
-    private static Optional<Annotation> ejb(Annotated element, String name) {
-        return element.getAnnotations().stream()
-                .filter(one -> one.annotationType().getName().equals("jakarta.ejb." + name))
-                .findFirst();
-    }
-
-    private static boolean says(Optional<Annotation> annotation, String value) {
-        return annotation.map(Annotations::value).filter(value::equals).isPresent();
     }
 }

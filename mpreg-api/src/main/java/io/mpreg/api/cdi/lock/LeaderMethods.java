@@ -104,17 +104,14 @@ public final class LeaderMethods {
     /** Creates the campaigns, for the caller to register. */
     public List<TrackedRegistration<?>> start(BeanManager manager, RequestScope requests) {
         for (LeaderDefinition definition : byLock.values()) {
-            Function<BeanMethod, BeanInvoker> invoker =
-                    found ->
-                            BeanInvoker.of(manager, found.bean(), found.method(), requests)
-                                    .orElseThrow();
+            BeanMethod begin = definition.begin();
             BeanLeader leader =
                     new BeanLeader(
-                            invoker.apply(definition.begin()),
-                            definition.begin().method().getParameterCount() == 1,
-                            invoker.apply(definition.end()));
+                            BeanInvoker.of(manager, begin.bean(), begin.method(), requests)
+                                    .orElseThrow(),
+                            definition);
             String description =
-                    definition.begin().bean().getBeanClass().getName()
+                    begin.bean().getBeanClass().getName()
                             + " with lock '"
                             + definition.spec().name()
                             + "'";
@@ -142,23 +139,23 @@ public final class LeaderMethods {
         for (Started one : started) {
             one.terms().awaitCalls(limit);
             one.campaign().close();
-            one.leader().beginning().close();
-            one.leader().ending().close();
+            one.leader().invoker().close();
         }
         started.clear();
     }
 
-    private record BeanLeader(BeanInvoker beginning, boolean takesLock, BeanInvoker ending)
+    private record BeanLeader(BeanInvoker invoker, LeaderDefinition definition)
             implements Leadership.Leader {
 
         @Override
         public void begin(FencedLock lock) throws Exception {
-            beginning.call(takesLock ? new Object[] {lock} : new Object[0]);
+            boolean takesLock = definition.begin().method().getParameterCount() == 1;
+            invoker.call(takesLock ? new Object[] {lock} : new Object[0]);
         }
 
         @Override
         public void end() throws Exception {
-            beginning.callOnSameInstance(ending);
+            invoker.callOnSameInstance(definition.end().method());
         }
     }
 }

@@ -1,6 +1,5 @@
 package io.mpreg.api.cdi.transaction;
 
-import io.mpreg.api.cdi.definition.Annotations;
 import jakarta.enterprise.inject.Stereotype;
 import jakarta.enterprise.inject.spi.AnnotatedMethod;
 import jakarta.enterprise.inject.spi.AnnotatedType;
@@ -108,6 +107,15 @@ public final class Demarcation {
     }
 
     private static Optional<String> value(List<Annotation> annotations, String name) {
-        return find(annotations, name).map(Annotations::value);
+        return find(annotations, name).map(Demarcation::value);
+    }
+
+    private static String value(Annotation annotation) {
+        try {
+            return String.valueOf(
+                    annotation.annotationType().getMethod("value").invoke(annotation));
+        } catch (ReflectiveOperationException e) {
+            throw new IllegalStateException("cannot read " + annotation, e);
+        }
     }
 }

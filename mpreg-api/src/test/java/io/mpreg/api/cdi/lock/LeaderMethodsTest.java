@@ -14,6 +14,7 @@ import io.mpreg.api.lock.LeadershipListener;
 import io.mpreg.api.lock.LockSpec;
 import io.mpreg.api.lock.MpregDeposed;
 import io.mpreg.api.lock.MpregElected;
+import jakarta.ejb.Singleton;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.context.Dependent;
 import jakarta.enterprise.context.RequestScoped;
@@ -209,6 +210,7 @@ class LeaderMethodsTest {
     }
 
     @ApplicationScoped
+    @Singleton
     public static class Wrong {
         @MpregElected("a")
         void endless() {}
@@ -253,6 +255,7 @@ class LeaderMethodsTest {
                         "first(): value: ",
                         "second(): it would wait for a running first",
                         "Fleeting.begin(): beginning and end could reach different instances",
+                        "counts(String): a server may stop an EJB before",
                         "names the same lock");
     }
 }
