@@ -7,7 +7,6 @@ import io.mpreg.api.cdi.cache.CacheMethods;
 import io.mpreg.api.cdi.cache.DeclaredRegions;
 import io.mpreg.api.cdi.client.InjectedClient;
 import io.mpreg.api.cdi.config.ApplicationSettings;
-import io.mpreg.api.cdi.config.Configuration;
 import io.mpreg.api.cdi.definition.DefinitionErrors;
 import io.mpreg.api.cdi.method.ObservedCalls;
 import io.mpreg.api.cdi.method.ServedMethods;
@@ -81,7 +80,7 @@ public class MpregExtension implements Extension {
 
     /** Creates the extension; called by the container. */
     public MpregExtension() {
-        this(Application::capture, () -> Configuration.of(Application.contextLoader()));
+        this(Application::capture, Application::configuration);
     }
 
     MpregExtension(

@@ -5,7 +5,6 @@ import io.mpreg.api.MpregException;
 import io.mpreg.api.MpregRequestException;
 import io.mpreg.api.cdi.MpregExtension;
 import io.mpreg.api.cdi.config.ApplicationSettings;
-import io.mpreg.api.cdi.config.Configuration;
 import io.mpreg.api.cdi.node.Application;
 import io.mpreg.api.codec.Codecs;
 import io.mpreg.api.spi.MpregNode;
@@ -60,7 +59,8 @@ final class BeanContainer implements AutoCloseable {
                             .disableDiscovery()
                             .addExtensions(
                                     extension(
-                                            application, () -> keys.over(Configuration.of(loader))))
+                                            application,
+                                            () -> keys.over(Application.configuration())))
                             .addExtensions(new OneReplica())
                             .addBeanClasses(Placeholder.class)
                             .addBeanClasses(beans)

@@ -90,6 +90,11 @@ public record Application(
                 new BorrowedThreads(threads));
     }
 
+    /** Returns the configuration of the calling thread's application. */
+    public static Configuration configuration() {
+        return Configuration.of(contextLoader());
+    }
+
     /** Returns the class loader of the calling thread's application. */
     public static ClassLoader contextLoader() {
         return Optional.ofNullable(Thread.currentThread().getContextClassLoader())
