@@ -12,7 +12,7 @@ import java.util.Optional;
  */
 final class RecentChanges {
     /** The limit; a node that needs an older change gets the whole content. */
-    private static final long MAX_BYTES = 1 << 20;
+    private static final long MAX_BYTES = 4 << 20;
 
     private final ArrayDeque<Delta> deltas = new ArrayDeque<>();
     private long bytes;

@@ -53,6 +53,9 @@ public final class RegistryLeader {
 
     private static final Duration RECHECK = Duration.ofMillis(50);
 
+    /** The time for which the commits of a tenure gather before the nodes' copies get them. */
+    private static final Duration GATHERING = Duration.ofMillis(50);
+
     private final Cluster cluster;
     private final Platform platform;
     private final Leadership leadership;
@@ -71,6 +74,10 @@ public final class RegistryLeader {
     /** The change of the nodes' records that is under way. */
     private Proposal upkeep = Proposal.BARRIER;
 
+    /** The index that every node is to get at once. */
+    private long announced;
+
+    private boolean gathers;
     private boolean rechecks;
     private volatile boolean sealed;
 
@@ -80,12 +87,12 @@ public final class RegistryLeader {
     /**
      * A proposal on its way into the log.
      *
-     * @param next the line in which it waits once it is applied
+     * @param binds false for the commit of a tenure
      */
     private record Open(
             Proposal proposal,
             int size,
-            ArrayDeque<Applied> next,
+            boolean binds,
             CompletableFuture<Proposal.Outcome> reply) {}
 
     private record Applied(
@@ -104,6 +111,7 @@ public final class RegistryLeader {
         this.leases = new Leases(now());
         this.keeper = new NodeKeeper(cluster, state, leases, ids, leadership.nodes());
         this.recent = new RecentChanges(state.index());
+        this.announced = state.index();
     }
 
     /** Returns the incarnation of the registry that this node leads. */
@@ -160,7 +168,7 @@ public final class RegistryLeader {
             request.reply.completeExceptionally(deposed());
         } else if (recorded
                 && (renewal.incarnation() != incarnation()
-                        || renewal.index() != state.index()
+                        || lacksChanges(node, renewal.index())
                         || now() >= request.until)) {
             asked.remove(node);
             Delta delta =
@@ -172,6 +180,24 @@ public final class RegistryLeader {
         }
     }
 
+    private boolean lacksChanges(String node, long index) {
+        return index != state.index()
+                && (index < announced
+                        || index > state.index()
+                        || state.node(node).lease().isBinding());
+    }
+
+    /** Gives all changes so far to the nodes. */
+    private synchronized void announce() {
+        announced = state.index();
+        List.copyOf(asked.keySet()).forEach(this::answer);
+    }
+
+    private synchronized void announceGathered() {
+        gathers = false;
+        announce();
+    }
+
     /** Logs a proposal for an incarnation of the registry. */
     public synchronized CompletableFuture<Proposal.Outcome> propose(
             long incarnation, Proposal proposal) {
@@ -179,16 +205,17 @@ public final class RegistryLeader {
         if (incarnation != incarnation()) {
             throw deposed();
         }
-        return log(proposal, unbound);
+        return log(proposal, true);
     }
 
     /** Logs the writes of a tenure, and answers without waiting for every node. */
     synchronized CompletableFuture<Proposal.Outcome> commit(Proposal proposal) {
         checkLeading();
-        return log(proposal, unstored);
+        return log(proposal, false);
     }
 
-    private CompletableFuture<Proposal.Outcome> log(Proposal proposal, ArrayDeque<Applied> next) {
+    private CompletableFuture<Proposal.Outcome> log(Proposal proposal, boolean binds) {
+        ArrayDeque<Applied> next = binds ? unbound : unstored;
         int size = proposal.size();
         if (size > maxProposalBytes()) {
             throw MpregException.of(
@@ -207,9 +234,10 @@ public final class RegistryLeader {
         CompletableFuture<Proposal.Outcome> reply = new CompletableFuture<>();
         if (proposal.isEmpty()) {
             next.add(new Applied(now(), new Proposal.Outcome(state.index(), List.of()), reply));
+            announce();
             answerBound();
         } else {
-            unlogged.add(new Open(proposal, size, next, reply));
+            unlogged.add(new Open(proposal, size, binds, reply));
             leadership.wake();
         }
         return reply;
@@ -266,8 +294,7 @@ public final class RegistryLeader {
         if (upkeep.isEmpty() && !sealed) {
             upkeep = keeper.due(now());
             if (!upkeep.isEmpty()) {
-                unlogged.addFirst(
-                        new Open(upkeep, upkeep.size(), unbound, new CompletableFuture<>()));
+                unlogged.addFirst(new Open(upkeep, upkeep.size(), true, new CompletableFuture<>()));
                 leadership.wake();
             }
         }
@@ -297,18 +324,27 @@ public final class RegistryLeader {
             recent.add(delta);
         }
         Open open = logged.remove();
+        announced = open.binds ? state.index() : announced;
         if (open.proposal.equals(upkeep) && !upkeep.isEmpty()) {
             upkeep = Proposal.BARRIER;
             leadership.review();
         } else {
-            open.next.add(
-                    new Applied(now(), new Proposal.Outcome(state.index(), refused), open.reply));
+            (open.binds ? unbound : unstored)
+                    .add(
+                            new Applied(
+                                    now(),
+                                    new Proposal.Outcome(state.index(), refused),
+                                    open.reply));
         }
     }
 
     /** Carries out the oldest proposals in the log, which are committed, and tells the nodes. */
     synchronized void apply(long index, List<Proposal> proposals) {
         proposals.forEach(proposal -> execute(index, proposal));
+        if (announced < state.index() && !gathers) {
+            gathers = true;
+            platform.timers().schedule(GATHERING, this::announceGathered);
+        }
         List.copyOf(asked.keySet()).forEach(this::answer);
         answerBound();
     }
