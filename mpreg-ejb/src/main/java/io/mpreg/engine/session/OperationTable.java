@@ -15,7 +15,6 @@ import io.mpreg.engine.session.core.OperationContext;
 import io.mpreg.engine.session.core.OperationRow;
 import io.mpreg.engine.session.core.OperationRows;
 import io.mpreg.engine.session.core.SessionCore;
-import io.mpreg.engine.session.lock.CounterOperations;
 import io.mpreg.engine.session.lock.LockOperations;
 import io.mpreg.engine.session.queue.ConsumerOperations;
 import io.mpreg.engine.session.queue.MessageOperations;
@@ -65,7 +64,7 @@ public final class OperationTable {
         CacheOperations.operations(handlers.on(SessionHandlers::cache));
 
         LockOperations.operations(handlers.on(SessionHandlers::locks));
-        CounterOperations.operations(client.on(SessionClient::counters));
+
         CallOperations.operations(client.on(SessionClient::rpc));
         ProviderOperations.operations(handlers.on(SessionHandlers::providers));
 

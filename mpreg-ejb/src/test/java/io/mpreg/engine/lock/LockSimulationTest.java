@@ -57,7 +57,7 @@ class LockSimulationTest {
         private final List<Holder> holders = new ArrayList<>();
         private final List<String> story = new ArrayList<>();
         private final Set<String> asleep = new HashSet<>();
- private int grants;
+        private int grants;
 
         Scenario(LockLab lab, long seed, SeedRun report) {
             this.lab = lab;
@@ -153,7 +153,7 @@ class LockSimulationTest {
             assertThat(isWhole()).as("whole after %s", story).isTrue();
             lock.recovered();
             int before = grants;
- List.copyOf(holders).forEach(this::release);
+            List.copyOf(holders).forEach(this::release);
             for (int round = 0; round < 60 && grants == before; round++) {
                 traffic(500);
             }
@@ -237,7 +237,7 @@ class LockSimulationTest {
                                         attempt.ended();
                                     }
                                     attempt.granted(granted.fence());
- grants++;
+                                    grants++;
                                     granted.onLost(attempt::ended);
                                     holders.add(new Holder(granted, attempt));
                                 }

@@ -1,16 +1,19 @@
 package io.mpreg.engine.session.lock;
 
 import static io.mpreg.engine.gate.Action.ADMINISTER;
+import static io.mpreg.engine.gate.Action.COUNT;
 import static io.mpreg.engine.gate.Action.LOCK;
 import static io.mpreg.engine.session.core.BreakerRule.UNLESS_FORCED;
 import static io.mpreg.engine.session.core.Threading.READER;
 
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
+import io.mpreg.engine.lock.NodeCounters;
 import io.mpreg.engine.session.core.OperationRows;
 import io.mpreg.engine.session.core.PendingReply;
 import io.mpreg.engine.session.core.SessionCore;
 import io.mpreg.wire.Fields;
+import io.mpreg.wire.lock.CounterForms;
 import io.mpreg.wire.lock.LeaseService;
 import io.mpreg.wire.lock.LockForms;
 import java.util.HashMap;
@@ -20,9 +23,10 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 
 /**
- * The operations of locks in one session, with the leases that end with it.
+ * The operations of locks and counters in one session, with the leases that end with it.
  *
  * <p><b>Threads.</b> Thread-safe.
  */
@@ -34,6 +38,7 @@ public final class LockOperations {
     private record Term(long ttl, long end) {}
 
     private final SessionCore session;
+    private final ReplyThread replies;
 
     /** The open requests that have an id. */
     private final Map<String, CompletableFuture<?>> waiting = new ConcurrentHashMap<>();
@@ -44,6 +49,7 @@ public final class LockOperations {
 
     public LockOperations(SessionCore session) {
         this.session = session;
+        this.replies = new ReplyThread(session);
     }
 
     public static void operations(OperationRows<LockOperations> rows) {
@@ -52,8 +58,34 @@ public final class LockOperations {
         rows.breaker(UNLESS_FORCED).addAsync(LockForms.RENEW, LOCK, READER, LockOperations::renew);
         rows.breaker(UNLESS_FORCED)
                 .addAsync(LockForms.RELEASE, LOCK, READER, LockOperations::release);
-        rows.addAsync(LockForms.LIST, LOCK, READER, (on, none) -> on.leases().list());
-        rows.addAsync(LockForms.REVOKE, ADMINISTER, READER, (on, lock) -> on.leases().revoke(lock));
+        rows.addAsync(
+                LockForms.LIST, LOCK, READER, (on, none) -> on.replies.after(on.leases().list()));
+        rows.addAsync(
+                LockForms.REVOKE,
+                ADMINISTER,
+                READER,
+                (on, lock) -> on.replies.after(on.leases().revoke(lock)));
+        rows.addAsync(
+                CounterForms.ADD,
+                COUNT,
+                READER,
+                (on, add) -> on.counters(all -> all.adding(add.counter(), add.by())));
+        rows.addAsync(
+                CounterForms.GET,
+                COUNT,
+                READER,
+                (on, name) -> on.counters(all -> all.getting(name)));
+        rows.addAsync(
+                CounterForms.LIST, COUNT, READER, (on, none) -> on.counters(NodeCounters::listing));
+        rows.addAsync(
+                CounterForms.REMOVE,
+                ADMINISTER,
+                READER,
+                (on, name) -> on.counters(all -> all.removing(name)));
+    }
+
+    private <T> CompletionStage<T> counters(Function<NodeCounters, CompletableFuture<T>> request) {
+        return replies.after(request.apply(session.client().counters()));
     }
 
     private LeaseService leases() {
@@ -75,7 +107,7 @@ public final class LockOperations {
                         });
         answer.onAbandon(() -> result.cancel(false));
         answer.okWhenDone(
-                result,
+                replies.after(result),
                 grant -> {
                     grant.lease().ifPresent(lease -> granted(lease, request));
                     return PendingReply.fields(LockForms.ACQUIRE, grant, false);
@@ -117,7 +149,7 @@ public final class LockOperations {
     }
 
     private CompletionStage<Boolean> renew(String lease) {
-        return leases().renew(lease)
+        return replies.after(leases().renew(lease))
                 .thenApply(
                         held -> {
                             synchronized (this) {
@@ -130,7 +162,7 @@ public final class LockOperations {
     }
 
     private CompletionStage<Boolean> release(String lease) {
-        return leases().release(lease)
+        return replies.after(leases().release(lease))
                 .thenApply(
                         released -> {
                             synchronized (this) {
