@@ -157,7 +157,9 @@ final class JsonRequests {
         if (!session.admission().admit(answer, row.breaker())) {
             return;
         }
-        if (row.threading().mayBlock(handlers, fields)) {
+        if (row.threading().overtakes()) {
+            run(row, fields, answer);
+        } else if (row.threading().mayBlock(handlers, fields)) {
             session.runOnWorker(() -> run(row, fields, answer), answer::fail);
         } else {
             session.runInOrder(() -> run(row, fields, answer), answer::fail);

@@ -78,6 +78,21 @@ class LocksOnOneNodeTest {
     }
 
     @Test
+    void aRenewalDoesNotWaitBehindABlockingRequest() {
+        WirePeer ann = start();
+        Object lease = ann.ok("lock.acquire", LOCK).get("lease");
+        CompletableFuture<Integer> slow = new CompletableFuture<>();
+        node.node.monitor().gauge("slow", slow::join);
+        String blocking = ann.ask("monitor.metrics", "");
+        try {
+            has(ann.ok("lock.renew", "'lease':'%s'", lease), "'held':true");
+            assertThat(ann.isAnswered(blocking)).isFalse();
+        } finally {
+            slow.complete(1);
+        }
+    }
+
+    @Test
     void aRestartKeepsCountersFencesAndDetachedLeases() {
         WirePeer ann = start();
         ann.ok("counter.add", "'counter':'n','by':41");

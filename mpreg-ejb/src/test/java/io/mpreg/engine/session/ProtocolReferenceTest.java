@@ -114,9 +114,14 @@ class ProtocolReferenceTest {
                 lists(WIRE, "never", row -> row.threading() == Threading.READER),
                 lists(
                         WIRE,
+                        "never, and it does not wait for an earlier request",
+                        row -> row.threading().overtakes()),
+                lists(
+                        WIRE,
                         "only for some regions in a cluster, or with a durable name",
                         row ->
                                 row.threading() != Threading.READER
+                                        && !row.threading().overtakes()
                                         && row.threading() != Threading.WORKER));
     }
 

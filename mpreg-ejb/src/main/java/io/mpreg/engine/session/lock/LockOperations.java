@@ -4,6 +4,7 @@ import static io.mpreg.engine.gate.Action.ADMINISTER;
 import static io.mpreg.engine.gate.Action.COUNT;
 import static io.mpreg.engine.gate.Action.LOCK;
 import static io.mpreg.engine.session.core.BreakerRule.UNLESS_FORCED;
+import static io.mpreg.engine.session.core.Threading.OVERTAKING;
 import static io.mpreg.engine.session.core.Threading.READER;
 
 import io.mpreg.api.ErrorCode;
@@ -55,7 +56,8 @@ public final class LockOperations {
     public static void operations(OperationRows<LockOperations> rows) {
         rows.addByHand(LockForms.ACQUIRE, LOCK, READER, LockOperations::acquire);
         rows.breaker(UNLESS_FORCED).add(LockForms.CANCEL, LOCK, READER, LockOperations::cancel);
-        rows.breaker(UNLESS_FORCED).addAsync(LockForms.RENEW, LOCK, READER, LockOperations::renew);
+        rows.breaker(UNLESS_FORCED)
+                .addAsync(LockForms.RENEW, LOCK, OVERTAKING, LockOperations::renew);
         rows.breaker(UNLESS_FORCED)
                 .addAsync(LockForms.RELEASE, LOCK, READER, LockOperations::release);
         rows.addAsync(
