@@ -85,7 +85,7 @@ class StoppedHolderTest {
 
     @Test
     void itKeepsNoLockNoWaiterAndNoObjectOfTheApplication() {
-        client.locks().tryAcquire("foreign").orElseThrow();
+        assertThat(client.locks().tryAcquire("foreign")).isPresent();
 
         WeakReference<Holder> holder = runApplication();
         platform.settle();
