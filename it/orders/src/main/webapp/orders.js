@@ -10,6 +10,7 @@ const ARTICLES = ["Espresso machine", "Desk lamp", "Office chair", "Keyboard", "
 const $ = (id) => document.getElementById(id);
 const pick = (list) => list[Math.floor(Math.random() * list.length)];
 const euros = (cents) => (cents / 100).toLocaleString("en", { style: "currency", currency: "EUR" });
+const dateTime = (time) => new Date(time).toLocaleString("en-GB");
 
 let declined = 0;
 let refreshTimer = null;
@@ -30,6 +31,8 @@ function orderRow({ placedAt, invoicedAt, customer, article, cents }) {
   return row(cell(new Date(placedAt).toLocaleTimeString("en-GB")), cell(customer), cell(article), amount(cents), invoice);
 }
 
+const closingRow = ({ dueAt, orders, cents }) => row(cell(dateTime(dueAt)), element("td", "amount", orders), amount(cents));
+
 function answer(text, failed = false) {
   $("answer").textContent = text;
   $("answer").classList.toggle("alarm", failed);
@@ -47,6 +50,25 @@ async function refresh() {
     $("latest").replaceChildren(...summary.latest.map(orderRow));
   } catch (error) {
     answer(`The totals are not available: ${error.message}`, true);
+  }
+}
+
+async function refreshClosings() {
+  try {
+    const { next, latest } = await (await fetch("api/closings")).json();
+    $("next").textContent = next ? dateTime(next) : "none";
+    $("closings").replaceChildren(...latest.map(closingRow));
+  } catch (error) {
+    answer(`The closings are not available: ${error.message}`, true);
+  }
+}
+
+async function closeNow() {
+  try {
+    const response = await fetch("api/closings", { method: "POST" });
+    if (!response.ok) answer(`The closing failed with HTTP ${response.status}.`, true);
+  } catch (error) {
+    answer(`The desk does not answer: ${error.message}`, true);
   }
 }
 
@@ -76,9 +98,10 @@ async function place(order) {
 }
 
 function showEvent({ topic, payload }) {
-  $("events").prepend(row(badge(topic.split(".").pop()), cell(payload.customer), amount(payload.cents)));
+  $("events").prepend(row(badge(topic.split(".").pop()), cell(payload.customer ?? "all"), amount(payload.cents)));
   $("events").children[SHOWN_EVENTS]?.remove();
-  refreshSoon();
+  if (topic === "order-desk.closed") refreshClosings();
+  else refreshSoon();
 }
 
 function showState(state) {
@@ -93,6 +116,11 @@ $("order").addEventListener("submit", (event) => {
   place({ customer: customer.value, article: article.value, cents: Math.round(total.value * 100) });
 });
 
+$("closing").addEventListener("submit", (event) => {
+  event.preventDefault();
+  closeNow();
+});
+
 $("burst").addEventListener("click", async () => {
   $("burst").disabled = true;
   for (let i = 0; i < BURST; i++) {
@@ -102,6 +130,7 @@ $("burst").addEventListener("click", async () => {
 });
 
 refresh();
+refreshClosings();
 try {
   const mpreg = await connect();
   await mpreg.subscribe(["order-desk.#"], showEvent);

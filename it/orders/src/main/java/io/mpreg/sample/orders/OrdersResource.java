@@ -18,6 +18,7 @@ public class OrdersResource {
 
     @Inject OrderDesk desk;
     @Inject Bookkeeping bookkeeping;
+    @Inject NightlyClosing closing;
 
     @POST
     @Path("orders")
@@ -34,5 +35,17 @@ public class OrdersResource {
     @Path("summary")
     public Summary summary() {
         return bookkeeping.summary();
+    }
+
+    @GET
+    @Path("closings")
+    public Closings closings() {
+        return new Closings(closing.next(), closing.latest());
+    }
+
+    @POST
+    @Path("closings")
+    public void closeNow() {
+        closing.runNow();
     }
 }

@@ -14,9 +14,13 @@ import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.jboss.arquillian.container.test.api.Deployment;
 import org.jboss.shrinkwrap.api.spec.WebArchive;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
 
 /** The order desk sample invoices its committed orders, and only those. */
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 public class OrderDeskIT extends NodeFixture {
 
     private static final TestDatabase DATABASE = TestDatabase.h2();
@@ -29,6 +33,7 @@ public class OrderDeskIT extends NodeFixture {
     }
 
     @Test
+    @Order(1)
     void eachCommittedOrderHasOneInvoice() throws Exception {
         List<String> topics = new CopyOnWriteArrayList<>();
         client.topics()
@@ -53,6 +58,33 @@ public class OrderDeskIT extends NodeFixture {
     }
 
     @Test
+    @Order(2)
+    void theNightlyJobClosesTheDayInATransactionWithTheInbox() throws Exception {
+        List<Object> events = new CopyOnWriteArrayList<>();
+        client.topics()
+                .subscribe("order-desk.closed", Map.class, message -> events.add(message.body()));
+        eventually(
+                () ->
+                        assertThat(Node.get("/orders/api/closings"))
+                                .containsPattern("\"next\":\"[-0-9]+T0[12]:00"));
+        long inbox = DATABASE.count("MPREG_INBOX");
+        long orders = DATABASE.count("orders");
+
+        HttpRequest run =
+                HttpRequest.newBuilder(URI.create(Node.http() + "/orders/api/closings"))
+                        .POST(HttpRequest.BodyPublishers.noBody())
+                        .build();
+        assertThat(HTTP.send(run, HttpResponse.BodyHandlers.discarding()).statusCode())
+                .isEqualTo(204);
+
+        eventually(() -> assertThat(events).hasSize(1));
+        assertThat(Node.get("/orders/api/closings"))
+                .contains("\"orders\":" + orders, "\"cents\":" + orders * 100_000);
+        assertThat(DATABASE.count("closings")).isOne();
+        assertThat(DATABASE.count("MPREG_INBOX")).isEqualTo(inbox + 1);
+    }
+
+    @Test
     void anIncompleteOrderIsDeclined() throws Exception {
         assertThat(place(" ", 1)).isEqualTo(422);
         assertThat(place("Ada", 0)).isEqualTo(422);
@@ -60,7 +92,7 @@ public class OrderDeskIT extends NodeFixture {
 
     @Test
     void thePageIsServed() throws Exception {
-        assertThat(Node.get("/orders/")).contains("Order desk");
+        assertThat(Node.get("/orders/")).contains("Order desk", "Nightly closing");
         assertThat(Node.get("/orders/orders.js")).contains("api/summary");
     }
 
