@@ -14,6 +14,7 @@ import io.mpreg.api.rpc.Command;
 import io.mpreg.api.rpc.MpregFunction;
 import io.mpreg.api.rpc.RpcContext;
 import io.mpreg.api.rpc.RpcRequest;
+import io.mpreg.api.schedule.MpregSchedule;
 import io.mpreg.api.spi.Identity;
 import io.mpreg.api.spi.NodeRegistry;
 import io.mpreg.api.topic.OnTopic;
@@ -25,6 +26,7 @@ import jakarta.annotation.security.RolesAllowed;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.event.Observes;
 import jakarta.inject.Inject;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -161,6 +163,54 @@ class SecurityAnnotationsTest {
             for (int i = 0; i < 1_100; i++) {
                 assertThat(as("u" + i).rpc().call("relay").as(String.class))
                         .isEqualTo("u" + i + "[]");
+            }
+        }
+    }
+
+    /** A bean that locks and counts for its callers, and has a job for one role. */
+    @ApplicationScoped
+    public static class Cashier {
+        @Inject MpregClient mpreg;
+
+        @MpregFunction("lock")
+        public boolean lock() {
+            return mpreg.locks().tryAcquire("till").isPresent();
+        }
+
+        @MpregFunction("count")
+        public long count() {
+            return mpreg.counters().increment("receipts");
+        }
+
+        @RolesAllowed("batch")
+        @MpregSchedule(every = "1m")
+        public void job() {
+            count();
+        }
+    }
+
+    @Test
+    void locksAndCountersNeedTheRightsOfTheCaller() {
+        try (TestNode node =
+                TestNode.start(Map.of("mpreg.client.act-as", "caller"), Cashier.class)) {
+            for (String function : List.of("lock", "count")) {
+                assertThatThrownBy(() -> as("vera", "mpreg-viewer").rpc().call(function))
+                        .hasMessageContaining("user 'vera' is denied");
+                as("bob").rpc().call(function);
+            }
+            assertThat(node.client().locks().list().get(0).holder()).contains("bob");
+        }
+    }
+
+    @Test
+    void aScheduledMethodIsCalledByItsApplicationsUser() {
+        for (String role : List.of("batch", "other")) {
+            Map<String, String> user =
+                    Map.of("mpreg.client.identity", "shop", "mpreg.client.roles", role);
+            try (TestNode node = TestNode.start(user, Cashier.class)) {
+                node.advance(Duration.ofSeconds(90));
+                assertThat(node.client().counters().get("receipts"))
+                        .isEqualTo(role.equals("batch") ? 1 : 0);
             }
         }
     }
