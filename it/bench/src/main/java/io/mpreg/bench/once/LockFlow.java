@@ -21,6 +21,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.IntSupplier;
 
 /**
  * Contended locks, taken with and without waiting. Each node has a Java client, which can move to
@@ -62,18 +63,27 @@ final class LockFlow implements OnceFlow {
                         RemoteOptions.to(
                                 node.spec().webSocket(), rig.next(node).spec().webSocket()));
         clients.add(client);
-        return List.of(caller -> holdInJava(caller, client.locks()), this::holdByProtocol);
+        AtomicInteger changes = new AtomicInteger();
+        client.onState(state -> changes.incrementAndGet());
+        return List.of(
+                caller -> holdInJava(caller, client.locks(), changes::get), this::holdByProtocol);
     }
 
-    private boolean holdInJava(PacedCaller caller, LockClient client) throws InterruptedException {
+    private boolean holdInJava(PacedCaller caller, LockClient client, IntSupplier connectionChanges)
+            throws InterruptedException {
         var named = locks.pick(caller.random());
         LockSpec spec = LockSpec.of(named.name()).ttl(TTL).waitFor(drawWait(caller.random()));
         Attempt attempt = named.audit().acquiring(caller + " in Java");
         Optional<FencedLock> lock = Optional.empty();
+        int changesBefore = connectionChanges.getAsInt();
         try {
             lock = client.tryAcquire(spec);
             if (lock.isEmpty()) {
-                attempt.refused();
+                // A waiter asks again over a new connection, and its first request may have a
+                // lease.
+                if (spec.waitFor().isZero() || connectionChanges.getAsInt() == changesBefore) {
+                    attempt.refused();
+                }
                 return false;
             }
             recordGrant(attempt, lock.get());

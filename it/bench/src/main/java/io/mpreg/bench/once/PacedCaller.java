@@ -65,6 +65,7 @@ final class PacedCaller {
             if (step.run(this)) {
                 succeeded = began;
             }
+            lastFailure = "none";
         } catch (IllegalStateException | CompletionException | MpregException e) {
             lastFailure = String.valueOf(e.getMessage());
         }
@@ -89,7 +90,7 @@ final class PacedCaller {
         }
         return succeeded - nanoTime > 0
                 ? Optional.empty()
-                : Optional.of(this + " (last error: " + lastFailure + ")");
+                : Optional.of(this + " (error of its last step: " + lastFailure + ")");
     }
 
     /** Lets the thread end after its present step. */
