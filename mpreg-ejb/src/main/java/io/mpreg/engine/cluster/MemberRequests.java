@@ -3,6 +3,7 @@ package io.mpreg.engine.cluster;
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.engine.cluster.link.MemberLinks;
+import io.mpreg.engine.cluster.spi.CheckReturnValue;
 import io.mpreg.engine.cluster.spi.ErrorCodec;
 import io.mpreg.engine.cluster.spi.FrameType;
 import io.mpreg.engine.cluster.spi.Lane;
@@ -66,6 +67,30 @@ final class MemberRequests {
 
     CompletableFuture<byte[]> ask(
             Member to, Lane lane, FrameType type, byte[] body, Duration timeout) {
+        return ask(to, lane, type, body, timeout, false);
+    }
+
+    /**
+     * Asks in the lane {@code CALLS}, at the latest when the calling thread has handled its input.
+     */
+    CompletableFuture<byte[]> askGathered(
+            Member to, FrameType type, byte[] body, Duration timeout) {
+        return ask(to, Lane.CALLS, type, body, timeout, true);
+    }
+
+    void together(Runnable action) {
+        links.gathering(action);
+    }
+
+    @CheckReturnValue
+    private SendResult send(Member to, Lane lane, FrameType type, byte[] frame, boolean gathered) {
+        return gathered
+                ? links.sendGathered(to, type, frame, frame.length)
+                : links.send(to, lane, type, frame);
+    }
+
+    private CompletableFuture<byte[]> ask(
+            Member to, Lane lane, FrameType type, byte[] body, Duration timeout, boolean gathered) {
         Open request = new Open(to, type, new CompletableFuture<>());
         if (open.size() >= MAX_OPEN) {
             fail(
@@ -86,7 +111,7 @@ final class MemberRequests {
         byte[] frame =
                 BinaryWriter.record(
                         out -> out.number(id).octet(lane.ordinal()).octet(type.code()).sized(body));
-        SendResult result = links.send(to, lane, FrameType.REQUEST, frame);
+        SendResult result = send(to, lane, FrameType.REQUEST, frame, gathered);
         if (result == SendResult.FULL) {
             fail(request, ErrorCode.LIMIT_REACHED, "its link is full; try again later");
         } else if (result == SendResult.NO_MEMBER) {
@@ -169,7 +194,7 @@ final class MemberRequests {
 
     /* A reply waits for a full lane while the memory budget allows; otherwise the request times out. */
     private void reply(Member to, Lane lane, byte[] frame) {
-        if (links.send(to, lane, FrameType.REPLY, frame) == SendResult.FULL) {
+        if (send(to, lane, FrameType.REPLY, frame, lane == Lane.CALLS) == SendResult.FULL) {
             Objects.requireNonNull(waitingReplies.get(lane)).to(to).send(FrameType.REPLY, frame);
         }
     }

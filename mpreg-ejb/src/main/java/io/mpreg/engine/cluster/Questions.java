@@ -95,6 +95,17 @@ public final class Questions {
         return cluster == null ? Runnable::run : cluster.workers();
     }
 
+    /**
+     * Runs an action that must not block, and sends its answers in the lane {@code CALLS} together.
+     */
+    public void together(Runnable action) {
+        if (cluster == null) {
+            action.run();
+        } else {
+            cluster.requests().together(action);
+        }
+    }
+
     /** Returns this node. */
     public Member self() {
         return self;
@@ -149,7 +160,9 @@ public final class Questions {
 
     private static CompletableFuture<byte[]> send(
             Cluster cluster, Member to, MemberQuestion<?, ?> question, byte[] body) {
-        return cluster.ask(to, question.lane(), question.type(), body, question.timeout());
+        return question.gathered()
+                ? cluster.requests().askGathered(to, question.type(), body, question.timeout())
+                : cluster.ask(to, question.lane(), question.type(), body, question.timeout());
     }
 
     @SuppressWarnings("unchecked") // One question declares a frame type.

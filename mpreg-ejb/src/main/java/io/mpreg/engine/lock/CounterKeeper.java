@@ -4,7 +4,6 @@ import io.mpreg.api.MpregRequestException;
 import io.mpreg.api.counter.CounterInfo;
 import io.mpreg.engine.cluster.spi.BodyCodec;
 import io.mpreg.engine.cluster.spi.FrameType;
-import io.mpreg.engine.cluster.spi.Lane;
 import io.mpreg.engine.cluster.spi.MemberQuestion;
 import io.mpreg.engine.registry.spi.DefinitionKind;
 import io.mpreg.engine.registry.spi.Ledger;
@@ -43,11 +42,11 @@ final class CounterKeeper implements AutoCloseable {
                                     (add, out) -> out.text(add.counter()).number(add.by()),
                                     in -> new CounterForms.Addition(in.text(), in.number())),
                             VALUE)
-                    .in(Lane.CALLS)
+                    .amongCalls()
                     .within(Duration.ofSeconds(8));
 
     static final MemberQuestion<String, Long> GET =
-            MemberQuestion.of(FrameType.COUNTER_GET, LockQuestions.NAME, VALUE).in(Lane.CALLS);
+            MemberQuestion.of(FrameType.COUNTER_GET, LockQuestions.NAME, VALUE).amongCalls();
 
     static final MemberQuestion<String, Boolean> REMOVE =
             MemberQuestion.of(FrameType.COUNTER_REMOVE, LockQuestions.NAME, LockQuestions.FLAG);
@@ -68,7 +67,11 @@ final class CounterKeeper implements AutoCloseable {
                         "mpreg.lock.max-counters");
         this.counters = all;
         this.ledger =
-                new Ledger(tenure, context.platform(), batch -> all.set(batch.keys(KIND).size()));
+                new Ledger(
+                        tenure,
+                        context.platform(),
+                        context.questions(),
+                        batch -> all.set(batch.keys(KIND).size()));
         ledger.maintain(batch -> {});
     }
 

@@ -1,6 +1,7 @@
 package io.mpreg.engine.lock;
 
 import io.mpreg.engine.cluster.Cluster;
+import io.mpreg.engine.cluster.Questions;
 import io.mpreg.engine.cluster.spi.Member;
 import io.mpreg.engine.memory.MemoryAccount;
 import io.mpreg.engine.time.Platform;
@@ -18,6 +19,7 @@ record LockContext(
         Platform platform,
         MemoryAccount memory,
         Optional<Cluster> cluster,
+        Questions questions,
         Member self,
         LongAdder expired) {
 

@@ -96,6 +96,7 @@ public final class LockEngine implements AutoCloseable {
                         platform,
                         memory.account("locks"),
                         cluster,
+                        questions,
                         self,
                         new LongAdder());
         this.context = shared;

@@ -45,7 +45,7 @@ final class LockKeeper implements AutoCloseable {
 
     LockKeeper(LockContext context, Tenure tenure) {
         this.context = context;
-        this.ledger = new Ledger(tenure, context.platform(), this::load);
+        this.ledger = new Ledger(tenure, context.platform(), context.questions(), this::load);
         int limit = context.settings().maxLocks();
         this.held =
                 new Allowance(

@@ -76,14 +76,15 @@ final class LockQuestions {
                                                     Outcome.valueOf(in.text()),
                                                     in.number(),
                                                     in.text())))
-                    .in(Lane.CONTROL);
+                    .amongCalls();
 
+    /** No other traffic may delay it. */
     static final MemberQuestion<LeaseId, Boolean> RENEW =
             MemberQuestion.of(FrameType.LOCK_RENEW, LEASE, FLAG).in(Lane.CONTROL);
 
     /** It also ends a wait. */
     static final MemberQuestion<LeaseId, Boolean> RELEASE =
-            MemberQuestion.of(FrameType.LOCK_RELEASE, LEASE, FLAG).in(Lane.CONTROL);
+            MemberQuestion.of(FrameType.LOCK_RELEASE, LEASE, FLAG).amongCalls();
 
     static final MemberQuestion<String, Boolean> REVOKE =
             MemberQuestion.of(FrameType.LOCK_REVOKE, NAME, FLAG);

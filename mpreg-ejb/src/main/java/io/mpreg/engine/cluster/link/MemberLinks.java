@@ -115,6 +115,11 @@ public final class MemberLinks {
         flushingCalls = flushing;
     }
 
+    /** Runs an action that must not block, and flushes what it has gathered at its end. */
+    public void gathering(Runnable action) {
+        receivingCalls.execute(action);
+    }
+
     @CheckReturnValue
     public SendResult sendGathered(Member to, FrameType type, byte[] body, int length) {
         Ends link = links.get(to);

@@ -3,6 +3,7 @@ package io.mpreg.engine.registry.spi;
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.concurrent.Futures;
+import io.mpreg.engine.cluster.Questions;
 import io.mpreg.engine.time.Platform;
 import io.mpreg.engine.time.Scheduler;
 import io.mpreg.engine.time.SerialLoop;
@@ -49,6 +50,7 @@ public final class Ledger implements AutoCloseable {
     }
 
     private final Tenure tenure;
+    private final Questions questions;
     private final Scheduler workers;
     private final SerialLoop.Step step;
     private final SerialLoop loop;
@@ -66,9 +68,10 @@ public final class Ledger implements AutoCloseable {
      * @param load reads what the service keeps in memory: before the first decision, and again
      *     after a commit has failed
      */
-    public Ledger(Tenure tenure, Platform platform, Consumer<Batch> load) {
+    public Ledger(Tenure tenure, Platform platform, Questions questions, Consumer<Batch> load) {
         this.tenure = tenure;
         this.load = load;
+        this.questions = questions;
         this.workers = new Scheduler(platform.workers(), platform, () -> closed);
         this.loop = workers.loop();
         this.step = loop.step(this::turn);
@@ -172,7 +175,7 @@ public final class Ledger implements AutoCloseable {
             step.wake();
         }
         if (failure == null) {
-            batch.answers.forEach(Answer::give);
+            questions.together(() -> batch.answers.forEach(Answer::give));
         } else {
             batch.answers.forEach(answer -> answer.reply.completeExceptionally(failure));
         }
