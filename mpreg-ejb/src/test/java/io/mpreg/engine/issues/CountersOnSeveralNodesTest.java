@@ -185,7 +185,8 @@ class CountersOnSeveralNodesTest {
     @ParameterizedTest
     @EnumSource(names = {"INVALIDATION", "REPLICATED"})
     void theValuesOfALoneNodeLoseTheMerge(RegionSpec.Mode mode) {
-        RegionSpec spec = RegionSpec.defaults().mode(mode);
+        RegionSpec spec =
+                RegionSpec.defaults().mode(mode).withoutMajority(RegionSpec.WithoutMajority.SERVE);
         on("a").configure(spec);
         on("a").atomic("n", INCREMENT, null, 100);
         List.of("held", "released", "free").forEach(key -> lock("a", key));
