@@ -44,7 +44,7 @@ final class BindingKeys {
         return declared.all();
     }
 
-    /* With several patterns in a rule, a remark behind the value would bind its queue to '#'. */
+    /* With several patterns in a rule, a remark behind the value would bind its queue to every topic. */
     private static QueueBinding binding(List<String> words) {
         if (words.size() < 2) {
             throw new IllegalArgumentException("the pattern is missing");

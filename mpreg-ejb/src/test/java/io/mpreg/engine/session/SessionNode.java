@@ -20,6 +20,8 @@ import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.gate.Gate;
 import io.mpreg.engine.gate.GateSettings;
 import io.mpreg.engine.gate.Permissions;
+import io.mpreg.engine.lock.LockEngine;
+import io.mpreg.engine.lock.LockSettings;
 import io.mpreg.engine.lock.NodeCounters;
 import io.mpreg.engine.memory.MemoryBudget;
 import io.mpreg.engine.monitor.MonitorSettings;
@@ -53,6 +55,7 @@ import io.mpreg.engine.time.VirtualTime;
 import io.mpreg.engine.topic.TopicName;
 import io.mpreg.engine.transport.spi.Channel;
 import io.mpreg.wire.lock.LeaseService;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Optional;
@@ -70,6 +73,7 @@ public final class SessionNode implements AutoCloseable {
     public final NodeMonitor monitor;
     public final UnifiedRouter router = new UnifiedRouter(NODE);
     private final Policies policies;
+    private final LockEngine locks;
     public final Exchange exchange;
     public final RpcEngine rpc;
     public final CacheEngine cache;
@@ -112,6 +116,15 @@ public final class SessionNode implements AutoCloseable {
                         Optional.empty(),
                         time,
                         ulids);
+        locks =
+                new LockEngine(
+                        LockSettings.defaults(),
+                        Duration.ofSeconds(10),
+                        NODE.node(),
+                        Optional.empty(),
+                        new LoneRegistry(NODE, Optional.empty(), ulids, MemoryBudget.unlimited()),
+                        platform,
+                        MemoryBudget.unlimited());
         monitor = new NodeMonitor(MonitorSettings.defaults(), NODE, platform, ulids);
         rpc = new RpcEngine(RpcSettings.defaults(), NODE, platform, ulids, router, monitor);
         cache =
@@ -245,12 +258,12 @@ public final class SessionNode implements AutoCloseable {
     private final class Client implements SessionClient {
         @Override
         public LeaseService leases(String client) {
-            throw MpregException.of(ErrorCode.UNAVAILABLE, "this node has no locks");
+            return locks.leases(permissions(), client);
         }
 
         @Override
         public NodeCounters counters() {
-            throw MpregException.of(ErrorCode.UNAVAILABLE, "this node has no counters");
+            return locks.counters(permissions(), platform.workers());
         }
 
         @Override

@@ -36,6 +36,7 @@ class OneMatcherTest {
                     "KeyPattern.java",
                     "EventMatcher.java",
                     "EventPlanner.java",
+                    "AuditLog.java",
                     "EntityTag.java",
                     "Holding.java",
                     "LinkQueues.java",

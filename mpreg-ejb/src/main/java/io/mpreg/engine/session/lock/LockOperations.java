@@ -181,6 +181,6 @@ public final class LockOperations {
             all = List.copyOf(attached.keySet());
             attached.clear();
         }
-        all.forEach(leases()::release);
+        all.forEach(lease -> leases().release(lease));
     }
 }
