@@ -217,6 +217,7 @@ class LockSimulationTest {
 
         private void acquire(String id) {
             LockAudit.Attempt attempt = lock.acquiring(id);
+            long began = lab.nodes.network().time().nanos();
             Duration wait =
                     random.nextBoolean()
                             ? Duration.ZERO
@@ -225,7 +226,9 @@ class LockSimulationTest {
                     .acquireAsync(LockSpec.of("l").ttl(TTL).waitFor(wait))
                     .whenComplete(
                             (result, failure) -> {
-                                if (failure != null) {
+                                boolean outlastedALease =
+                                        lab.nodes.network().time().nanos() - began >= TTL.toNanos();
+                                if (failure != null || (result.isEmpty() && outlastedALease)) {
                                     attempt.ended();
                                 } else if (result.isEmpty()) {
                                     attempt.refused();

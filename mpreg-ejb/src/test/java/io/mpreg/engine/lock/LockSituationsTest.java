@@ -147,6 +147,24 @@ class LockSituationsTest {
     }
 
     @Test
+    void aGrantThatIsCutOffFromItsNodeRunsOutAndItsRequestCanStillBeRefused() {
+        lab.form("a", "b", "c");
+        String leader = lab.leader();
+        String other = lab.followers().get(0);
+        CompletableFuture<Optional<FencedLock>> cutOff =
+                lab.locks(other)
+                        .acquireAsync(LockSpec.of("l").ttl(Duration.ofSeconds(2)))
+                        .toCompletableFuture();
+        lab.pass(1);
+        lab.isolate(other);
+        long fence = lab.locks(leader).tryAcquire("l").orElseThrow().fence();
+        lab.heal();
+
+        assertThat(fence).as("the first fence went to the request that was cut off").isEqualTo(2);
+        assertThat(cutOff).isCompletedWithValue(Optional.empty());
+    }
+
+    @Test
     void aRevokedLeaseEndsAtItsHolderFirst() {
         lab.form("a", "b", "c");
         lab.locks("a").tryAcquire("l").orElseThrow().onLost(() -> events.add("lost"));

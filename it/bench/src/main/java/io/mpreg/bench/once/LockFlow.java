@@ -76,13 +76,14 @@ final class LockFlow implements OnceFlow {
         Attempt attempt = named.audit().acquiring(caller + " in Java");
         Optional<FencedLock> lock = Optional.empty();
         int changesBefore = connectionChanges.getAsInt();
+        long began = System.nanoTime();
         try {
             lock = client.tryAcquire(spec);
             if (lock.isEmpty()) {
                 // A waiter asks again over a new connection, and its first request may have a
                 // lease.
                 if (spec.waitFor().isZero() || connectionChanges.getAsInt() == changesBefore) {
-                    attempt.refused();
+                    recordRefusal(attempt, began);
                 }
                 return false;
             }
@@ -93,6 +94,13 @@ final class LockFlow implements OnceFlow {
         } finally {
             attempt.ended();
             lock.ifPresent(FencedLock::close);
+        }
+    }
+
+    /* A request that has outlasted a lease may have had one, whose grant a fault kept from its node. */
+    private static void recordRefusal(Attempt attempt, long began) {
+        if (System.nanoTime() - began < TTL.toNanos()) {
+            attempt.refused();
         }
     }
 
@@ -113,7 +121,8 @@ final class LockFlow implements OnceFlow {
         // A lease of a connection may end at any moment; only a renewal proves that it has lasted.
         long promised = detached ? TTL.toNanos() : 0;
         Attempt attempt = named.audit().acquiring(caller + (detached ? ", detached" : ""));
-        attempt.believesUntil(System.nanoTime() + promised);
+        long began = System.nanoTime();
+        attempt.believesUntil(began + promised);
         Map<String, String> lease;
         try {
             Fields grant =
@@ -125,7 +134,7 @@ final class LockFlow implements OnceFlow {
                                     "waitMs", drawWait(random).toMillis(),
                                     "detached", detached));
             if (!grant.flag("acquired")) {
-                attempt.refused();
+                recordRefusal(attempt, began);
                 return false;
             }
             attempt.granted(grant.whole("fence"));
