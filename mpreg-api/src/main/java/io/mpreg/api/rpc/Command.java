@@ -1,6 +1,9 @@
 package io.mpreg.api.rpc;
 
+import io.mpreg.api.workflow.Compensation;
+import io.mpreg.api.workflow.Retry;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -33,6 +36,12 @@ import org.jspecify.annotations.Nullable;
  *     federation rule
  * @param timeout the timeout; empty for the node's default
  * @param after events that it waits for
+ * @param follows the commands that must succeed first, besides those that its arguments refer to
+ * @param delay the time that it waits after all its commands and events
+ * @param notBefore the earliest time of its start
+ * @param retry the rule by which it is tried again after a failure
+ * @param compensation the call that undoes it if its request fails or is cancelled; only in a
+ *     submitted request
  * @since 0.1
  */
 public record Command(
@@ -45,7 +54,12 @@ public record Command(
         Optional<String> functionId,
         Optional<String> targetCluster,
         Optional<Duration> timeout,
-        List<EventDependency> after) {
+        List<EventDependency> after,
+        List<String> follows,
+        Duration delay,
+        Optional<Instant> notBefore,
+        Optional<Retry> retry,
+        Optional<Compensation> compensation) {
 
     public Command {
         Objects.requireNonNull(name, "name");
@@ -58,6 +72,41 @@ public record Command(
         Objects.requireNonNull(targetCluster, "targetCluster");
         Objects.requireNonNull(timeout, "timeout");
         after = List.copyOf(after);
+        follows = List.copyOf(follows);
+        Objects.requireNonNull(delay, "delay");
+        Objects.requireNonNull(notBefore, "notBefore");
+        Objects.requireNonNull(retry, "retry");
+        Objects.requireNonNull(compensation, "compensation");
+    }
+
+    /** Creates a command that starts as soon as it can, is tried once and is never undone. */
+    public Command(
+            String name,
+            String function,
+            List<@Nullable Object> args,
+            Map<String, @Nullable Object> kwargs,
+            Set<String> resources,
+            String version,
+            Optional<String> functionId,
+            Optional<String> targetCluster,
+            Optional<Duration> timeout,
+            List<EventDependency> after) {
+        this(
+                name,
+                function,
+                args,
+                kwargs,
+                resources,
+                version,
+                functionId,
+                targetCluster,
+                timeout,
+                after,
+                List.of(),
+                Duration.ZERO,
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty());
     }
 
     /** Creates a call with positional arguments. */
@@ -124,6 +173,50 @@ public record Command(
         return with(next -> next.after = more);
     }
 
+    /** Returns a copy that starts only after one more command has succeeded. */
+    public Command follows(String command) {
+        List<String> more = new ArrayList<>(follows);
+        more.add(command);
+        return with(next -> next.follows = more);
+    }
+
+    /** Returns a copy that waits for a time after all its commands and events. */
+    public Command delay(Duration time) {
+        return with(next -> next.delay = time);
+    }
+
+    /** Returns a copy that starts at this time at the earliest. */
+    public Command notBefore(Instant start) {
+        return with(next -> next.notBefore = Optional.of(start));
+    }
+
+    /** Returns a copy that is tried again after a failure. */
+    public Command retry(Retry rule) {
+        return with(next -> next.retry = Optional.of(rule));
+    }
+
+    /** Returns a copy that this function undoes if its request fails or is cancelled. */
+    public Command compensate(String undoing, @Nullable Object... arguments) {
+        return compensate(Compensation.of(undoing, arguments));
+    }
+
+    /** Returns a copy that this call undoes if its request fails or is cancelled. */
+    public Command compensate(Compensation call) {
+        return with(next -> next.compensation = Optional.of(call));
+    }
+
+    /**
+     * Returns whether it waits for nothing but its references, is tried once and is never undone.
+     */
+    public boolean isPlain() {
+        return after.isEmpty()
+                && follows.isEmpty()
+                && delay.isZero()
+                && notBefore.isEmpty()
+                && retry.isEmpty()
+                && compensation.isEmpty();
+    }
+
     private Command with(Consumer<Draft> change) {
         Draft next = new Draft();
         change.accept(next);
@@ -137,7 +230,12 @@ public record Command(
                 next.functionId,
                 next.targetCluster,
                 next.timeout,
-                next.after);
+                next.after,
+                next.follows,
+                next.delay,
+                next.notBefore,
+                next.retry,
+                next.compensation);
     }
 
     /** A mutable copy of the components that the copy methods change. */
@@ -149,5 +247,10 @@ public record Command(
         Optional<String> targetCluster = targetCluster();
         Optional<Duration> timeout = timeout();
         List<EventDependency> after = after();
+        List<String> follows = follows();
+        Duration delay = delay();
+        Optional<Instant> notBefore = notBefore();
+        Optional<Retry> retry = retry();
+        Optional<Compensation> compensation = compensation();
     }
 }

@@ -72,9 +72,18 @@ public record CommandOutcome(
      *
      * @param code the stable code, such as {@code MPREG-1003}
      * @param message the description of the error
+     * @param type the type of the function's failure, such as the name of its exception's class;
+     *     empty if the function did not fail
+     * @param refusal whether the function has refused the call for a business reason
      */
     @SuppressWarnings("JavaLangClash") // released name
-    public record Error(String code, String message) {}
+    public record Error(String code, String message, String type, boolean refusal) {
+
+        /** Creates an error that is no failure of a function. */
+        public Error(String code, String message) {
+            this(code, message, "", false);
+        }
+    }
 
     /**
      * The resources that a function used on the thread that called it.

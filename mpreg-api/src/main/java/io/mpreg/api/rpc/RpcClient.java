@@ -1,7 +1,12 @@
 package io.mpreg.api.rpc;
 
+import io.mpreg.api.ErrorCode;
+import io.mpreg.api.MpregException;
 import io.mpreg.api.Registration;
 import io.mpreg.api.Value;
+import io.mpreg.api.workflow.WorkflowPage;
+import io.mpreg.api.workflow.WorkflowQuery;
+import io.mpreg.api.workflow.WorkflowStatus;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
@@ -54,11 +59,11 @@ public interface RpcClient {
      * Submits a durable request, which outlives this client and restarts of the node, without
      * waiting for its result.
      *
-     * <p>The request is on stable storage when this method returns. It runs as soon as possible,
-     * and again if the node stops meanwhile, so each function runs at least once, with the same
-     * {@link RpcContext#idempotencyKey}. The request waits for functions that have no provider yet.
-     * {@link #result} returns the outcome. Submitting a request again under the same id does not
-     * run it again.
+     * <p>The request is on stable storage when this method returns. The outcome of each command is
+     * stored, and after any failure the request goes on with the commands that have none. So each
+     * function runs at least once, with the same {@link RpcContext#idempotencyKey}. The request
+     * waits for functions that have no provider yet. {@link #result} returns the outcome.
+     * Submitting a request again under the same id does not run it again.
      *
      * <p>With the delivery {@link io.mpreg.api.Guarantee#AT_LEAST_ONCE}, {@link #execute} and
      * {@link #executeAsync} do the same and wait for the result.
@@ -83,7 +88,52 @@ public interface RpcClient {
     Optional<RpcResult> result(String requestId);
 
     /**
-     * Cancels a running request, on any node of the cluster.
+     * Returns the state of a submitted request and of each of its commands.
+     *
+     * @return empty if the request is unknown, or its result has expired
+     * @throws io.mpreg.api.MpregUnavailableException if it may be on a node that is away
+     */
+    default Optional<WorkflowStatus> status(String requestId) {
+        throw withoutWorkflows();
+    }
+
+    /** Lists the submitted requests of the cluster that the caller may see, open and ended. */
+    default WorkflowPage workflows(WorkflowQuery query) {
+        throw withoutWorkflows();
+    }
+
+    /**
+     * Ends the pauses of a submitted request: calls that wait for their next try are made now.
+     *
+     * @return false if the request is not open, or has no such call
+     * @throws io.mpreg.api.MpregUnavailableException if it may be on a node that is away
+     */
+    default boolean retry(String requestId) {
+        throw withoutWorkflows();
+    }
+
+    /**
+     * Lets a submitted request go on without a call. A command that waits counts as succeeded with
+     * the value null, and is not compensated. While the request compensates, the command's
+     * compensation is given up.
+     *
+     * @return false if the request is not open
+     * @throws io.mpreg.api.MpregRequestException {@link ErrorCode#CONFLICT} if the call runs, has
+     *     ended, or is not yet due
+     * @throws io.mpreg.api.MpregUnavailableException if it may be on a node that is away
+     */
+    default boolean skip(String requestId, String command) {
+        throw withoutWorkflows();
+    }
+
+    private static MpregException withoutWorkflows() {
+        return MpregException.of(
+                ErrorCode.BAD_REQUEST, "this client's node has no workflows; upgrade the node");
+    }
+
+    /**
+     * Cancels a running request, on any node of the cluster. A submitted one lets the running
+     * commands with a compensation end, and then undoes all that have succeeded.
      *
      * @return false if there is none with that id
      * @throws io.mpreg.api.MpregUnavailableException if it may be on a node that is away

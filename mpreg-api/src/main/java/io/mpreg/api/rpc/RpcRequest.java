@@ -4,6 +4,7 @@ import io.mpreg.api.Guarantee;
 import io.mpreg.api.Headers;
 import io.mpreg.api.Priority;
 import io.mpreg.api.jta.TransactionMode;
+import io.mpreg.api.workflow.EndTarget;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -47,6 +48,7 @@ import java.util.Optional;
  * @param progressOptions the topic, pace and data of the events; any but the defaults turn progress
  *     on
  * @param headers the context for its functions, such as {@link Headers#TRACE_PARENT}
+ * @param onEnd the receiver of its result; only for a submitted request
  * @since 0.1
  */
 public record RpcRequest(
@@ -63,7 +65,42 @@ public record RpcRequest(
         Optional<Instant> deadline,
         Optional<TransactionMode> transactions,
         ProgressOptions progressOptions,
-        Headers headers) {
+        Headers headers,
+        Optional<EndTarget> onEnd) {
+
+    /** Creates a request whose end is not announced. */
+    public RpcRequest(
+            List<Command> commands,
+            Optional<String> requestId,
+            Optional<String> correlationId,
+            Optional<Duration> timeout,
+            boolean intermediate,
+            boolean summary,
+            boolean progress,
+            Guarantee delivery,
+            boolean cacheable,
+            Priority priority,
+            Optional<Instant> deadline,
+            Optional<TransactionMode> transactions,
+            ProgressOptions progressOptions,
+            Headers headers) {
+        this(
+                commands,
+                requestId,
+                correlationId,
+                timeout,
+                intermediate,
+                summary,
+                progress,
+                delivery,
+                cacheable,
+                priority,
+                deadline,
+                transactions,
+                progressOptions,
+                headers,
+                Optional.empty());
+    }
 
     /** Creates a request with normal priority and no deadline. */
     public RpcRequest(
@@ -123,6 +160,7 @@ public record RpcRequest(
         Objects.requireNonNull(transactions, "transactions");
         Objects.requireNonNull(progressOptions, "progressOptions");
         Objects.requireNonNull(headers, "headers");
+        Objects.requireNonNull(onEnd, "onEnd");
         progress |= !progressOptions.equals(ProgressOptions.DEFAULTS);
     }
 
@@ -203,21 +241,35 @@ public record RpcRequest(
                 Guarantee.FIRE_AND_FORGET);
     }
 
+    /** Creates a request in which each command follows the one before it. */
+    public static RpcRequest inOrder(Command... commands) {
+        List<Command> chain = new ArrayList<>(commands.length);
+        for (int i = 0; i < commands.length; i++) {
+            chain.add(i == 0 ? commands[i] : commands[i].follows(commands[i - 1].name()));
+        }
+        return of(chain);
+    }
+
+    /** Returns a copy whose result is sent to a queue or topic when it ends. */
+    public RpcRequest onEnd(EndTarget target) {
+        return withContent(commands, requestId, correlationId, headers, Optional.of(target));
+    }
+
     /** Returns a copy with one more command. */
     public RpcRequest command(Command more) {
         List<Command> all = new ArrayList<>(commands);
         all.add(more);
-        return withContent(all, requestId, correlationId, headers);
+        return withContent(all, requestId, correlationId, headers, onEnd);
     }
 
     /** Returns a copy with an id by which it can be cancelled, monitored and repeated. */
     public RpcRequest requestId(String id) {
-        return withContent(commands, Optional.of(id), correlationId, headers);
+        return withContent(commands, Optional.of(id), correlationId, headers, onEnd);
     }
 
     /** Returns a copy with the given correlation id. */
     public RpcRequest correlationId(String id) {
-        return withContent(commands, requestId, Optional.of(id), headers);
+        return withContent(commands, requestId, Optional.of(id), headers, onEnd);
     }
 
     /** Returns a copy with a timeout, after which unfinished commands time out. */
@@ -284,7 +336,7 @@ public record RpcRequest(
 
     /** Returns a copy with the headers that functions find in {@link RpcContext#headers}. */
     public RpcRequest headers(Headers context) {
-        return withContent(commands, requestId, correlationId, context);
+        return withContent(commands, requestId, correlationId, context, onEnd);
     }
 
     // No draft as in other records: this one is copied for each call, and the JIT compiler does
@@ -294,7 +346,8 @@ public record RpcRequest(
             List<Command> commands,
             Optional<String> requestId,
             Optional<String> correlationId,
-            Headers headers) {
+            Headers headers,
+            Optional<EndTarget> onEnd) {
         return new RpcRequest(
                 commands,
                 requestId,
@@ -309,7 +362,8 @@ public record RpcRequest(
                 deadline,
                 transactions,
                 progressOptions,
-                headers);
+                headers,
+                onEnd);
     }
 
     private RpcRequest withReports(
@@ -331,7 +385,8 @@ public record RpcRequest(
                 deadline,
                 transactions,
                 progressOptions,
-                headers);
+                headers,
+                onEnd);
     }
 
     private RpcRequest withTerms(
@@ -355,6 +410,7 @@ public record RpcRequest(
                 deadline,
                 transactions,
                 progressOptions,
-                headers);
+                headers,
+                onEnd);
     }
 }

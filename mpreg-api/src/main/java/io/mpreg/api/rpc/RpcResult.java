@@ -4,10 +4,12 @@ import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.MpregRequestException;
 import io.mpreg.api.Value;
+import io.mpreg.api.workflow.WorkflowState;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 
 /**
@@ -22,6 +24,9 @@ import java.util.Optional;
  * @param successRate the share of commands that succeeded, 0 to 100; 100 for an empty request
  * @param intermediate the results of each level, if requested
  * @param summary the timing, if requested
+ * @param state the way in which it has ended
+ * @param compensations the outcomes of the compensations that were due, by the names of their
+ *     commands: succeeded, or skipped by an operator
  * @since 0.1
  */
 public record RpcResult(
@@ -31,12 +36,51 @@ public record RpcResult(
         Map<String, CommandOutcome> outcomes,
         double successRate,
         List<LevelResult> intermediate,
-        Optional<ExecutionSummary> summary) {
+        Optional<ExecutionSummary> summary,
+        WorkflowState state,
+        Map<String, CommandOutcome> compensations) {
 
     public RpcResult {
         results = ordered(results);
         outcomes = ordered(outcomes);
         intermediate = List.copyOf(intermediate);
+        Objects.requireNonNull(state, "state");
+        compensations = ordered(compensations);
+    }
+
+    /**
+     * Creates the result of a request without compensations, whose state follows from its outcomes.
+     */
+    public RpcResult(
+            String requestId,
+            String correlationId,
+            Map<String, Value> results,
+            Map<String, CommandOutcome> outcomes,
+            double successRate,
+            List<LevelResult> intermediate,
+            Optional<ExecutionSummary> summary) {
+        this(
+                requestId,
+                correlationId,
+                results,
+                outcomes,
+                successRate,
+                intermediate,
+                summary,
+                successRate == 100 ? WorkflowState.SUCCEEDED : failedState(outcomes),
+                Map.of());
+    }
+
+    private static WorkflowState failedState(Map<String, CommandOutcome> outcomes) {
+        return outcomes.values().stream()
+                        .anyMatch(outcome -> outcome.status() == CommandStatus.CANCELLED)
+                ? WorkflowState.CANCELLED
+                : WorkflowState.FAILED;
+    }
+
+    /** Returns whether every command has succeeded, and none was undone. */
+    public boolean succeeded() {
+        return state == WorkflowState.SUCCEEDED;
     }
 
     private static <T> Map<String, T> ordered(Map<String, T> map) {
@@ -63,7 +107,20 @@ public record RpcResult(
         if (outcome.error().isPresent()) {
             CommandOutcome.Error error = outcome.error().get();
             ErrorCode code = ErrorCode.of(error.code()).orElse(ErrorCode.EXECUTION_FAILED);
-            return MpregException.of(code, error.message(), details);
+            return MpregException.of(
+                    code,
+                    error.message(),
+                    error.type().isEmpty()
+                            ? details
+                            : Map.of(
+                                    "command",
+                                    command,
+                                    "node",
+                                    outcome.node(),
+                                    "errorType",
+                                    error.type(),
+                                    "refusal",
+                                    error.refusal()));
         }
         return MpregException.of(
                 ErrorCode.EXECUTION_FAILED,

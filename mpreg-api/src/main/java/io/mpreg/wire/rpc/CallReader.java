@@ -7,6 +7,9 @@ import io.mpreg.api.rpc.EventDependency;
 import io.mpreg.api.rpc.EventDependency.Strategy;
 import io.mpreg.api.rpc.ProgressOptions;
 import io.mpreg.api.rpc.RpcRequest;
+import io.mpreg.api.workflow.Compensation;
+import io.mpreg.api.workflow.EndTarget;
+import io.mpreg.api.workflow.Retry;
 import io.mpreg.wire.Fields;
 import io.mpreg.wire.json.Json;
 import io.mpreg.wire.json.JsonException;
@@ -30,7 +33,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class CallReader {
 
-    private static final RawPaths RAW = RawPaths.of("args", "kwargs");
+    private static final RawPaths RAW =
+            RawPaths.of("args", "kwargs", "compensate.args", "compensate.kwargs");
 
     private CallReader() {}
 
@@ -54,7 +58,13 @@ public final class CallReader {
                 fields.optionalInstant("deadline"),
                 Optional.empty(),
                 progress.orElse(ProgressOptions.DEFAULTS),
-                fields.headers());
+                fields.headers(),
+                fields.optionalObject("onEnd")
+                        .map(
+                                to ->
+                                        new EndTarget(
+                                                to.optionalText("queue"),
+                                                to.optionalText("topic"))));
     }
 
     private static Optional<Duration> timeout(Fields fields) {
@@ -113,7 +123,26 @@ public final class CallReader {
                 fields.optionalText("functionId"),
                 fields.optionalText("targetCluster"),
                 timeout(fields),
-                fields.objects("after").stream().map(CallReader::event).toList());
+                fields.objects("after").stream().map(CallReader::event).toList(),
+                fields.texts("follows"),
+                fields.millis("delayMs"),
+                fields.optionalInstant("notBefore"),
+                fields.optionalObject("retry").map(CallReader::retry),
+                fields.optionalObject("compensate")
+                        .map(
+                                call ->
+                                        new Compensation(
+                                                call.text("function"), args(call), kwargs(call))));
+    }
+
+    private static Retry retry(Fields fields) {
+        if (!fields.has("attempts")) {
+            throw fields.invalid("attempts", "it is missing");
+        }
+        return new Retry(
+                fields.integer("attempts"),
+                fields.optionalMillis("backoffMs").orElse(Retry.DEFAULT_BACKOFF),
+                fields.texts("on"));
     }
 
     private static List<@Nullable Object> args(Fields fields) {

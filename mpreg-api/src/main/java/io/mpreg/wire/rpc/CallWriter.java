@@ -8,6 +8,9 @@ import io.mpreg.api.rpc.Command;
 import io.mpreg.api.rpc.EventDependency;
 import io.mpreg.api.rpc.ProgressOptions;
 import io.mpreg.api.rpc.RpcRequest;
+import io.mpreg.api.workflow.Compensation;
+import io.mpreg.api.workflow.EndTarget;
+import io.mpreg.api.workflow.Retry;
 import io.mpreg.wire.Millis;
 import io.mpreg.wire.Payloads;
 import io.mpreg.wire.bin.CallCodec;
@@ -29,7 +32,12 @@ import org.jspecify.annotations.Nullable;
 public final class CallWriter {
 
     /** The places of the commands' arguments in a request. */
-    public static final RawPaths ARGUMENTS = RawPaths.of("commands.args.*", "commands.kwargs.*");
+    public static final RawPaths ARGUMENTS =
+            RawPaths.of(
+                    "commands.args.*",
+                    "commands.kwargs.*",
+                    "commands.compensate.args.*",
+                    "commands.compensate.kwargs.*");
 
     private final ValueCodec codec;
     private final ArgumentForm arguments;
@@ -63,6 +71,7 @@ public final class CallWriter {
             object.put("priority", request.priority().name());
         }
         request.deadline().ifPresent(end -> object.put("deadline", end.toString()));
+        request.onEnd().ifPresent(target -> object.put("onEnd", target(target)));
         return object;
     }
 
@@ -81,7 +90,8 @@ public final class CallWriter {
                         && !request.cacheable()
                         && request.delivery() == Guarantee.FIRE_AND_FORGET
                         && request.priority() == Priority.NORMAL
-                        && request.deadline().isEmpty();
+                        && request.deadline().isEmpty()
+                        && request.onEnd().isEmpty();
         if (!plain) {
             return Optional.empty();
         }
@@ -92,7 +102,7 @@ public final class CallWriter {
                         && command.functionId().isEmpty()
                         && command.targetCluster().isEmpty()
                         && command.timeout().isEmpty()
-                        && command.after().isEmpty()
+                        && command.isPlain()
                         && !ArgumentForm.refer(command.args())
                         && !ArgumentForm.refer(command.kwargs().values());
         return simple
@@ -156,12 +166,7 @@ public final class CallWriter {
         Map<String, @Nullable Object> object = new LinkedHashMap<>();
         object.put("name", command.name());
         object.put("function", command.function());
-        if (!command.args().isEmpty()) {
-            object.put("args", arguments.all(command.args()));
-        }
-        if (!command.kwargs().isEmpty()) {
-            object.put("kwargs", arguments.all(command.kwargs()));
-        }
+        putArguments(object, command.args(), command.kwargs());
         if (!command.resources().isEmpty()) {
             object.put("resources", command.resources().stream().sorted().toList());
         }
@@ -174,7 +179,51 @@ public final class CallWriter {
         if (!command.after().isEmpty()) {
             object.put("after", command.after().stream().map(this::event).toList());
         }
+        if (!command.follows().isEmpty()) {
+            object.put("follows", command.follows());
+        }
+        if (!command.delay().isZero()) {
+            object.put("delayMs", Millis.of(command.delay()));
+        }
+        command.notBefore().ifPresent(start -> object.put("notBefore", start.toString()));
+        command.retry().ifPresent(rule -> object.put("retry", retry(rule)));
+        command.compensation().ifPresent(call -> object.put("compensate", compensation(call)));
         return object;
+    }
+
+    private void putArguments(
+            Map<String, @Nullable Object> object,
+            List<@Nullable Object> args,
+            Map<String, @Nullable Object> kwargs) {
+        if (!args.isEmpty()) {
+            object.put("args", arguments.all(args));
+        }
+        if (!kwargs.isEmpty()) {
+            object.put("kwargs", arguments.all(kwargs));
+        }
+    }
+
+    private static Map<String, Object> retry(Retry rule) {
+        Map<String, Object> object = new LinkedHashMap<>();
+        object.put("attempts", rule.attempts());
+        object.put("backoffMs", Millis.of(rule.backoff()));
+        if (!rule.on().isEmpty()) {
+            object.put("on", rule.on());
+        }
+        return object;
+    }
+
+    private Map<String, @Nullable Object> compensation(Compensation call) {
+        Map<String, @Nullable Object> object = new LinkedHashMap<>();
+        object.put("function", call.function());
+        putArguments(object, call.args(), call.kwargs());
+        return object;
+    }
+
+    private static Map<String, String> target(EndTarget target) {
+        return target.queue().isPresent()
+                ? Map.of("queue", target.queue().get())
+                : Map.of("topic", target.topic().orElseThrow());
     }
 
     private Map<String, @Nullable Object> event(EventDependency event) {

@@ -7,6 +7,7 @@ import io.mpreg.api.rpc.CommandStatus;
 import io.mpreg.api.rpc.ExecutionSummary;
 import io.mpreg.api.rpc.LevelResult;
 import io.mpreg.api.rpc.RpcResult;
+import io.mpreg.api.workflow.WorkflowState;
 import io.mpreg.wire.Fields;
 import io.mpreg.wire.Payloads;
 import io.mpreg.wire.form.FieldTypes;
@@ -32,6 +33,7 @@ public final class ResultForm {
             RawPaths.of(
                     "results.*",
                     "outcomes.*.value",
+                    "compensations.*.value",
                     "intermediate.results.*",
                     "intermediate.accumulated.*");
 
@@ -45,7 +47,14 @@ public final class ResultForm {
         this.codec = codec;
     }
 
-    /** Writes a result. */
+    /** Writes the result of a submitted request, which always has its state. */
+    public static Map<String, @Nullable Object> withState(RpcResult result) {
+        Map<String, @Nullable Object> object = of(result);
+        object.put("state", result.state().name());
+        return object;
+    }
+
+    /** Writes a result, with its state unless that is {@code SUCCEEDED}. */
     public static Map<String, @Nullable Object> of(RpcResult result) {
         Map<String, @Nullable Object> object = new LinkedHashMap<>();
         object.put("requestId", result.requestId());
@@ -60,6 +69,15 @@ public final class ResultForm {
                                         outcome(outcome, !result.results().containsKey(name))));
         object.put("outcomes", outcomes);
         object.put("successRate", result.successRate());
+        if (!result.compensations().isEmpty()) {
+            Map<String, @Nullable Object> undone = new LinkedHashMap<>();
+            result.compensations()
+                    .forEach((name, outcome) -> undone.put(name, outcome(outcome, true)));
+            object.put("compensations", undone);
+        }
+        if (!result.succeeded()) {
+            object.put("state", result.state().name());
+        }
         if (!result.intermediate().isEmpty()) {
             LevelForm levels = new LevelForm();
             object.put("intermediate", result.intermediate().stream().map(levels::of).toList());
@@ -82,18 +100,36 @@ public final class ResultForm {
         object.put("durationMs", Math.round(outcome.durationMs()));
         object.put("waitedMs", Math.round(outcome.waitedMs()));
         object.put("attempt", outcome.attempt());
-        outcome.error()
-                .ifPresent(
-                        error ->
-                                object.put(
-                                        "error",
-                                        Map.of("code", error.code(), "message", error.message())));
+        outcome.error().ifPresent(error -> object.put("error", error(error)));
         outcome.skippedBecause().ifPresent(command -> object.put("skippedBecause", command));
         outcome.usage().ifPresent(usage -> object.put("usage", RpcForms.USAGE.json(usage)));
         if (inner) {
             outcome.value().ifPresent(v -> object.put("value", Payloads.toFrame(v.payload())));
         }
         return object;
+    }
+
+    /** Writes the error of a command. */
+    public static Map<String, Object> error(CommandOutcome.Error error) {
+        Map<String, Object> object = new LinkedHashMap<>();
+        object.put("code", error.code());
+        object.put("message", error.message());
+        if (!error.type().isEmpty()) {
+            object.put("type", error.type());
+        }
+        if (error.refusal()) {
+            object.put("refusal", true);
+        }
+        return object;
+    }
+
+    /** Reads the error of a command. */
+    public static CommandOutcome.Error error(Fields object) {
+        return new CommandOutcome.Error(
+                object.text("code", ""),
+                object.text("message", ""),
+                object.text("type", ""),
+                object.flag("refusal"));
     }
 
     /** Reads a result. */
@@ -103,14 +139,32 @@ public final class ResultForm {
         object.object("outcomes")
                 .each(Fields::of)
                 .forEach((name, fields) -> outcomes.put(name, outcome(fields, results.get(name))));
+        RpcResult plain =
+                new RpcResult(
+                        object.text("requestId"),
+                        object.text("correlationId", ""),
+                        results,
+                        outcomes,
+                        object.number("successRate"),
+                        levels(object.objects("intermediate"), outcomes),
+                        object.optionalObject("summary").map(SUMMARY::read));
+        if (!object.has("state")) {
+            return plain;
+        }
+        Map<String, CommandOutcome> undone = new LinkedHashMap<>();
+        object.object("compensations")
+                .each(Fields::of)
+                .forEach((name, fields) -> undone.put(name, outcome(fields, null)));
         return new RpcResult(
-                object.text("requestId"),
-                object.text("correlationId", ""),
+                plain.requestId(),
+                plain.correlationId(),
                 results,
                 outcomes,
-                object.number("successRate"),
-                levels(object.objects("intermediate"), outcomes),
-                object.optionalObject("summary").map(SUMMARY::read));
+                plain.successRate(),
+                plain.intermediate(),
+                plain.summary(),
+                object.choice("state", WorkflowState.class, plain.state()),
+                undone);
     }
 
     private Map<String, Value> values(Fields object) {
@@ -123,15 +177,11 @@ public final class ResultForm {
                 object.fields().containsKey("value")
                         ? new Value(object.payload("value"), codec)
                         : result;
-        Fields error = object.object("error");
+
         return new CommandOutcome(
                 status,
                 status == CommandStatus.SUCCEEDED ? Optional.ofNullable(value) : Optional.empty(),
-                object.has("error")
-                        ? Optional.of(
-                                new CommandOutcome.Error(
-                                        error.text("code", ""), error.text("message", "")))
-                        : Optional.empty(),
+                object.optionalObject("error").map(ResultForm::error),
                 object.optionalText("skippedBecause"),
                 object.integer("level"),
                 object.text("node", ""),

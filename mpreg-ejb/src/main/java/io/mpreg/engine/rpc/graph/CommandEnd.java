@@ -44,7 +44,11 @@ public sealed interface CommandEnd {
     }
 
     /** The command could not be run, or its function failed. */
-    record Failed(ErrorCode code, String message) implements CommandEnd {
+    record Failed(ErrorCode code, String message, FailureType type) implements CommandEnd {
+        public Failed(ErrorCode code, String message) {
+            this(code, message, FailureType.NONE);
+        }
+
         @Override
         public CommandStatus status() {
             return CommandStatus.FAILED;
@@ -52,7 +56,8 @@ public sealed interface CommandEnd {
 
         @Override
         public Optional<CommandOutcome.Error> error() {
-            return Optional.of(new CommandOutcome.Error(code.id(), message));
+            return Optional.of(
+                    new CommandOutcome.Error(code.id(), message, type.name(), type.refusal()));
         }
     }
 

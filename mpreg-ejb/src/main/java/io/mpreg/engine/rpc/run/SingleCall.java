@@ -51,7 +51,8 @@ final class SingleCall extends OpenRequest {
      */
     static boolean suits(RpcRequest request) {
         return request.commands().size() == 1
-                && request.commands().get(0).after().isEmpty()
+                && request.commands().get(0).isPlain()
+                && request.onEnd().isEmpty()
                 && request.delivery() == Guarantee.FIRE_AND_FORGET
                 && !request.intermediate()
                 && !request.summary()

@@ -1,0 +1,34 @@
+package io.mpreg.api.workflow;
+
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/**
+ * One page of the submitted requests of a cluster.
+ *
+ * <p><b>Threads.</b> Immutable.
+ *
+ * @param workflows the requests, newest first
+ * @param next the cursor of the next page; empty after the last
+ * @param counts the number of all requests that the caller may see, by state
+ * @param stuck the number of those that need an operator
+ * @param missing the nodes and replicated queues that have not answered, so that their requests are
+ *     left out
+ * @since 0.1
+ */
+public record WorkflowPage(
+        List<WorkflowInfo> workflows,
+        Optional<String> next,
+        Map<WorkflowState, Long> counts,
+        long stuck,
+        List<String> missing) {
+
+    public WorkflowPage {
+        workflows = List.copyOf(workflows);
+        counts = Collections.unmodifiableMap(new TreeMap<>(counts));
+        missing = List.copyOf(missing);
+    }
+}

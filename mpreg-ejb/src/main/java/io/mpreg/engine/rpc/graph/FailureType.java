@@ -1,0 +1,40 @@
+package io.mpreg.engine.rpc.graph;
+
+import java.util.List;
+
+/**
+ * The kind of a function's failure.
+ *
+ * @param names its type, followed by the types that include it; empty if it has none
+ * @param refusal whether the function has refused the call for a business reason
+ */
+public record FailureType(List<String> names, boolean refusal) {
+
+    /** The kind of an error that no function has raised. */
+    public static final FailureType NONE = new FailureType(List.of(), false);
+
+    /** The function has returned, and so has had its effect, but its value cannot be passed on. */
+    public static final FailureType UNSENDABLE_VALUE =
+            new FailureType(List.of("UnsendableValue"), false);
+
+    public FailureType {
+        names = List.copyOf(names);
+    }
+
+    /** Returns the most specific type; empty if there is none. */
+    public String name() {
+        return names.isEmpty() ? "" : names.get(0);
+    }
+
+    /**
+     * Returns whether one of the types has this name, with or without its package and outer class.
+     */
+    public boolean is(String type) {
+        return names.stream()
+                .anyMatch(
+                        name ->
+                                name.equals(type)
+                                        || name.replace('$', '.').equals(type)
+                                        || name.replace('$', '.').endsWith("." + type));
+    }
+}
