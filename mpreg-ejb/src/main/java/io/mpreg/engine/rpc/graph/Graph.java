@@ -11,12 +11,15 @@ import java.util.Map;
  * @param indexes the command indexes by name
  * @param events the awaited events
  * @param levels the command indexes of each level
+ * @param compensations the calls that undo commands, by the indexes of those. Their own indexes
+ *     continue those of the commands
  */
 public record Graph(
         List<CommandPlan> commands,
         Map<String, Integer> indexes,
         List<EventPlan> events,
-        List<List<Integer>> levels) {
+        List<List<Integer>> levels,
+        Map<Integer, CommandPlan> compensations) {
 
     /** Returns the approximate heap size of the arguments in bytes. */
     public long weight() {
@@ -36,6 +39,16 @@ public record Graph(
         Map<String, Integer> byName = new HashMap<>();
         commands.forEach(plan -> byName.put(plan.name(), plan.level()));
         return byName;
+    }
+
+    /** Returns the number of calls: the commands and their compensations. */
+    public int calls() {
+        return commands.size() + compensations.size();
+    }
+
+    /** Returns whether a failure or a cancellation has anything to undo. */
+    public boolean isSaga() {
+        return !compensations.isEmpty();
     }
 
     /** Returns the index of the named event, preferring the command's own; -1 if there is none. */

@@ -27,7 +27,6 @@ public final class GraphBuilder {
     /** The limit that lets two names of any characters fit into one topic. */
     private static final int MAX_NAME_LENGTH = 100;
 
-    private final RpcSettings settings;
     private final List<Command> commands;
     private final ClientContext caller;
     private final EventPlanner eventPlans;
@@ -40,7 +39,7 @@ public final class GraphBuilder {
     private final List<List<Integer>> dependants = new ArrayList<>();
 
     private GraphBuilder(RpcSettings settings, List<Command> commands, ClientContext caller) {
-        this.settings = settings;
+
         this.commands = commands;
         this.caller = caller;
         this.eventPlans = new EventPlanner(settings, caller);
@@ -48,6 +47,22 @@ public final class GraphBuilder {
 
     /** Builds the graph of the commands, or refuses them. */
     public static Graph of(RpcSettings settings, List<Command> commands, ClientContext caller) {
+        if (commands.size() > settings.maxCommands()) {
+            throw MpregException.of(
+                    ErrorCode.BAD_GRAPH,
+                    "the request has "
+                            + commands.size()
+                            + " commands, at most "
+                            + settings.maxCommands()
+                            + " are allowed (mpreg.rpc.max-commands)",
+                    Map.of("command", "", "path", "commands", "limit", settings.maxCommands()));
+        }
+        return ofStored(settings, commands, caller);
+    }
+
+    /** Builds the graph of a stored request, which a lowered limit of commands does not end. */
+    public static Graph ofStored(
+            RpcSettings settings, List<Command> commands, ClientContext caller) {
         return new GraphBuilder(settings, commands, caller).build();
     }
 
@@ -59,16 +74,6 @@ public final class GraphBuilder {
     }
 
     private Graph build() {
-        if (commands.size() > settings.maxCommands()) {
-            throw MpregException.of(
-                    ErrorCode.BAD_GRAPH,
-                    "the request has "
-                            + commands.size()
-                            + " commands, at most "
-                            + settings.maxCommands()
-                            + " are allowed (mpreg.rpc.max-commands)",
-                    Map.of("command", "", "path", "commands", "limit", settings.maxCommands()));
-        }
         commands.forEach(this::name);
         for (int i = 0; i < commands.size(); i++) {
             declaredEvents(i, commands.get(i));
@@ -88,7 +93,13 @@ public final class GraphBuilder {
             }
             byLevel.get(levels[i]).add(i);
         }
-        return new Graph(plans, indexes, events, byLevel);
+        Graph graph = new Graph(plans, indexes, events, byLevel, Map.of());
+        for (int i = 0; i < commands.size(); i++) {
+            if (commands.get(i).compensation().isPresent()) {
+                return new CompensationPlanner(graph, caller).plan();
+            }
+        }
+        return graph;
     }
 
     private void name(Command command) {
@@ -126,6 +137,11 @@ public final class GraphBuilder {
             throw badGraph(name, "function", "it names no function");
         }
         command.timeout().ifPresent(time -> positive(name, time));
+        if (command.delay().isNegative()) {
+            throw MpregRequestException.field(
+                    "delay", "of command '" + name + "' must not be negative");
+        }
+        command.retry().ifPresent(rule -> RetryRules.check(name, rule));
     }
 
     private static void positive(String command, Duration timeout) {
@@ -230,6 +246,19 @@ public final class GraphBuilder {
         needs.add(needed);
         args.get(index).forEach(arg -> arg.references(r -> link(index, needed, r)));
         kwargs.get(index).values().forEach(arg -> arg.references(r -> link(index, needed, r)));
+        Command command = commands.get(index);
+        for (String name : command.follows()) {
+            Integer other = indexes.get(name);
+            if (other == null || other == index) {
+                throw badGraph(
+                        command.name(),
+                        "follows",
+                        other == null
+                                ? "it follows '" + name + "', but no command has that name"
+                                : "it follows itself");
+            }
+            needed.add(other);
+        }
         needed.forEach(other -> dependants.get(other).add(index));
     }
 

@@ -18,7 +18,6 @@ import io.mpreg.engine.rpc.provider.Invocation;
 import io.mpreg.engine.rpc.provider.Measurement;
 import io.mpreg.engine.rpc.provider.Provider;
 import io.mpreg.engine.rpc.spi.ResultCache;
-import io.mpreg.engine.rpc.spi.RpcSettings;
 import io.mpreg.engine.time.Timers;
 import io.mpreg.engine.topic.TopicName;
 import java.time.Duration;
@@ -47,6 +46,8 @@ import org.jspecify.annotations.Nullable;
  * either   timeout, cancellation, abort           ENDED    the attempt is cancelled
  * ENDED    any                                    ENDED    none
  * </pre>
+ *
+ * <p>A command that is tried again gets a new run for each try.
  *
  * <p><b>Threads.</b> In a graph, every event except progress runs on the request's serial executor.
  * A single call has no such executor: its attempts follow each other, and they race with the
@@ -79,6 +80,8 @@ final class CommandRun implements Attempt.Listener {
 
     private boolean started;
     private boolean cached;
+    private boolean lost;
+    private int earlierAttempts;
     private int sampleWeight;
     private long startedAt;
     private long endedAt;
@@ -97,6 +100,12 @@ final class CommandRun implements Attempt.Listener {
         this.services = owner.services;
         this.plan = plan;
         this.serial = serial;
+    }
+
+    /** Makes the outcome count the attempts of earlier tries. */
+    CommandRun after(int attempts) {
+        earlierAttempts = attempts;
+        return this;
     }
 
     /** Starts the timeout and makes the first attempt. */
@@ -208,10 +217,8 @@ final class CommandRun implements Attempt.Listener {
                             .permissions()
                             .deny(Action.CALL, invocation.function(), denied.message());
         }
-        if (end instanceof AttemptEnd.Lost lost) {
-            if (lost.started()) {
-                owner.lostTime();
-            }
+        if (end instanceof AttemptEnd.Lost loss) {
+            lost |= loss.started();
             last.health().failed();
         } else {
             last.health().answered();
@@ -238,10 +245,10 @@ final class CommandRun implements Attempt.Listener {
         if (started) {
             count(Objects.requireNonNull(meter), end);
         }
-        if (owner.request.progress()) {
-            services.recent().ended(progress(endedAt), owner.caller.caller().owner());
+        boolean last = owner.isLastTry(this, end);
+        if (last) {
+            announce(end);
         }
-        owner.events.commandEnded(this, end);
         if (started && !cached) {
             TopicName topic =
                     services.meters()
@@ -251,7 +258,25 @@ final class CommandRun implements Attempt.Listener {
                 owner.events.functionEnded(topic, this, end);
             }
         }
-        owner.commandEnded(this, end);
+        if (last) {
+            owner.commandEnded(this, end);
+        } else {
+            owner.tryEnded(this, end);
+        }
+    }
+
+    /** Reports the end of the command to the monitor and to its topics. */
+    void announce(CommandEnd end) {
+        if (owner.request.progress()) {
+            services.recent().ended(progress(endedAt), owner.caller.caller().owner());
+        }
+        owner.events.commandEnded(this, end);
+    }
+
+    /** Gives a waiting command an outcome from storage, without any effect. */
+    void restore(CommandEnd end) {
+        state = State.ENDED;
+        outcome = end;
     }
 
     private void count(FunctionMeter counts, CommandEnd end) {
@@ -295,10 +320,8 @@ final class CommandRun implements Attempt.Listener {
      * A graph has its own timer for the request's timeout.
      */
     private long scheduleTimeout(long now) {
-        long requestDeadline = owner.acceptedAt + owner.timeout.toNanos();
-        Duration own =
-                RpcSettings.bounded(
-                        plan.command().timeout().orElse(services.settings().commandTimeout()));
+        long requestDeadline = owner.deadline(now);
+        Duration own = owner.timeOf(plan.command());
         if (own.toNanos() < requestDeadline - now) {
             timer = services.timeouts().schedule(own, () -> owner.post(() -> timedOut(own)));
             return now + own.toNanos();
@@ -438,6 +461,11 @@ final class CommandRun implements Attempt.Listener {
         return tried.size();
     }
 
+    /** Returns whether a provider was lost while it may have run the function. */
+    boolean wasLost() {
+        return lost;
+    }
+
     long startedAt() {
         return startedAt;
     }
@@ -488,7 +516,7 @@ final class CommandRun implements Attempt.Listener {
                 ended.skippedBecause(),
                 plan.level(),
                 node(),
-                attempts(),
+                earlierAttempts + attempts(),
                 started ? (endedAt - startedAt) / NANOS_PER_MILLI : 0,
                 (start - owner.acceptedAt) / NANOS_PER_MILLI,
                 owner.request.summary()

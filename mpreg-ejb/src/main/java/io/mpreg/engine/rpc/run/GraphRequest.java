@@ -3,10 +3,10 @@ package io.mpreg.engine.rpc.run;
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.Payload;
-import io.mpreg.api.Value;
+import io.mpreg.api.rpc.Command;
 import io.mpreg.api.rpc.CommandOutcome;
+import io.mpreg.api.rpc.ExecutionSummary;
 import io.mpreg.api.rpc.RpcRequest;
-import io.mpreg.api.rpc.RpcResult;
 import io.mpreg.concurrent.SerialExecutor;
 import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.rpc.await.EventWaits;
@@ -16,13 +16,16 @@ import io.mpreg.engine.rpc.graph.CommandPlan;
 import io.mpreg.engine.rpc.graph.EventPlan;
 import io.mpreg.engine.rpc.graph.Graph;
 import io.mpreg.engine.rpc.graph.LazyJson;
+import io.mpreg.engine.rpc.graph.RetryRules;
 import io.mpreg.engine.rpc.graph.Template;
 import io.mpreg.engine.rpc.provider.Provider;
 import io.mpreg.engine.rpc.spi.RpcSettings;
 import io.mpreg.engine.time.Timers;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayDeque;
-import java.util.LinkedHashMap;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -45,10 +48,12 @@ final class GraphRequest extends OpenRequest implements EventWaits.Listener {
     private final RequestMemory memory;
     private final ArrayDeque<CommandRun> ready = new ArrayDeque<>();
     private final @Nullable LazyJson[] eventValues;
+    private final Map<Integer, Timers.Timer> pauses = new HashMap<>();
 
     // Indexed by command.
     private final CommandRun[] runs;
     private final int[] unresolved;
+    private final int[] tries;
     private final @Nullable LazyJson[] values;
 
     private @Nullable EventWaits waits;
@@ -78,13 +83,14 @@ final class GraphRequest extends OpenRequest implements EventWaits.Listener {
         this.remaining = graph.commands().size();
         this.runs = new CommandRun[remaining];
         this.unresolved = new int[remaining];
+        this.tries = new int[remaining];
         this.values = new LazyJson[remaining];
         this.eventValues = new LazyJson[graph.events().size()];
         for (CommandPlan plan : graph.commands()) {
             runs[plan.index()] = new CommandRun(this, plan, serial);
             unresolved[plan.index()] = plan.dependencies().size() + plan.events().size();
         }
-        this.levels = new LevelLog(graph, runs, caller.codec(), acceptedAt, request.intermediate());
+        this.levels = new LevelLog(graph, caller.codec(), acceptedAt, request.intermediate());
         this.memory = new RequestMemory(services.host().requestMemory());
     }
 
@@ -153,7 +159,7 @@ final class GraphRequest extends OpenRequest implements EventWaits.Listener {
     private void startRoots() {
         for (int i = 0; i < runs.length; i++) {
             if (runs[i].plan().dependencies().isEmpty() && runs[i].plan().events().isEmpty()) {
-                ready.add(runs[i]);
+                enqueue(runs[i]);
             }
         }
     }
@@ -186,6 +192,7 @@ final class GraphRequest extends OpenRequest implements EventWaits.Listener {
             run.end(new CommandEnd.Failed(e.code(), String.valueOf(e.getMessage())));
             return;
         }
+        tries[plan.index()]++;
         run.start(arguments, now);
     }
 
@@ -204,7 +211,7 @@ final class GraphRequest extends OpenRequest implements EventWaits.Listener {
         if (run.attempts() == 1) {
             running++;
             maxParallel = Math.max(maxParallel, running);
-            if (levels.started(run)) {
+            if (levels.started(run.plan(), run.startedAt())) {
                 events.levelStarted(run.plan().level());
             }
         }
@@ -219,10 +226,11 @@ final class GraphRequest extends OpenRequest implements EventWaits.Listener {
         if (run.started()) {
             running--;
         }
-        for (int level = levels.ended(run); level < levels.reported(); level++) {
+        CommandPlan plan = run.plan();
+        int before = levels.ended(plan, run.endedAt(), outcome.value().orElse(null));
+        for (int level = before; level < levels.reported(); level++) {
             events.levelCompleted(level, levels.result(level));
         }
-        CommandPlan plan = run.plan();
         if (outcome instanceof CommandEnd.Succeeded success) {
             values[plan.index()] = retain(success.payload());
             for (int index : plan.dependants()) {
@@ -281,8 +289,49 @@ final class GraphRequest extends OpenRequest implements EventWaits.Listener {
     private void resolve(String dependency, CommandRun run) {
         events.resolved(dependency, run);
         if (--unresolved[run.plan().index()] == 0) {
-            ready.add(run);
+            enqueue(run);
         }
+    }
+
+    private void enqueue(CommandRun run) {
+        Command command = run.plan().command();
+        if (command.delay().isZero() && command.notBefore().isEmpty()) {
+            ready.add(run);
+            return;
+        }
+        Instant now = services.clock().instant();
+        Duration early = Duration.between(now, command.notBefore().orElse(now));
+        enqueueAfter(run, early.compareTo(command.delay()) > 0 ? early : command.delay());
+    }
+
+    private void enqueueAfter(CommandRun run, Duration pause) {
+        Timers.cancel(
+                pauses.put(
+                        run.plan().index(),
+                        schedule(RpcSettings.bounded(pause), () -> ready.add(run))));
+    }
+
+    @Override
+    boolean isLastTry(CommandRun run, CommandEnd end) {
+        // A try that could not start in time would hide the failure behind a time-out.
+        long now = run.endedAt();
+        return stopping
+                || pause(run, end).filter(pause -> pause.toNanos() < deadline(now) - now).isEmpty();
+    }
+
+    private Optional<Duration> pause(CommandRun run, CommandEnd end) {
+        int tried = tries[run.plan().index()];
+        return tried == 0 ? Optional.empty() : RetryRules.pause(run.plan().command(), tried, end);
+    }
+
+    @Override
+    void tryEnded(CommandRun run, CommandEnd end) {
+        if (run.started()) {
+            running--;
+        }
+        CommandRun next = new CommandRun(this, run.plan(), serial).after(run.report().attempt());
+        runs[run.plan().index()] = next;
+        enqueueAfter(next, pause(run, end).orElseThrow());
     }
 
     @Override
@@ -319,31 +368,15 @@ final class GraphRequest extends OpenRequest implements EventWaits.Listener {
 
     private void finish() {
         long now = services.clock().nanos();
-        Map<String, Value> results = new LinkedHashMap<>();
-        Map<String, CommandOutcome> outcomes = new LinkedHashMap<>();
-        int succeeded = 0;
+        List<CommandOutcome> outcomes = new ArrayList<>(runs.length);
         for (CommandRun run : runs) {
-            CommandOutcome outcome = run.report();
-            outcomes.put(run.plan().name(), outcome);
-            if (outcome.value().isPresent()) {
-                succeeded++;
-                if (run.plan().dependants().isEmpty()) {
-                    results.put(run.plan().name(), outcome.value().get());
-                }
-            }
+            outcomes.add(run.report());
         }
-        complete(
-                new RpcResult(
-                        identity.requestId(),
-                        identity.correlationId(),
-                        results,
-                        outcomes,
-                        runs.length == 0 ? 100 : 100.0 * succeeded / runs.length,
-                        levels.results(),
-                        request.summary()
-                                ? Optional.of(levels.summary(now, maxParallel))
-                                : Optional.empty()),
-                now);
+        Optional<ExecutionSummary> summary =
+                request.summary()
+                        ? Optional.of(levels.summary(now, maxParallel, outcomes))
+                        : Optional.empty();
+        complete(GraphResult.of(identity, graph, outcomes, levels, summary), now);
     }
 
     @Override
@@ -351,6 +384,7 @@ final class GraphRequest extends OpenRequest implements EventWaits.Listener {
         finished = true;
         Timers.cancel(requestTimer);
         Timers.cancel(heartbeatTimer);
+        pauses.values().forEach(Timers.Timer::cancel);
         if (waits != null) {
             waits.close();
         }

@@ -1,17 +1,21 @@
 package io.mpreg.engine.rpc.run;
 
+import io.mpreg.api.Payload;
 import io.mpreg.api.Value;
 import io.mpreg.api.codec.ValueCodec;
+import io.mpreg.api.rpc.CommandOutcome;
 import io.mpreg.api.rpc.ExecutionSummary;
 import io.mpreg.api.rpc.LevelResult;
-import io.mpreg.engine.rpc.graph.CommandEnd;
+import io.mpreg.engine.rpc.graph.CommandPlan;
 import io.mpreg.engine.rpc.graph.Graph;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The timings and intermediate results of a request's levels. Not thread-safe.
@@ -23,7 +27,7 @@ final class LevelLog {
     private static final double NANOS_PER_MILLI = 1e6;
 
     private final Graph graph;
-    private final CommandRun[] runs;
+    private final @Nullable Payload[] values;
     private final ValueCodec codec;
     private final long acceptedAt;
     private final boolean intermediate;
@@ -35,14 +39,9 @@ final class LevelLog {
     private int reported;
     private int crossClusterHops;
 
-    LevelLog(
-            Graph graph,
-            CommandRun[] runs,
-            ValueCodec codec,
-            long acceptedAt,
-            boolean intermediate) {
+    LevelLog(Graph graph, ValueCodec codec, long acceptedAt, boolean intermediate) {
         this.graph = graph;
-        this.runs = runs;
+        this.values = new Payload[intermediate ? graph.commands().size() : 0];
         this.codec = codec;
         this.acceptedAt = acceptedAt;
         this.intermediate = intermediate;
@@ -57,13 +56,13 @@ final class LevelLog {
     }
 
     /** Records a command's start; returns whether it is the first in its level. */
-    boolean started(CommandRun run) {
-        int level = run.plan().level();
+    boolean started(CommandPlan plan, long at) {
+        int level = plan.level();
         if (started[level]) {
             return false;
         }
         started[level] = true;
-        firstStart[level] = run.startedAt();
+        firstStart[level] = at;
         return true;
     }
 
@@ -72,14 +71,17 @@ final class LevelLog {
      *
      * @return the previous value of {@link #reported}
      */
-    int ended(CommandRun run) {
-        int level = run.plan().level();
-        lastEnd[level] = run.endedAt();
+    int ended(CommandPlan plan, long at, @Nullable Payload value) {
+        int level = plan.level();
+        if (intermediate) {
+            values[plan.index()] = value;
+        }
+        lastEnd[level] = at;
         open[level]--;
         int before = reported;
         while (reported < open.length && open[reported] == 0) {
             if (intermediate) {
-                report(reported, run.endedAt());
+                report(reported, at);
             }
             reported++;
         }
@@ -103,9 +105,9 @@ final class LevelLog {
     private void report(int level, long now) {
         Map<String, Value> own = new LinkedHashMap<>();
         for (int index : graph.levels().get(level)) {
-            CommandEnd outcome = runs[index].outcome();
-            if (outcome != null && outcome.succeeded()) {
-                own.put(runs[index].plan().name(), new Value(outcome.value().orElseThrow(), codec));
+            Payload value = values[index];
+            if (value != null) {
+                own.put(graph.commands().get(index).name(), new Value(value, codec));
             }
         }
         double elapsed = (now - acceptedAt) / NANOS_PER_MILLI;
@@ -119,7 +121,7 @@ final class LevelLog {
         return results;
     }
 
-    ExecutionSummary summary(long now, int maxParallel) {
+    ExecutionSummary summary(long now, int maxParallel, Collection<CommandOutcome> outcomes) {
         List<Double> times = new ArrayList<>();
         int slowest = -1;
         double sum = 0;
@@ -132,9 +134,9 @@ final class LevelLog {
             }
         }
         TreeSet<String> nodes = new TreeSet<>();
-        for (CommandRun run : runs) {
-            if (run.started() && !run.node().isEmpty()) {
-                nodes.add(run.node());
+        for (CommandOutcome outcome : outcomes) {
+            if (!outcome.node().isEmpty()) {
+                nodes.add(outcome.node());
             }
         }
         return new ExecutionSummary(

@@ -3,6 +3,7 @@ package io.mpreg.engine.rpc.run;
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.Headers;
 import io.mpreg.api.MpregException;
+import io.mpreg.api.rpc.Command;
 import io.mpreg.api.rpc.CommandOutcome;
 import io.mpreg.api.rpc.RpcRequest;
 import io.mpreg.api.rpc.RpcResult;
@@ -12,6 +13,7 @@ import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.monitor.Spans;
 import io.mpreg.engine.rpc.graph.CommandEnd;
 import io.mpreg.engine.rpc.provider.Provider;
+import io.mpreg.engine.rpc.spi.RpcSettings;
 import io.mpreg.wire.text.LogText;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -46,7 +48,6 @@ public abstract sealed class OpenRequest permits SingleCall, GraphRequest {
     private @Nullable Instant acceptedInstant;
     private final Consumer<OpenRequest> onEnd;
     private final CompletableFuture<RpcResult> result = new CompletableFuture<>();
-    private volatile boolean lostTime;
 
     OpenRequest(
             RequestServices services,
@@ -103,11 +104,7 @@ public abstract sealed class OpenRequest permits SingleCall, GraphRequest {
 
     /** Returns whether a provider was lost while it ran a command, which then had less time. */
     public final boolean hasLostTime() {
-        return lostTime;
-    }
-
-    final void lostTime() {
-        lostTime = true;
+        return commands().stream().anyMatch(CommandRun::wasLost);
     }
 
     /** Cancels every command that has no outcome yet. */
@@ -130,6 +127,24 @@ public abstract sealed class OpenRequest permits SingleCall, GraphRequest {
 
     /** Handles the outcome of a command; called at most once for each. */
     abstract void commandEnded(CommandRun run, CommandEnd outcome);
+
+    /** Returns whether the end of a run is the outcome of its command. */
+    boolean isLastTry(CommandRun run, CommandEnd end) {
+        return true;
+    }
+
+    /** Handles the end of a run that is not {@linkplain #isLastTry the last try}. */
+    void tryEnded(CommandRun run, CommandEnd end) {}
+
+    /** Returns the time that one try of a command may take. */
+    Duration timeOf(Command command) {
+        return RpcSettings.bounded(command.timeout().orElse(services.settings().commandTimeout()));
+    }
+
+    /** Returns the time at which the request ends a try that starts now, on the monotonic clock. */
+    long deadline(long now) {
+        return acceptedAt + timeout.toNanos();
+    }
 
     /** Releases the request's own memory, timers and subscriptions; may be called repeatedly. */
     abstract void release();
