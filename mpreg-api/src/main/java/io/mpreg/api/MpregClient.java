@@ -72,12 +72,14 @@ public interface MpregClient {
 
     /** Returns the client for locks and leadership. */
     default LockClient locks() {
-        throw new UnsupportedOperationException("this client has no access to locks");
+        throw MpregException.of(
+                ErrorCode.BAD_REQUEST, "this client's node has no locks; upgrade the node");
     }
 
     /** Returns the client for durable counters. */
     default CounterClient counters() {
-        throw new UnsupportedOperationException("this client has no access to counters");
+        throw MpregException.of(
+                ErrorCode.BAD_REQUEST, "this client's node has no counters; upgrade the node");
     }
 
     /** Returns the client for timelines, health and metrics. */
