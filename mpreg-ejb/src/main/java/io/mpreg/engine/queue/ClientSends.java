@@ -4,7 +4,6 @@ import io.mpreg.api.Correlation;
 import io.mpreg.api.Headers;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.MpregLimitException;
-import io.mpreg.api.MpregRequestException;
 import io.mpreg.api.Ulid;
 import io.mpreg.api.queue.QueueMessage;
 import io.mpreg.api.queue.RoutedReceipt;
@@ -27,7 +26,6 @@ import io.mpreg.engine.queue.spi.DeliveryTerms;
 import io.mpreg.engine.queue.spi.MessageContent;
 import io.mpreg.engine.queue.spi.client.OrderedSends;
 import io.mpreg.engine.route.UnifiedMessage;
-import io.mpreg.engine.time.MessageSeries;
 import io.mpreg.engine.topic.TopicName;
 import java.util.List;
 import java.util.Optional;
@@ -165,7 +163,7 @@ final class ClientSends {
      * Starts a send that has passed the gate and the early capacity check.
      */
     private CompletableFuture<SendReceipt> begin(String name, QueueMessage message, boolean drive) {
-        DeliveryTerms terms = SendTerms.of(message, shared);
+        DeliveryTerms terms = terms(message);
         QueueSend send =
                 new QueueSend(
                         id(message),
@@ -222,7 +220,7 @@ final class ClientSends {
     private CompletableFuture<RoutedReceipt> route(
             String topic, QueueMessage message, SendStrategy strategy) {
         permissions.authorize(Action.SEND, topic);
-        DeliveryTerms terms = SendTerms.of(withEffectiveTerms(message), shared);
+        DeliveryTerms terms = terms(withEffectiveTerms(message));
         MessageContent content = content(Optional.of(topic), message);
         Ulid id = id(message);
         Supplier<CompletableFuture<RoutedReceipt>> here =
@@ -253,7 +251,7 @@ final class ClientSends {
                     DeliveryTerms bound =
                             guarantee.isEmpty() || message.guaranteeSet()
                                     ? terms
-                                    : SendTerms.of(message.guarantee(guarantee.get()), shared);
+                                    : terms(message.guarantee(guarantee.get()));
                     QueueSend copy = new QueueSend(id, content, bound, ownLife);
                     if (isArrival(message)) {
                         return deliver(queue, copy, false);
@@ -308,16 +306,17 @@ final class ClientSends {
         return exported.choose(context.caller(), strategy, content, here);
     }
 
+    /* Only the node sends a series, so that no client can raise its highest id. */
+    private DeliveryTerms terms(QueueMessage message) {
+        DeliveryTerms terms = SendTerms.of(message, shared);
+        return context.caller().origin() == Caller.Origin.NODE ? terms.inSeries() : terms;
+    }
+
     private Ulid id(QueueMessage message) {
         return message.messageId().orElseGet(shared.ulids::next);
     }
 
     private MessageContent content(Optional<String> topic, QueueMessage message) {
-        if (MessageSeries.isReserved(message.dedupeId())
-                && context.caller().origin() != Caller.Origin.NODE) {
-            throw MpregRequestException.field(
-                    "dedupeId", "ids below 'mpreg.series.' belong to schedules; choose another");
-        }
         if (topic.isPresent()) {
             context.gate().admitPublish(context.caller(), TopicName.of(topic.get()));
             // Consumers take the topic for the message's origin, also after a direct send.

@@ -12,7 +12,8 @@ import org.jspecify.annotations.Nullable;
  * however late it comes. Schedules send series; clients cannot.
  *
  * <p>An id has the message's time in its upper half, and the number of the series in its lower. A
- * send is marked by its deduplication id, and a publication by {@link #HEADER}.
+ * send is marked by its deduplication id, and a publication by {@link #HEADER}. Both count only if
+ * the node is the caller: from a client, the same deduplication id is an ordinary one.
  */
 public final class MessageSeries {
 
@@ -42,7 +43,7 @@ public final class MessageSeries {
 
         private final String prefix = PREFIX + name() + ":";
 
-        /** Returns the deduplication id that gives a message this treatment. */
+        /** Returns the deduplication id that gives a message of the node this treatment. */
         public String dedupeId(Ulid id) {
             return prefix + id;
         }
@@ -66,14 +67,9 @@ public final class MessageSeries {
         return id.low();
     }
 
-    /** Returns whether a deduplication id is one that only the node may give. */
-    public static boolean isReserved(Optional<String> dedupeId) {
-        return dedupeId.isPresent() && dedupeId.get().startsWith(PREFIX);
-    }
-
     /** Returns the rule that a deduplication id names; null if it names none. */
     public static @Nullable Rule ruleOf(Optional<String> dedupeId) {
-        if (isReserved(dedupeId)) {
+        if (dedupeId.isPresent()) {
             for (Rule rule : Rule.values()) {
                 if (dedupeId.orElseThrow().startsWith(rule.prefix)) {
                     return rule;

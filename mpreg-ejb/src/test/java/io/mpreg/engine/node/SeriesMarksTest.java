@@ -51,6 +51,19 @@ class SeriesMarksTest {
     }
 
     @Test
+    void theSameDeduplicationIdFromAClientIsAnOrdinaryOneAlsoAfterARestart() {
+        try (RuledNode lab = new RuledNode(data)) {
+            assertThat(isDuplicate(asClient(lab), 3)).isFalse();
+            assertThat(isDuplicate(asClient(lab), 2)).isFalse();
+        }
+        try (RuledNode lab = new RuledNode(data)) {
+            QueueMessage again = message(3).messageId(MessageSeries.id(SERIES, 9));
+            assertThat(asClient(lab).send("q", again).duplicate()).isTrue();
+            assertThat(isDuplicate(asClient(lab), 1)).isFalse();
+        }
+    }
+
+    @Test
     void aMergeKeepsAnEarlierMessageThatOnlyTheOtherPartHas() {
         try (SimulatedNodes nodes =
                 new SimulatedNodes(1, data, SeriesMarksTest::serving)
@@ -76,6 +89,10 @@ class SeriesMarksTest {
         ClusterSettings cluster =
                 RecordCopy.of(all.cluster()).with("withoutMajority", WithoutMajority.SERVE).build();
         return RecordCopy.of(all).with("cluster", cluster).build();
+    }
+
+    private static QueueClient asClient(RuledNode lab) {
+        return lab.node.client(Caller.local("test"), Codecs.plain(), Runnable::run).queues();
     }
 
     private static QueueClient asNode(RuledNode lab) {

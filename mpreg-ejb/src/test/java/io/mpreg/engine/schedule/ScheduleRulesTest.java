@@ -250,15 +250,19 @@ class ScheduleRulesTest {
                                 .messageId(later)
                                 .headers(first.headers())
                                 .guarantee(Guarantee.EXACTLY_ONCE));
-        QueueMessage forged =
-                QueueMessage.of(1)
-                        .messageId(later)
-                        .dedupeId(MessageSeries.Rule.NEXT.dedupeId(later))
-                        .guarantee(Guarantee.EXACTLY_ONCE);
-        fails(ErrorCode.BAD_REQUEST, () -> lab.client.queues().send("jobs", forged));
+        Ulid latest = MessageSeries.id(MessageSeries.numberOf(later), later.millis() + 1);
+        lab.client
+                .queues()
+                .send(
+                        "jobs",
+                        QueueMessage.of(1)
+                                .headers(first.headers())
+                                .messageId(latest)
+                                .dedupeId(MessageSeries.Rule.NEXT.dedupeId(latest))
+                                .guarantee(Guarantee.EXACTLY_ONCE));
         lab.seconds(10);
 
-        assertThat(lab.waiting("jobs")).isEqualTo(seconds(10, 10, 20));
+        assertThat(lab.waiting("jobs")).isEqualTo(seconds(10, 10, 10, 20));
     }
 
     @Test

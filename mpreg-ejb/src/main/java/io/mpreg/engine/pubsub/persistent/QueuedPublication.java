@@ -67,6 +67,7 @@ final class QueuedPublication {
                                                 MessageSeries.Rule.NEXT.dedupeId(message.id()))
                                         : Optional.empty(),
                                 1)
+                        .inSeries()
                         .undirected()
                         .canonical());
     }

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param expiresAt the expiry in milliseconds since 1970, or {@link #NEVER}
  * @param orderingKey messages with the same key are delivered one at a time
  * @param dedupeId the sender's deduplication id
- * @param requiredAcks the size of a quorum
+ * @param requiredAcks the size of a quorum; 0 marks a message in a {@link MessageSeries}
  */
 public record DeliveryTerms(
         Guarantee guarantee,
@@ -30,6 +30,9 @@ public record DeliveryTerms(
 
     /** The expiry time of a message that does not expire. */
     public static final long NEVER = Deadlines.NEVER;
+
+    /** A number of acknowledgements that no version has accepted from a client. */
+    private static final int IN_SERIES = 0;
 
     /** The default terms. */
     public static final DeliveryTerms PLAIN =
@@ -52,10 +55,20 @@ public record DeliveryTerms(
         return new DedupeKey.Given(dedupeId.orElseGet(id::toString));
     }
 
+    /**
+     * Returns these terms for a message of the node: in a {@link MessageSeries} if it is
+     * EXACTLY_ONCE and its deduplication id names a rule, and otherwise unchanged.
+     */
+    public DeliveryTerms inSeries() {
+        return guarantee == Guarantee.EXACTLY_ONCE && MessageSeries.ruleOf(dedupeId) != null
+                ? new DeliveryTerms(
+                        guarantee, priority, notBefore, expiresAt, orderingKey, dedupeId, IN_SERIES)
+                : this;
+    }
+
     /** Returns the only key of a message in a {@link MessageSeries}; null for any other message. */
     public DedupeKey.@Nullable InSeries seriesKey(Ulid id) {
-        MessageSeries.Rule rule =
-                guarantee == Guarantee.EXACTLY_ONCE ? MessageSeries.ruleOf(dedupeId) : null;
+        MessageSeries.Rule rule = requiredAcks == IN_SERIES ? MessageSeries.ruleOf(dedupeId) : null;
         return rule == null ? null : new DedupeKey.InSeries(id, rule);
     }
 
