@@ -88,30 +88,18 @@ final class DirectLocks {
     }
 
     /** A lock that is also lost when its application stops. */
-    private final class Held implements FencedLock {
-        private final FencedLock lock;
-
+    private final class Held extends ForwardingLock {
         // Guarded by this.
         private final List<Runnable> actions = new ArrayList<>(0);
         private boolean taken;
 
         Held(FencedLock lock) {
-            this.lock = lock;
+            super(lock);
         }
 
         @Override
-        public String name() {
-            return lock.name();
-        }
-
-        @Override
-        public long fence() {
-            return lock.fence();
-        }
-
-        @Override
-        public boolean isHeld() {
-            return !stopped && lock.isHeld();
+        boolean hasEnded() {
+            return stopped;
         }
 
         @Override
@@ -157,11 +145,6 @@ final class DirectLocks {
         public void close() {
             held.remove(this);
             lock.close();
-        }
-
-        @Override
-        public String toString() {
-            return lock.toString();
         }
     }
 }

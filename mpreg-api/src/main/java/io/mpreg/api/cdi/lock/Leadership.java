@@ -179,32 +179,16 @@ final class Leadership {
     }
 
     /** The lock as its leader sees it: held until the end is told, which is before the release. */
-    private final class Term implements FencedLock {
-        private final FencedLock lock;
+    private final class Term extends ForwardingLock {
         private final CompletableFuture<Void> told = new CompletableFuture<>();
 
         Term(FencedLock lock) {
-            this.lock = lock;
+            super(lock);
         }
 
         @Override
-        public String name() {
-            return lock.name();
-        }
-
-        @Override
-        public long fence() {
-            return lock.fence();
-        }
-
-        @Override
-        public boolean isHeld() {
-            return isCurrent(this) && lock.isHeld();
-        }
-
-        @Override
-        public void onLost(Runnable action) {
-            lock.onLost(action);
+        boolean hasEnded() {
+            return !isCurrent(this);
         }
 
         @Override

@@ -29,7 +29,10 @@ public final class ConfiguredBindings implements Standing {
     private final SerialLoop.Step loop;
     private final Queue<QueueBinding> pending;
 
-    /** The messages that wait for the next attempt; the gate bounds them. */
+    /**
+     * The messages that wait for the next attempt. The gate, the only caller of {@link
+     * #whenCurrent}, counts each against its limit until it has left this queue.
+     */
     private final Queue<CompletableFuture<Void>> waiting = new ConcurrentLinkedQueue<>();
 
     private volatile boolean closed;

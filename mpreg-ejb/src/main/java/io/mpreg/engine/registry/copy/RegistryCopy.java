@@ -1,6 +1,5 @@
 package io.mpreg.engine.registry.copy;
 
-import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.NodeInfo;
 import io.mpreg.engine.memory.MemoryAccount;
@@ -12,23 +11,17 @@ import io.mpreg.engine.registry.state.DefinitionKey;
 import io.mpreg.engine.registry.state.Definitions;
 import io.mpreg.engine.registry.state.Delta;
 import io.mpreg.engine.registry.state.Lineage;
-import io.mpreg.engine.registry.state.Proposal;
 import io.mpreg.wire.text.LogText;
 import java.lang.System.Logger;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
-import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 
 /**
  * This node's copy of the registry, on its disk and in memory.
@@ -39,17 +32,12 @@ import java.util.stream.Stream;
 public final class RegistryCopy {
     private static final Logger LOG = System.getLogger(RegistryCopy.class.getName());
 
-    /** The limit of a definition's ids; the first one and the latest stay. */
-    private static final int MAX_IDS = 16;
-
-    private static final String REMEDY = "move the folder 'registry' out of the data folder";
-
     private final NodeInfo owner;
     private final Optional<CopyLog> log;
     private final MemoryAccount memory;
     private final Map<String, DefinitionKind> kinds = new ConcurrentHashMap<>();
     private final Map<String, Consumer<String>> listeners = new HashMap<>();
-    private volatile CopyContent content = new CopyContent(new Definitions());
+    private volatile CopyContent content;
     private volatile long lapsedAt;
     private volatile long storedIndex;
     private volatile boolean unstored;
@@ -67,68 +55,16 @@ public final class RegistryCopy {
         this.owner = owner;
         this.log = disk.map(CopyLog::new);
         this.memory = memory;
-        for (byte[] bytes : replay()) {
-            AtomicReference<NodeInfo> writer = new AtomicReference<>(owner);
-            CopyRecord record =
-                    CopyRecord.of(
-                            bytes,
-                            (cluster, node) ->
-                                    writer.set(new NodeInfo(node, cluster, owner.version())));
-            if (record.agreed().flatMap(Delta::whole).isPresent()) {
-                if (shared) {
-                    checkOwner(Objects.requireNonNull(writer.get()));
-                }
-                content = new CopyContent(new Definitions(record.agreed().get()));
-            }
-            content.apply(record);
-            lapsedAt = record.lapsedAt();
-        }
+        StoredCopy stored = StoredCopy.read(log, owner, shared);
+        content = stored.content();
+        lapsedAt = stored.lapsedAt();
         storedIndex = content.agreed.index();
         book();
     }
 
-    private List<byte[]> replay() {
-        try {
-            return log.map(CopyLog::replay).orElse(List.of());
-        } catch (MpregException e) {
-            throw withRemedy(e);
-        }
-    }
-
     /** Returns a failure to open the journal, with the remedy if it is damaged. */
     public static MpregException withRemedy(MpregException e) {
-        return e.code() != ErrorCode.STORAGE_CORRUPT
-                ? e
-                : MpregException.of(
-                        e.code(),
-                        "the journal of the registry is damaged; "
-                                + REMEDY
-                                + ". The node then gets the definitions from the other nodes, and keeps its queues and messages. The damage: "
-                                + e.getMessage(),
-                        e.details(),
-                        e);
-    }
-
-    private void checkOwner(NodeInfo writer) {
-        if (!writer.cluster().equals(owner.cluster()) || !writer.node().equals(owner.node())) {
-            throw MpregException.of(
-                    ErrorCode.BAD_CONFIGURATION,
-                    "the data folder is that of node '"
-                            + writer.node()
-                            + "' of cluster '"
-                            + writer.cluster()
-                            + "', but this is node '"
-                            + owner.node()
-                            + "' of cluster '"
-                            + owner.cluster()
-                            + "'; correct mpreg.node.data-dir, mpreg.node.id or mpreg.node.cluster. To bring its queues and messages into this cluster as this node's, "
-                            + REMEDY
-                            + (writer.cluster().equals(owner.cluster())
-                                    ? ", and after the start run 'mpreg node forget "
-                                            + writer.node()
-                                            + "'"
-                                    : ""));
-        }
+        return StoredCopy.withRemedy(e);
     }
 
     /** Returns the registry's content, as far as this node has it. */
@@ -305,7 +241,8 @@ public final class RegistryCopy {
         found.forEach(
                 (name, introduced) -> {
                     DefinitionKey key = new DefinitionKey(kind.name(), name);
-                    merged(key, introduced)
+                    new CopyMerge(content, kinds)
+                            .merged(key, introduced)
                             .map(next -> Provisional.of(base(key), next))
                             .ifPresent(next -> changes.put(key, Optional.of(next)));
                 });
@@ -315,76 +252,9 @@ public final class RegistryCopy {
         }
     }
 
-    /* The result is empty if the arriving definition is deleted, or adds nothing. */
-    private Optional<Definition> merged(DefinitionKey key, Definition arriving) {
-        Optional<Definition> present = find(key);
-        return content.living(arriving)
-                .map(alive -> present.map(known -> merge(key, known, alive)).orElse(alive))
-                .filter(next -> present.filter(next::saysTheSame).isEmpty());
-    }
-
-    private Definition merge(DefinitionKey key, Definition present, Definition arriving) {
-        List<Long> ids =
-                new ArrayList<>(
-                        Stream.concat(present.ids().stream(), arriving.ids().stream())
-                                .distinct()
-                                .toList());
-        while (ids.size() > MAX_IDS) {
-            ids.remove(1);
-        }
-        return new Definition(
-                ids,
-                present.version(),
-                kinds.getOrDefault(key.kind(), DefinitionKind.of(key.kind()))
-                        .merger()
-                        .merge(present, arriving));
-    }
-
-    /** A part of the provisional definitions and deletions, with the proposal that imports it. */
-    public record ImportStep(Map<DefinitionKey, Provisional> definitions, Proposal proposal) {}
-
     /** Returns the next part to import, whose proposal has about a size. Deletions go first. */
     public synchronized ImportStep nextImport(int bytes) {
-        List<Long> deleted =
-                content.deleted.all().stream().limit(bytes / (2L * Long.BYTES)).toList();
-        Map<DefinitionKey, Provisional> part = new LinkedHashMap<>();
-        Map<DefinitionKey, Definition> writes = new LinkedHashMap<>();
-        long room = deleted.size() < content.deleted.size() ? 0 : bytes;
-        for (Iterator<Map.Entry<DefinitionKey, Provisional>> all =
-                        content.provisional.entrySet().iterator();
-                room > 0 && all.hasNext(); ) {
-            Map.Entry<DefinitionKey, Provisional> one = all.next();
-            Definition write = imported(one.getKey(), one.getValue()).orElse(null);
-            if (write != null
-                    && write.value().length > room
-                    && !(writes.isEmpty() && deleted.isEmpty())) {
-                break;
-            }
-            part.put(one.getKey(), one.getValue());
-            if (write != null) {
-                writes.put(one.getKey(), write);
-                room -= 2L * Long.SIZE + one.getKey().key().length() + write.value().length;
-            }
-        }
-        return new ImportStep(part, new Proposal(deleted, writes));
-    }
-
-    /* A definition that nobody else has changed meanwhile is replaced, so that removals from it count. */
-    private Optional<Definition> imported(DefinitionKey key, Provisional mine) {
-        Optional<Definition> theirs = content.findAgreed(key);
-        return content.living(mine.definition())
-                .map(
-                        arriving ->
-                                theirs.map(
-                                                present ->
-                                                        present.version() == mine.base()
-                                                                ? new Definition(
-                                                                        arriving.ids(),
-                                                                        present.version(),
-                                                                        arriving.value())
-                                                                : merge(key, present, arriving))
-                                        .orElse(arriving))
-                .filter(next -> theirs.filter(next::saysTheSame).isEmpty());
+        return new CopyMerge(content, kinds).nextImport(bytes);
     }
 
     /**
@@ -393,15 +263,17 @@ public final class RegistryCopy {
      */
     public synchronized void imported(ImportStep step, List<DefinitionKey> refused) {
         Map<DefinitionKey, Optional<Provisional>> done = new LinkedHashMap<>();
-        step.definitions.forEach(
-                (key, one) -> {
-                    if (one.equals(content.provisional.get(key)) && !refused.contains(key)) {
-                        done.put(key, Optional.empty());
-                    }
-                });
+        step.definitions()
+                .forEach(
+                        (key, one) -> {
+                            if (one.equals(content.provisional.get(key))
+                                    && !refused.contains(key)) {
+                                done.put(key, Optional.empty());
+                            }
+                        });
         applyAndStore(
                 new CopyRecord(
-                        Optional.empty(), done, List.of(), step.proposal.deleted(), lapsedAt));
+                        Optional.empty(), done, List.of(), step.proposal().deleted(), lapsedAt));
     }
 
     /** Stores the time since which the node may have missed changes; 0 for none. */

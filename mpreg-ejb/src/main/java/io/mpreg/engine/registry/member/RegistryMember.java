@@ -5,7 +5,7 @@ import io.mpreg.api.MpregException;
 import io.mpreg.concurrent.Futures;
 import io.mpreg.engine.cluster.spi.Discovery;
 import io.mpreg.engine.cluster.spi.Member;
-import io.mpreg.engine.registry.copy.RegistryCopy;
+import io.mpreg.engine.registry.copy.ImportStep;
 import io.mpreg.engine.registry.spi.Registry;
 import io.mpreg.engine.registry.state.DefinitionKey;
 import io.mpreg.engine.registry.state.Lineage;
@@ -164,7 +164,7 @@ public final class RegistryMember {
         }
         importing = true;
         Optional<Lineage> into = context.lineage();
-        RegistryCopy.ImportStep part = context.copy.nextImport(IMPORT_BYTES);
+        ImportStep part = context.copy.nextImport(IMPORT_BYTES);
         propose(leader, part.proposal())
                 .whenComplete(
                         (answer, failure) ->
@@ -172,7 +172,7 @@ public final class RegistryMember {
     }
 
     private void imported(
-            RegistryCopy.ImportStep part,
+            ImportStep part,
             Optional<Lineage> into,
             Proposal.Outcome answer,
             @Nullable Throwable failure) {
@@ -188,7 +188,7 @@ public final class RegistryMember {
         }
     }
 
-    private void reportTooLarge(RegistryCopy.ImportStep part, @Nullable Throwable failure) {
+    private void reportTooLarge(ImportStep part, @Nullable Throwable failure) {
         if (!tooLarge
                 && failure != null
                 && Futures.unwrap(failure) instanceof MpregException refused
