@@ -129,7 +129,8 @@ class CallBackTest {
                             100,
                             List.of(),
                             Optional.empty()),
-                    outcome);
+                    outcome,
+                    true);
         }
 
         @Override

@@ -13,14 +13,22 @@ import io.mpreg.api.codec.ApplicationCodec;
 import io.mpreg.api.queue.ConsumerSpec;
 import io.mpreg.api.queue.QueueClient;
 import io.mpreg.api.queue.QueueSpec;
+import io.mpreg.api.rpc.Command;
+import io.mpreg.api.rpc.RpcRequest;
 import io.mpreg.api.stream.StreamPosition;
 import io.mpreg.api.topic.SubscriptionSpec;
+import io.mpreg.api.transaction.DeferredOperation;
+import io.mpreg.api.transaction.DeferredOperations;
+import io.mpreg.api.workflow.EndTarget;
+import io.mpreg.api.workflow.Retry;
 import io.mpreg.client.connection.ClientSettings;
 import io.mpreg.client.link.Connector;
 import io.mpreg.client.link.Link;
 import io.mpreg.engine.session.PayloadCodec;
 import io.mpreg.wire.json.Json;
+import java.time.Clock;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -150,6 +158,51 @@ class OlderNodeTest {
             assertThatThrownBy(() -> client.queues().configure(inFlight))
                     .hasMessageStartingWith("maxInFlight: the node is too old");
             assertThat(asked).containsOnly("hello", "ping");
+        }
+    }
+
+    @Test
+    void aWorkflowReachesNoNodeThatWouldRunItWithoutItsOptions() {
+        Command plain = Command.of("a", "f");
+        RpcRequest saga = RpcRequest.of(plain.compensate("undo"));
+        Map<String, RpcRequest> requests =
+                Map.of(
+                        "commands[0].compensate", saga,
+                        "commands[0].retry", RpcRequest.of(plain.retry(Retry.attempts(2))),
+                        "commands[0].delayMs", RpcRequest.of(plain.delay(Duration.ofDays(1))),
+                        "commands[0].notBefore", RpcRequest.of(plain.notBefore(Instant.EPOCH)),
+                        "commands[1].follows", RpcRequest.inOrder(plain, Command.of("b", "f")),
+                        "onEnd", RpcRequest.of(plain).onEnd(EndTarget.queue("q")));
+        DeferredOperations deferred = new DeferredOperations(new PayloadCodec(), Clock.systemUTC());
+        try (RemoteMpregClient client = connect(ClientSettings.of("test"))) {
+            requests.forEach(
+                    (field, request) -> {
+                        DeferredOperation call = deferred.call(request);
+                        String refusal = field + ": the node is too old";
+                        assertThatThrownBy(() -> client.rpc().submit(request))
+                                .hasMessageStartingWith(refusal);
+                        assertThatThrownBy(() -> client.rpc().execute(request))
+                                .hasMessageStartingWith(refusal);
+                        assertThatThrownBy(() -> client.transactions().check(call))
+                                .hasMessageStartingWith(refusal);
+                        assertThatThrownBy(
+                                        () ->
+                                                client.transactions()
+                                                        .prepare(call.id(), List.of(call)))
+                                .hasMessageStartingWith(refusal);
+                        assertThat(client.transactions().deliver(List.of(call)).get(call.id()))
+                                .hasMessageStartingWith(refusal);
+                    });
+            assertThat(asked).containsOnly("hello");
+
+            features = List.of("workflows");
+            reconnection(client);
+            client.transactions().check(deferred.call(saga));
+            assertThat(asked).contains("transaction.check");
+
+            features = List.of();
+            reconnection(client);
+            assertThatThrownBy(() -> client.rpc().explain(saga)).hasMessageContaining("too old");
         }
     }
 

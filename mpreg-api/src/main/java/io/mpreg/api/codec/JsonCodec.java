@@ -4,9 +4,12 @@ import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.Payload;
 import io.mpreg.api.Value;
+import io.mpreg.api.rpc.RpcResult;
+import io.mpreg.wire.Fields;
 import io.mpreg.wire.json.Json;
 import io.mpreg.wire.json.JsonException;
 import io.mpreg.wire.json.RawJson;
+import io.mpreg.wire.rpc.ResultForm;
 import java.lang.reflect.Type;
 import java.util.HashMap;
 import java.util.Map;
@@ -14,7 +17,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The base class of JSON codecs. Payloads pass through, {@code Object} decodes to a JSON tree, and
- * other content types decode only to bytes or, for text, to a string.
+ * other content types decode only to bytes or, for text, to a string. An {@link RpcResult} is read
+ * as a node announces it.
  *
  * <p>All JSON codecs accept the same numbers. A number that is out of range, or a fraction for an
  * integer type, is refused and never truncated. An absent primitive field is 0 or false; an
@@ -92,7 +96,22 @@ public abstract class JsonCodec implements ValueCodec {
             Object tree = tree(utf8, type);
             return (T) (tree instanceof String text ? text : payload.text());
         }
-        return (T) read(utf8, type);
+        return (T) (type == RpcResult.class ? result(utf8) : read(utf8, type));
+    }
+
+    /* The announcement of a request's end. Its values stay encoded until they are asked for. */
+    private RpcResult result(byte[] utf8) {
+        try {
+            Fields object =
+                    new Fields(
+                            Json.message(utf8, ResultForm.VALUES) instanceof Map<?, ?> map
+                                    ? map
+                                    : Map.of(),
+                            Fields.Source.CLIENT);
+            return new ResultForm(this).result(object.requiring("outcomes"));
+        } catch (JsonException | MpregException e) {
+            throw unreadable(RpcResult.class, utf8, e);
+        }
     }
 
     /** Parses JSON into a tree. */

@@ -143,7 +143,9 @@ final class LinkAttempt implements Link.Inbound {
                 Request.op("hello")
                         .with("client", settings.application())
                         .with("packFrom", settings.packFrom())
-                        .unlessEmpty("features", made.isBinary() ? Feature.ALL : List.of());
+                        .with(
+                                "features",
+                                made.isBinary() ? Feature.ALL : List.of(Feature.WORKFLOWS));
         direct(hello)
                 .thenAccept(this::greeted)
                 .thenCompose(

@@ -12,6 +12,7 @@ import io.mpreg.api.topic.Publication;
 import io.mpreg.wire.Millis;
 import io.mpreg.wire.Payloads;
 import io.mpreg.wire.bin.BinaryWriter;
+import io.mpreg.wire.bin.Feature;
 import io.mpreg.wire.bin.PackCodec;
 import io.mpreg.wire.bin.PartCodec;
 import io.mpreg.wire.bin.PublishCodec;
@@ -122,6 +123,27 @@ public final class Request {
     public Request compact(Compact form, Runnable spelled, String needed) {
         feature = needed;
         return compact(form, spelled);
+    }
+
+    /**
+     * Keeps a request without a binary form from a node that would ignore its workflow fields. The
+     * check is made for the link that takes the request, which may not exist yet.
+     *
+     * @param field the first of these fields; empty if any node may get the request
+     */
+    public Request withWorkflowField(Optional<String> field) {
+        if (field.isPresent()) {
+            jsonFields =
+                    () -> {
+                        if (!terms.features().contains(Feature.WORKFLOWS)) {
+                            throw MpregRequestException.field(
+                                    field.get(),
+                                    "the node is too old for workflows, so the request was not"
+                                            + " sent; upgrade the node");
+                        }
+                    };
+        }
+        return this;
     }
 
     /** Binds the request to the link of an epoch, because its ids are valid only on that link. */

@@ -13,6 +13,9 @@ import io.mpreg.api.rpc.RpcClient;
 import io.mpreg.api.rpc.RpcPlan;
 import io.mpreg.api.rpc.RpcRequest;
 import io.mpreg.api.rpc.RpcResult;
+import io.mpreg.api.workflow.WorkflowPage;
+import io.mpreg.api.workflow.WorkflowQuery;
+import io.mpreg.api.workflow.WorkflowStatus;
 import io.mpreg.client.connection.Connection;
 import io.mpreg.client.request.BinaryReplies;
 import io.mpreg.client.request.ClientFailures;
@@ -25,6 +28,7 @@ import io.mpreg.wire.form.Nothing;
 import io.mpreg.wire.rpc.CallWriter;
 import io.mpreg.wire.rpc.ResultForm;
 import io.mpreg.wire.rpc.RpcForms;
+import io.mpreg.wire.rpc.WorkflowForms;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -82,9 +86,7 @@ public final class RemoteRpc implements RpcClient {
         Optional<CallCodec.Call> call = requests.compact(request);
         if (call.isEmpty()) {
             return connection.ask(
-                    Request.op(CALL).all(requests.of(request)),
-                    limit,
-                    reply -> made.apply(results.result(reply)));
+                    spelled(CALL, request), limit, reply -> made.apply(results.result(reply)));
         }
         Request compact = Request.op(CALL);
         compact.compact(
@@ -113,13 +115,39 @@ public final class RemoteRpc implements RpcClient {
     }
 
     private Request submission(RpcRequest request) {
-        return Request.op("rpc.submit").all(requests.of(Request.correlated(request)));
+        return spelled("rpc.submit", Request.correlated(request));
+    }
+
+    private Request spelled(String op, RpcRequest request) {
+        return Request.op(op)
+                .all(requests.of(request))
+                .withWorkflowField(WorkflowForms.newerField(request));
     }
 
     @Override
     public Optional<RpcResult> result(String requestId) {
         Fields reply = connection.await(Request.op("rpc.result").with("requestId", requestId));
         return reply.flag("found") ? Optional.of(results.result(reply)) : Optional.empty();
+    }
+
+    @Override
+    public Optional<WorkflowStatus> status(String requestId) {
+        return connection.call(WorkflowForms.STATUS, requestId);
+    }
+
+    @Override
+    public WorkflowPage workflows(WorkflowQuery query) {
+        return connection.call(WorkflowForms.LIST, query);
+    }
+
+    @Override
+    public boolean retry(String requestId) {
+        return connection.call(WorkflowForms.RETRY, requestId);
+    }
+
+    @Override
+    public boolean skip(String requestId, String command) {
+        return connection.call(WorkflowForms.SKIP, new WorkflowForms.Skip(requestId, command));
     }
 
     @Override
@@ -140,8 +168,7 @@ public final class RemoteRpc implements RpcClient {
     @Override
     public RpcPlan explain(RpcRequest request) {
         RpcRequest planned = RpcRequest.of(request.commands()).priority(request.priority());
-        return RpcForms.PLAN.read(
-                connection.await(Request.op("rpc.explain").all(requests.of(planned))));
+        return RpcForms.PLAN.read(connection.await(spelled("rpc.explain", planned)));
     }
 
     @Override

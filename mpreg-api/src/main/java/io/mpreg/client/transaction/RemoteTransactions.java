@@ -11,6 +11,7 @@ import io.mpreg.client.request.ClientFailures;
 import io.mpreg.client.request.Request;
 import io.mpreg.wire.form.Operation;
 import io.mpreg.wire.json.RawJson;
+import io.mpreg.wire.transaction.DeferredCall;
 import io.mpreg.wire.transaction.TransactionForms;
 import io.mpreg.wire.transaction.TransactionForms.Contents;
 import io.mpreg.wire.transaction.TransactionForms.Lookup;
@@ -21,8 +22,10 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** Transactions over a connection. A long list of operations takes several requests. */
 public final class RemoteTransactions implements TransactionClient {
@@ -39,7 +42,10 @@ public final class RemoteTransactions implements TransactionClient {
 
     @Override
     public void check(DeferredOperation operation) {
-        connection.call(TransactionForms.CHECK, List.of(operation));
+        send(
+                TransactionForms.CHECK,
+                Request.of(TransactionForms.CHECK, List.of(operation)),
+                Stream.of(operation));
     }
 
     @Override
@@ -114,6 +120,12 @@ public final class RemoteTransactions implements TransactionClient {
         Request request =
                 Request.of(op, withoutOperations)
                         .with("operations", part.stream().map(Encoded::json).toList());
+        return send(op, request, part.stream().map(Encoded::operation));
+    }
+
+    private <R> R send(Operation<?, R> op, Request request, Stream<DeferredOperation> operations) {
+        request.withWorkflowField(
+                operations.map(DeferredCall::newerField).flatMap(Optional::stream).findFirst());
         return op.reply()
                 .read(ClientFailures.awaitNewOperation(op.name(), connection.request(request)));
     }

@@ -30,6 +30,8 @@ public final class CallCodec {
     private static final int HAS_NAME = 8;
     private static final int HAS_TYPE = 4;
     private static final int HAS_ERROR = 8;
+    private static final int HAS_ERROR_TYPE = 16;
+    private static final int IS_REFUSAL = 32;
 
     private static final double MICROS_PER_MILLI = 1e3;
 
@@ -143,18 +145,23 @@ public final class CallCodec {
      * Writes the reply to a call.
      *
      * @param outcome the outcome of its one command
+     * @param typedErrors whether the client has the feature {@link Feature#WORKFLOWS}
      */
-    public static void result(BinaryWriter out, long id, RpcResult result, CommandOutcome outcome) {
+    public static void result(
+            BinaryWriter out,
+            long id,
+            RpcResult result,
+            CommandOutcome outcome,
+            boolean typedErrors) {
+        int errorFlags =
+                outcome.error().isPresent() ? errorFlags(outcome.error().get(), typedErrors) : 0;
         boolean correlated = !isDerived(result.correlationId(), result.requestId());
         @Nullable Payload value =
                 outcome.value().isPresent() ? outcome.value().get().payload() : null;
         boolean typed = value != null && !value.isJson();
         out.begin(MessageType.RESULT)
                 .number(id)
-                .octet(
-                        (correlated ? HAS_CORRELATION : 0)
-                                | (typed ? HAS_TYPE : 0)
-                                | (outcome.error().isPresent() ? HAS_ERROR : 0))
+                .octet((correlated ? HAS_CORRELATION : 0) | (typed ? HAS_TYPE : 0) | errorFlags)
                 .octet(outcome.status().ordinal())
                 .text(result.requestId())
                 .text(outcome.node())
@@ -167,6 +174,9 @@ public final class CallCodec {
         if (outcome.error().isPresent()) {
             out.text(outcome.error().get().code()).text(outcome.error().get().message());
         }
+        if ((errorFlags & HAS_ERROR_TYPE) != 0) {
+            out.text(outcome.error().orElseThrow().type());
+        }
         if (value != null && typed) {
             out.text(value.contentType());
         }
@@ -174,6 +184,20 @@ public final class CallCodec {
             out.rest(value.bytes());
         }
         out.end();
+    }
+
+    private static int errorFlags(CommandOutcome.Error error, boolean typed) {
+        return HAS_ERROR
+                | (typed && !error.type().isEmpty() ? HAS_ERROR_TYPE : 0)
+                | (typed && error.refusal() ? IS_REFUSAL : 0);
+    }
+
+    private static CommandOutcome.Error error(BinaryReader in, int flags) {
+        return new CommandOutcome.Error(
+                in.text(),
+                in.text(),
+                (flags & HAS_ERROR_TYPE) != 0 ? in.text() : "",
+                (flags & IS_REFUSAL) != 0);
     }
 
     private static long micros(double millis) {
@@ -195,9 +219,7 @@ public final class CallCodec {
         long waited = in.number();
         String correlation = (flags & HAS_CORRELATION) != 0 ? in.text() : derived(requestId);
         Optional<CommandOutcome.Error> error =
-                (flags & HAS_ERROR) != 0
-                        ? Optional.of(new CommandOutcome.Error(in.text(), in.text()))
-                        : Optional.empty();
+                (flags & HAS_ERROR) != 0 ? Optional.of(error(in, flags)) : Optional.empty();
         Optional<Payload> value = Optional.empty();
         if (status == CommandStatus.SUCCEEDED) {
             value =

@@ -50,6 +50,9 @@ public final class Feature {
     /** The lifetime of an atomic operation's entry, and a region's rule without a majority. */
     public static final String ATOMICS = "atomics";
 
+    /** Workflows: their operations and fields, and the types of failures in binary form. */
+    public static final String WORKFLOWS = "workflows";
+
     /** All features of this version. */
     public static final List<String> ALL =
             List.of(
@@ -66,7 +69,8 @@ public final class Feature {
                     SHARED,
                     THROTTLE,
                     RECEIPTS,
-                    ATOMICS);
+                    ATOMICS,
+                    WORKFLOWS);
 
     private Feature() {}
 }

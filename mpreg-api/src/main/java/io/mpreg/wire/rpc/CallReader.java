@@ -59,12 +59,24 @@ public final class CallReader {
                 Optional.empty(),
                 progress.orElse(ProgressOptions.DEFAULTS),
                 fields.headers(),
-                fields.optionalObject("onEnd")
-                        .map(
-                                to ->
-                                        new EndTarget(
-                                                to.optionalText("queue"),
-                                                to.optionalText("topic"))));
+                fields.optionalObject("onEnd").map(CallReader::target));
+    }
+
+    private static EndTarget target(Fields fields) {
+        refuseOthers(fields, "queue", "topic");
+        return new EndTarget(fields.optionalText("queue"), fields.optionalText("topic"));
+    }
+
+    /* A misspelt field would show only after a failure, when a step is repeated or undone wrongly. */
+    private static void refuseOthers(Fields fields, String... names) {
+        List<String> known = List.of(names);
+        for (Object name : fields.fields().keySet()) {
+            if (!known.contains(String.valueOf(name))) {
+                throw fields.invalid(
+                        Fields.shortened(name),
+                        "it is unknown; the fields are " + String.join(", ", known));
+            }
+        }
     }
 
     private static Optional<Duration> timeout(Fields fields) {
@@ -128,19 +140,18 @@ public final class CallReader {
                 fields.millis("delayMs"),
                 fields.optionalInstant("notBefore"),
                 fields.optionalObject("retry").map(CallReader::retry),
-                fields.optionalObject("compensate")
-                        .map(
-                                call ->
-                                        new Compensation(
-                                                call.text("function"), args(call), kwargs(call))));
+                fields.optionalObject("compensate").map(CallReader::compensation));
+    }
+
+    private static Compensation compensation(Fields fields) {
+        refuseOthers(fields, "function", "args", "kwargs");
+        return new Compensation(fields.text("function"), args(fields), kwargs(fields));
     }
 
     private static Retry retry(Fields fields) {
-        if (!fields.has("attempts")) {
-            throw fields.invalid("attempts", "it is missing");
-        }
+        refuseOthers(fields, "attempts", "backoffMs", "on");
         return new Retry(
-                fields.integer("attempts"),
+                fields.requiring("attempts").integer("attempts"),
                 fields.optionalMillis("backoffMs").orElse(Retry.DEFAULT_BACKOFF),
                 fields.texts("on"));
     }

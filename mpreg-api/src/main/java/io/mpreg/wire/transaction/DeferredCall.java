@@ -3,6 +3,8 @@ package io.mpreg.wire.transaction;
 import io.mpreg.api.rpc.RpcRequest;
 import io.mpreg.api.transaction.DeferredOperation;
 import io.mpreg.wire.rpc.CallReader;
+import io.mpreg.wire.rpc.WorkflowForms;
+import java.util.Optional;
 
 /**
  * The request inside a deferred call.
@@ -16,5 +18,12 @@ public final class DeferredCall {
     public static RpcRequest request(DeferredOperation.Call call) {
         return CallReader.request(DeferredFormat.object(call.request().bytes()))
                 .requestId(call.requestId());
+    }
+
+    /** Returns the first field of an operation that a node without workflows would ignore. */
+    public static Optional<String> newerField(DeferredOperation operation) {
+        return operation instanceof DeferredOperation.Call call
+                ? WorkflowForms.newerField(request(call))
+                : Optional.empty();
     }
 }

@@ -3,6 +3,7 @@ package io.mpreg.engine.transaction;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.MpregRequestException;
 import io.mpreg.api.Ulid;
+import io.mpreg.api.rpc.Command;
 import io.mpreg.api.transaction.DeferredOperation;
 import io.mpreg.api.transaction.TransactionClient;
 import io.mpreg.api.transaction.UndecidedTransaction;
@@ -145,9 +146,13 @@ public final class LocalTransactions implements TransactionClient {
             case CALL ->
                     DeferredCall.request((DeferredOperation.Call) operation)
                             .commands()
-                            .forEach(
-                                    command ->
-                                            permissions.authorize(Action.CALL, command.function()));
+                            .forEach(this::authorizeReading);
         }
+    }
+
+    private void authorizeReading(Command command) {
+        permissions.authorize(Action.CALL, command.function());
+        command.compensation()
+                .ifPresent(undoing -> permissions.authorize(Action.CALL, undoing.function()));
     }
 }

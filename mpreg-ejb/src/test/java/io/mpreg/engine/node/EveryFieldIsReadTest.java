@@ -60,6 +60,8 @@ class EveryFieldIsReadTest {
                     Map.entry("application", "'shop'"),
                     Map.entry("reservation", "'none'"),
                     Map.entry("transaction", "'01ARZ3NDEKTSV4RRFFQ69G5FAV'"),
+                    Map.entry("requestId", "'none'"),
+                    Map.entry("command", "'one'"),
                     Map.entry("reason", "'none'"),
                     Map.entry("durable", "'none'"),
                     Map.entry("ms", "1"),
@@ -131,6 +133,8 @@ class EveryFieldIsReadTest {
                     case "commands[0]" -> "'name':'one','function':'mpreg.echo',";
                     case "after[0]" ->
                             "'dependency':'paid','type':'PUBSUB_MESSAGE','pattern':'a.b',";
+                    case "retry" -> next.equals("attempts") ? "" : "'attempts':2,";
+                    case "compensate" -> next.equals("function") ? "" : "'function':'mpreg.echo',";
                     case "cacheable" -> next.equals("ttlMs") ? "" : "'ttlMs':1000,";
                     default -> "";
                 };

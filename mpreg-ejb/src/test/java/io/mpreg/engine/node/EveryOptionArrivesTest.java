@@ -18,6 +18,9 @@ import io.mpreg.api.rpc.FunctionSpec;
 import io.mpreg.api.rpc.RpcRequest;
 import io.mpreg.api.topic.Publication;
 import io.mpreg.api.topic.SubscriptionSpec;
+import io.mpreg.api.workflow.Compensation;
+import io.mpreg.api.workflow.EndTarget;
+import io.mpreg.api.workflow.Retry;
 import io.mpreg.client.RemoteMpregClient;
 import io.mpreg.wire.json.Json;
 import io.mpreg.wire.json.RawJson;
@@ -114,7 +117,18 @@ class EveryOptionArrivesTest {
         return Stream.concat(
                 each(
                         request,
-                        Map.of("commands.after", List.of(event)),
+                        Map.of(
+                                "commands.after",
+                                List.of(event),
+                                "commands.retry",
+                                Optional.of(
+                                        Retry.attempts(3)
+                                                .backoff(Duration.ofSeconds(7))
+                                                .on("Busy")),
+                                "commands.compensation",
+                                Optional.of(Compensation.of("undo", "text").kwarg("why", "other")),
+                                "onEnd",
+                                Optional.of(EndTarget.queue("orders"))),
                         (to, one) -> to.rpc().executeAsync(one)),
                 each(
                         function,
@@ -161,6 +175,8 @@ class EveryOptionArrivesTest {
             return Json.parse(payload.text().getBytes(StandardCharsets.UTF_8));
         } else if (value instanceof RawJson raw) {
             return Json.parse(raw.utf8());
+        } else if (value instanceof Compensation call) {
+            return List.of(call.function(), plain(call.args()), plain(call.kwargs()));
         } else if (value instanceof Optional<?> optional) {
             return optional.map(EveryOptionArrivesTest::plain);
         } else if (value instanceof List<?> list) {

@@ -3,7 +3,10 @@ package io.mpreg.engine.session;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.mpreg.api.Payload;
+import io.mpreg.api.rpc.CommandOutcome;
 import io.mpreg.api.rpc.CommandStatus;
+import io.mpreg.api.rpc.RpcResult;
+import io.mpreg.api.workflow.WorkflowState;
 import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.session.spi.Dialect;
 import io.mpreg.engine.transport.spi.Channel;
@@ -179,6 +182,44 @@ class CompactCallTest {
         assertThat(result.error().orElseThrow().message()).isEqualTo("no");
         caller.say(out -> CallCodec.call(out, 2, call("no.such")));
         assertThat(caller.results.get(2L).error().orElseThrow().code()).isEqualTo("MPREG-1001");
+    }
+
+    @Test
+    void onlyAClientThatKnowsWorkflowsGetsTheTypeOfAFailure() {
+        CommandOutcome.Error refusal = new CommandOutcome.Error("MPREG-1003", "no", "E", true);
+        RpcResult result =
+                new CallCodec.Result(
+                                "r",
+                                "c",
+                                CommandStatus.FAILED,
+                                Optional.empty(),
+                                Optional.of(refusal),
+                                "n",
+                                1,
+                                0,
+                                0)
+                        .toResult("call", new PayloadCodec());
+        for (boolean knows : List.of(true, false)) {
+            BinaryWriter out = new BinaryWriter();
+            CallCodec.result(out, 1, result, result.outcomes().get("call"), knows);
+            BinaryReader in = new BinaryReader(out.toBytes(), new StringCache());
+            in.next();
+            in.number();
+
+            assertThat(CallCodec.result(in).error())
+                    .contains(knows ? refusal : new CommandOutcome.Error("MPREG-1003", "no"));
+            assertThat(in.rest()).isEmpty();
+        }
+    }
+
+    @Test
+    void aCancelledCallHasThatState() {
+        provide();
+        caller.say(out -> CallCodec.call(out, 1, call("f")));
+        caller.ask("c", "rpc.cancel", "requestId", provider.invoked.get(0).requestId());
+
+        assertThat(caller.results.get(1L).toResult("call", new PayloadCodec()).state())
+                .isEqualTo(WorkflowState.CANCELLED);
     }
 
     @Test

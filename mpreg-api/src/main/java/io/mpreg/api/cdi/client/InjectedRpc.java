@@ -13,6 +13,9 @@ import io.mpreg.api.rpc.RpcClient;
 import io.mpreg.api.rpc.RpcPlan;
 import io.mpreg.api.rpc.RpcRequest;
 import io.mpreg.api.rpc.RpcResult;
+import io.mpreg.api.workflow.WorkflowPage;
+import io.mpreg.api.workflow.WorkflowQuery;
+import io.mpreg.api.workflow.WorkflowStatus;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
@@ -70,6 +73,26 @@ final class InjectedRpc implements RpcClient {
     @Override
     public Optional<RpcResult> result(String requestId) {
         return rpc().result(requestId);
+    }
+
+    @Override
+    public Optional<WorkflowStatus> status(String requestId) {
+        return rpc().status(requestId);
+    }
+
+    @Override
+    public WorkflowPage workflows(WorkflowQuery query) {
+        return rpc().workflows(query);
+    }
+
+    @Override
+    public boolean retry(String requestId) {
+        return rpc().retry(requestId);
+    }
+
+    @Override
+    public boolean skip(String requestId, String command) {
+        return rpc().skip(requestId, command);
     }
 
     @Override

@@ -9,6 +9,7 @@ import io.mpreg.engine.transport.Outgoing;
 import io.mpreg.engine.transport.SizeEstimate;
 import io.mpreg.wire.bin.BinaryWriter;
 import io.mpreg.wire.bin.CallCodec;
+import io.mpreg.wire.bin.Feature;
 import io.mpreg.wire.bin.PageCodec;
 import io.mpreg.wire.form.Operation;
 import io.mpreg.wire.json.JsonWriter;
@@ -217,7 +218,12 @@ public final class PendingReply implements Outgoing {
     @Override
     public void write(BinaryWriter out) {
         if (reply instanceof CallResult called) {
-            CallCodec.result(out, called.number(), called.result(), called.outcome());
+            CallCodec.result(
+                    out,
+                    called.number(),
+                    called.result(),
+                    called.outcome(),
+                    called.outcome().error().isPresent() && session.supports(Feature.WORKFLOWS));
         } else if (reply instanceof StreamPage page) {
             PageCodec.page(out, id, page);
         } else {

@@ -26,6 +26,7 @@ import io.mpreg.wire.json.JsonException;
 import io.mpreg.wire.rpc.CallReader;
 import io.mpreg.wire.rpc.ResultForm;
 import io.mpreg.wire.rpc.RpcForms;
+import io.mpreg.wire.rpc.WorkflowForms;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -47,6 +48,14 @@ public final class CallOperations {
         rows.addByHand("rpc.explain", CALL, WORKER, CallOperations::explain);
         rows.breaker(UNLESS_FORCED)
                 .addAsync(RpcForms.CANCEL, CANCEL, READER, SessionRpc::cancelAsync);
+        rows.add(WorkflowForms.STATUS, CALL, WORKER, RpcClient::status);
+        rows.add(WorkflowForms.LIST, CALL, WORKER, RpcClient::workflows);
+        rows.add(WorkflowForms.RETRY, CANCEL, WORKER, RpcClient::retry);
+        rows.add(
+                WorkflowForms.SKIP,
+                CANCEL,
+                WORKER,
+                (rpc, skip) -> rpc.skip(skip.requestId(), skip.command()));
         rows.add(RpcForms.PROGRESS, CALL, WORKER, RpcClient::progress);
         rows.addByHand(RpcForms.LIST, MONITOR, WORKER, CallOperations::list);
         rows.add(RpcForms.ACTIVE, MONITOR, WORKER, (rpc, none) -> rpc.active());
@@ -122,7 +131,7 @@ public final class CallOperations {
         Optional<RpcResult> result = rpc.result(fields.text("requestId"));
         Map<String, @Nullable Object> reply = new LinkedHashMap<>();
         reply.put("found", result.isPresent());
-        result.ifPresent(known -> reply.putAll(ResultForm.of(known)));
+        result.ifPresent(known -> reply.putAll(ResultForm.withState(known)));
         answer.ok(WireValues.fields(reply));
     }
 

@@ -1,0 +1,85 @@
+package io.mpreg.wire.rpc;
+
+import static io.mpreg.wire.form.FieldTypes.FLAG;
+import static io.mpreg.wire.form.FieldTypes.TEXT;
+
+import io.mpreg.api.rpc.Command;
+import io.mpreg.api.rpc.RpcRequest;
+import io.mpreg.api.workflow.WorkflowInfo;
+import io.mpreg.api.workflow.WorkflowPage;
+import io.mpreg.api.workflow.WorkflowQuery;
+import io.mpreg.api.workflow.WorkflowStatus;
+import io.mpreg.wire.form.Form;
+import io.mpreg.wire.form.Operation;
+import java.util.List;
+import java.util.Optional;
+
+/** The operations that show and steer submitted requests. */
+public final class WorkflowForms {
+
+    /** The command of a request that an operator skips. */
+    public record Skip(String requestId, String command) {}
+
+    public static final Form<WorkflowInfo> INFO = Form.of(WorkflowInfo.class);
+
+    /** A status, with the fields of its summary in the same object. */
+    public static final Form<WorkflowStatus> WORKFLOW =
+            Form.builder(WorkflowStatus.class).inline("info", INFO).build();
+
+    public static final Form<WorkflowQuery> QUERY =
+            Form.builder(WorkflowQuery.class)
+                    .rename("after", "cursor")
+                    .preset("limit", WorkflowQuery.all().limit())
+                    .omitPreset("stuck")
+                    .build();
+
+    public static final Form<WorkflowPage> PAGE = Form.of(WorkflowPage.class);
+
+    public static final Operation<String, Optional<WorkflowStatus>> STATUS =
+            Operation.of(
+                    "rpc.status",
+                    TEXT.in("requestId"),
+                    Form.byHand(
+                            List.of("found", "workflow"),
+                            in -> in.optionalObject("workflow").map(WORKFLOW::read),
+                            (status, out) -> {
+                                out.put("found", status.isPresent());
+                                status.ifPresent(one -> out.put("workflow", WORKFLOW.json(one)));
+                            }));
+
+    public static final Operation<WorkflowQuery, WorkflowPage> LIST =
+            Operation.of("rpc.workflows", QUERY, PAGE);
+
+    public static final Operation<String, Boolean> RETRY =
+            Operation.of("rpc.retry", TEXT.in("requestId"), FLAG.in("retried"));
+
+    public static final Operation<Skip, Boolean> SKIP =
+            Operation.of("rpc.skip", Form.of(Skip.class), FLAG.in("skipped"));
+
+    private WorkflowForms() {}
+
+    /** Returns the first field of a request that a node without workflows would ignore. */
+    public static Optional<String> newerField(RpcRequest request) {
+        List<Command> commands = request.commands();
+        for (int i = 0; i < commands.size(); i++) {
+            String field = newerField(commands.get(i));
+            if (!field.isEmpty()) {
+                return Optional.of("commands[" + i + "]." + field);
+            }
+        }
+        return request.onEnd().map(target -> "onEnd");
+    }
+
+    private static String newerField(Command command) {
+        if (command.compensation().isPresent()) {
+            return "compensate";
+        } else if (command.retry().isPresent()) {
+            return "retry";
+        } else if (command.notBefore().isPresent()) {
+            return "notBefore";
+        } else if (!command.delay().isZero()) {
+            return "delayMs";
+        }
+        return command.follows().isEmpty() ? "" : "follows";
+    }
+}
