@@ -14,6 +14,7 @@ import io.mpreg.api.queue.ConsumerSpec;
 import io.mpreg.api.queue.QueueClient;
 import io.mpreg.api.queue.QueueSpec;
 import io.mpreg.api.rpc.Command;
+import io.mpreg.api.rpc.Ref;
 import io.mpreg.api.rpc.RpcRequest;
 import io.mpreg.api.stream.StreamPosition;
 import io.mpreg.api.topic.SubscriptionSpec;
@@ -26,6 +27,7 @@ import io.mpreg.client.link.Connector;
 import io.mpreg.client.link.Link;
 import io.mpreg.engine.session.PayloadCodec;
 import io.mpreg.wire.json.Json;
+import io.mpreg.wire.json.RawJson;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -167,12 +169,32 @@ class OlderNodeTest {
         RpcRequest saga = RpcRequest.of(plain.compensate("undo"));
         Map<String, RpcRequest> requests =
                 Map.of(
-                        "commands[0].compensate", saga,
-                        "commands[0].retry", RpcRequest.of(plain.retry(Retry.attempts(2))),
-                        "commands[0].delayMs", RpcRequest.of(plain.delay(Duration.ofDays(1))),
-                        "commands[0].notBefore", RpcRequest.of(plain.notBefore(Instant.EPOCH)),
-                        "commands[1].follows", RpcRequest.inOrder(plain, Command.of("b", "f")),
-                        "onEnd", RpcRequest.of(plain).onEnd(EndTarget.queue("q")));
+                        "commands[0].compensate",
+                        saga,
+                        "commands[0].args",
+                        RpcRequest.of(
+                                Command.of(
+                                        "a",
+                                        "f",
+                                        List.of(
+                                                new RawJson(
+                                                        Json.write(
+                                                                Map.of(
+                                                                        "$event",
+                                                                        "q.dlq",
+                                                                        "type",
+                                                                        "QUEUE_MESSAGE"))))),
+                                Command.of("b", "f")),
+                        "commands[0].retry",
+                        RpcRequest.of(plain.retry(Retry.attempts(2))),
+                        "commands[0].delayMs",
+                        RpcRequest.of(plain.delay(Duration.ofDays(1))),
+                        "commands[0].notBefore",
+                        RpcRequest.of(plain.notBefore(Instant.EPOCH)),
+                        "commands[1].follows",
+                        RpcRequest.inOrder(plain, Command.of("b", "f")),
+                        "onEnd",
+                        RpcRequest.of(plain).onEnd(EndTarget.queue("q")));
         DeferredOperations deferred = new DeferredOperations(new PayloadCodec(), Clock.systemUTC());
         try (RemoteMpregClient client = connect(ClientSettings.of("test"))) {
             requests.forEach(
@@ -194,6 +216,12 @@ class OlderNodeTest {
                                 .hasMessageStartingWith(refusal);
                     });
             assertThat(asked).containsOnly("hello");
+
+            Map<String, String> literal = Map.of("$event", "a", "type", "b");
+            client.transactions()
+                    .check(
+                            deferred.call(
+                                    RpcRequest.of(Command.of("a", "f", Ref.event("a"), literal))));
 
             features = List.of("workflows");
             reconnection(client);

@@ -26,6 +26,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** A request and its encodings, JSON and binary. Absent fields are omitted. Not thread-safe. */
@@ -129,21 +130,22 @@ public final class Request {
      * Keeps a request without a binary form from a node that would ignore its workflow fields. The
      * check is made for the link that takes the request, which may not exist yet.
      *
-     * @param field the first of these fields; empty if any node may get the request
+     * @param field finds the first of these fields, if any; it runs only for such a node
      */
-    public Request withWorkflowField(Optional<String> field) {
-        if (field.isPresent()) {
-            jsonFields =
-                    () -> {
-                        if (!terms.features().contains(Feature.WORKFLOWS)) {
-                            throw MpregRequestException.field(
-                                    field.get(),
-                                    "the node is too old for workflows, so the request was not"
-                                            + " sent; upgrade the node");
-                        }
-                    };
-        }
+    public Request withWorkflowField(Supplier<Optional<String>> field) {
+        jsonFields =
+                () -> {
+                    if (!terms.features().contains(Feature.WORKFLOWS)) {
+                        field.get().ifPresent(Request::refuseWorkflowField);
+                    }
+                };
         return this;
+    }
+
+    private static void refuseWorkflowField(String field) {
+        throw MpregRequestException.field(
+                field,
+                "the node is too old for workflows, so the request was not sent; upgrade the node");
     }
 
     /** Binds the request to the link of an epoch, because its ids are valid only on that link. */

@@ -26,11 +26,13 @@ import io.mpreg.wire.bin.CallCodec;
 import io.mpreg.wire.bin.Feature;
 import io.mpreg.wire.form.Nothing;
 import io.mpreg.wire.rpc.CallWriter;
+import io.mpreg.wire.rpc.NewerFields;
 import io.mpreg.wire.rpc.ResultForm;
 import io.mpreg.wire.rpc.RpcForms;
 import io.mpreg.wire.rpc.WorkflowForms;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
@@ -119,9 +121,10 @@ public final class RemoteRpc implements RpcClient {
     }
 
     private Request spelled(String op, RpcRequest request) {
+        Map<String, @Nullable Object> fields = requests.of(request);
         return Request.op(op)
-                .all(requests.of(request))
-                .withWorkflowField(WorkflowForms.newerField(request));
+                .all(fields)
+                .withWorkflowField(() -> NewerFields.first(new Fields(fields)));
     }
 
     @Override

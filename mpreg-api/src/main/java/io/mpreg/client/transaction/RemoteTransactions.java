@@ -25,7 +25,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 
 /** Transactions over a connection. A long list of operations takes several requests. */
 public final class RemoteTransactions implements TransactionClient {
@@ -45,7 +44,7 @@ public final class RemoteTransactions implements TransactionClient {
         send(
                 TransactionForms.CHECK,
                 Request.of(TransactionForms.CHECK, List.of(operation)),
-                Stream.of(operation));
+                List.of(operation));
     }
 
     @Override
@@ -120,12 +119,16 @@ public final class RemoteTransactions implements TransactionClient {
         Request request =
                 Request.of(op, withoutOperations)
                         .with("operations", part.stream().map(Encoded::json).toList());
-        return send(op, request, part.stream().map(Encoded::operation));
+        return send(op, request, part.stream().map(Encoded::operation).toList());
     }
 
-    private <R> R send(Operation<?, R> op, Request request, Stream<DeferredOperation> operations) {
+    private <R> R send(Operation<?, R> op, Request request, List<DeferredOperation> operations) {
         request.withWorkflowField(
-                operations.map(DeferredCall::newerField).flatMap(Optional::stream).findFirst());
+                () ->
+                        operations.stream()
+                                .map(DeferredCall::newerField)
+                                .flatMap(Optional::stream)
+                                .findFirst());
         return op.reply()
                 .read(ClientFailures.awaitNewOperation(op.name(), connection.request(request)));
     }

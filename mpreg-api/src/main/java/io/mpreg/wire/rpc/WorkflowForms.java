@@ -3,8 +3,6 @@ package io.mpreg.wire.rpc;
 import static io.mpreg.wire.form.FieldTypes.FLAG;
 import static io.mpreg.wire.form.FieldTypes.TEXT;
 
-import io.mpreg.api.rpc.Command;
-import io.mpreg.api.rpc.RpcRequest;
 import io.mpreg.api.workflow.WorkflowInfo;
 import io.mpreg.api.workflow.WorkflowPage;
 import io.mpreg.api.workflow.WorkflowQuery;
@@ -57,29 +55,4 @@ public final class WorkflowForms {
             Operation.of("rpc.skip", Form.of(Skip.class), FLAG.in("skipped"));
 
     private WorkflowForms() {}
-
-    /** Returns the first field of a request that a node without workflows would ignore. */
-    public static Optional<String> newerField(RpcRequest request) {
-        List<Command> commands = request.commands();
-        for (int i = 0; i < commands.size(); i++) {
-            String field = newerField(commands.get(i));
-            if (!field.isEmpty()) {
-                return Optional.of("commands[" + i + "]." + field);
-            }
-        }
-        return request.onEnd().map(target -> "onEnd");
-    }
-
-    private static String newerField(Command command) {
-        if (command.compensation().isPresent()) {
-            return "compensate";
-        } else if (command.retry().isPresent()) {
-            return "retry";
-        } else if (command.notBefore().isPresent()) {
-            return "notBefore";
-        } else if (!command.delay().isZero()) {
-            return "delayMs";
-        }
-        return command.follows().isEmpty() ? "" : "follows";
-    }
 }

@@ -3,7 +3,7 @@ package io.mpreg.wire.transaction;
 import io.mpreg.api.rpc.RpcRequest;
 import io.mpreg.api.transaction.DeferredOperation;
 import io.mpreg.wire.rpc.CallReader;
-import io.mpreg.wire.rpc.WorkflowForms;
+import io.mpreg.wire.rpc.NewerFields;
 import java.util.Optional;
 
 /**
@@ -23,7 +23,7 @@ public final class DeferredCall {
     /** Returns the first field of an operation that a node without workflows would ignore. */
     public static Optional<String> newerField(DeferredOperation operation) {
         return operation instanceof DeferredOperation.Call call
-                ? WorkflowForms.newerField(request(call))
+                ? NewerFields.first(DeferredFormat.object(call.request().bytes()))
                 : Optional.empty();
     }
 }
