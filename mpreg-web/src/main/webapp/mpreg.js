@@ -1,6 +1,6 @@
 /**
- * MPREG for browsers, and for everything else that has a WebSocket: topics, queues, calls, cache, locks, counters and
- * schedules of a node over one connection. It reconnects by itself and restores subscriptions, consumers and functions.
+ * MPREG for browsers, and for everything else that has a WebSocket: topics, queues, calls, workflows, cache, locks, counters
+ * and schedules of a node over one connection. It reconnects by itself and restores subscriptions, consumers and functions.
  *
  *     import { connect } from "/mpreg/mpreg.js";
  *     const mpreg = await connect();
@@ -14,6 +14,7 @@
 
 const SUBPROTOCOL = "mpreg.v1.json";
 const UNAVAILABLE = "MPREG-1503";
+const FUNCTION_FAILED = "MPREG-1003";
 const NOT_AUTHENTICATED = "MPREG-1401";
 const FORBIDDEN = "MPREG-1403";
 const TIMED_OUT = "MPREG-1408";
@@ -41,7 +42,9 @@ const LOCK_RETRY_MS = 1000;
 const DRAIN_POLL_MS = 20;
 const ACK_RETRY_MS = 1000;
 /** The features of a node without which it would ignore an option. */
-const FEATURES = ["streams", "shared", "throttle", "atomics"];
+const FEATURES = ["streams", "shared", "throttle", "atomics", "workflows"];
+/** Operations that carry commands. */
+const WITH_COMMANDS = /^rpc\.(call|submit|explain)$/;
 
 /** The correlation id of the running code; see {@link correlated}. */
 let correlation;
@@ -133,6 +136,40 @@ export const controlTopics = Object.freeze({
   securityDenied: template("mpreg.security.denied.{principal%}"),
 });
 
+const eventRef = (type, pattern, { field, timeoutMs } = {}) => ({ $event: pattern, type, field, timeoutMs });
+const escaped = template("{name%}");
+const segment = template("{event}");
+
+/**
+ * References, which may stand anywhere in the arguments of a command and make it wait for their value. Those to events take the
+ * options `field`, a path into the value, and `timeoutMs`. An event that is left out means any.
+ */
+export const ref = Object.freeze({
+  /** The result of a command, or a part of it: `ref.to("order.lines[0]")`. @param {string} path */
+  to: (path) => ({ $ref: path }),
+  /** The payload of the first message on a topic pattern. @param {string} pattern @param {EventOptions} [options] */
+  event: (pattern, options) => eventRef(undefined, pattern, options),
+  /** The payload of a queue's message: `ref.queue("payments", "completed")`. @param {string} queue @param {string} [event] @param {EventOptions} [options] */
+  queue: (queue, event, options) => eventRef("QUEUE_MESSAGE", `${escaped(named(queue, "queue"))}.${segment(event)}`, options),
+  /** The next value of a cache entry; null if it goes. @param {string} region @param {string} key @param {EventOptions} [options] */
+  cache: (region, key, options) =>
+    eventRef("CACHE_UPDATE", [named(region, "region"), ...named(key, "key").split(".")].map((part) => escaped(part)).join("."), options),
+  /** An event of another cluster: `ref.federation("eu", "join")`. @param {string} cluster @param {string} [event] @param {EventOptions} [options] */
+  federation: (cluster, event, options) => eventRef("FEDERATION_SYNC", template("{cluster}.{event}")(named(cluster, "cluster"), event), options),
+});
+
+/**
+ * Returns commands of which each follows the one before it.
+ *
+ * @param {...(Command | Command[])} commands
+ * @returns {Command[]}
+ */
+export function inOrder(...commands) {
+  return commands
+    .flat()
+    .map((command, index, all) => (index === 0 ? command : { ...command, follows: [].concat(command.follows ?? [], all[index - 1].name) }));
+}
+
 /**
  * @typedef {object} Options
  * @property {string} [client] the name of the application, for the node
@@ -187,6 +224,51 @@ export const controlTopics = Object.freeze({
  * @property {number} next the offset at which the following page begins
  * @property {boolean} adjusted
  */
+
+/** @typedef {{field?: string, timeoutMs?: number}} EventOptions */
+
+/**
+ * One call within a request. `rpc.call` in docs/reference/wire.md lists its other fields.
+ *
+ * @typedef {object} Command
+ * @property {string} name unique in its request
+ * @property {string} function
+ * @property {any[]} [args] may hold references at any depth: {@link ref}
+ * @property {Record<string, any>} [kwargs]
+ * @property {string[]} [follows] the commands that must succeed first, besides those that its arguments refer to
+ * @property {number} [delayMs] the time that it waits after all its commands and events
+ * @property {Date | string} [notBefore] the earliest time of its start
+ * @property {{attempts: number, backoffMs?: number, on?: string[]}} [retry] its tries, the first included; `on` names types or codes
+ * @property {{function: string, args?: any[], kwargs?: Record<string, any>}} [compensate] undoes it if its submitted request fails
+ */
+
+/** @typedef {"WAITING"|"RUNNING"|"COMPENSATING"|"SUCCEEDED"|"FAILED"|"COMPENSATED"|"CANCELLED"} WorkflowState */
+
+/**
+ * @typedef {object} Result
+ * @property {string} requestId
+ * @property {WorkflowState} state
+ * @property {Record<string, any>} results the values of the commands that no other depends on
+ * @property {Record<string, {status: string, value?: any, error?: {code: string, message: string, type?: string, refusal?: boolean}}>} outcomes
+ * @property {Result["outcomes"]} [compensations]
+ * @property {number} successRate
+ */
+
+/**
+ * @typedef {object} WorkflowInfo
+ * @property {string} requestId
+ * @property {WorkflowState} state
+ * @property {boolean} stuck whether it needs an operator
+ * @property {string[]} functions
+ * @property {string} owner
+ * @property {string} node
+ * @property {string} submittedAt
+ * @property {string} [endedAt]
+ */
+
+/** @typedef {{function: string, state: string, failures: number, stuck: boolean, error?: string, dueAt?: string}} StepCall */
+
+/** @typedef {{name: string, level: number, dependsOn: string[], awaits: string[], call: StepCall, compensation?: StepCall}} Step */
 
 /**
  * @typedef {object} Invocation
@@ -271,6 +353,62 @@ export class MpregError extends Error {
   }
 }
 
+/**
+ * A function's refusal for a business reason. The function throws it, and {@link Mpreg#invoke} rejects with it. It does not count
+ * against the function's health, and is tried again only if `retry.on` names its type.
+ */
+export class MpregRefusal extends MpregError {
+  /**
+   * @param {string} type the kind of refusal, such as `CardDeclined`
+   * @param {string} [reason]
+   */
+  constructor(type, reason = type) {
+    super(FUNCTION_FAILED, reason, { type, refusal: true });
+    this.name = "MpregRefusal";
+    this.type = type;
+    this.reason = reason;
+  }
+}
+
+/* The error of `rpc.return`. A class that sets no `name` inherits one, so its own name goes first then. */
+function errorOf(failure) {
+  if (failure instanceof MpregRefusal) {
+    return { message: String(failure.reason), type: String(failure.type), refusal: true };
+  }
+  const classesOf = (link) => (link === Object.prototype ? [] : [link.constructor.name, ...classesOf(Object.getPrototypeOf(link))]);
+  const classes = failure instanceof Error ? classesOf(Object.getPrototypeOf(failure)) : [];
+  const name = String(failure?.name ?? "Error");
+  const [type, ...supertypes] = (classes.includes(name) ? classes : [name, ...classes]).filter(Boolean);
+  return { message: String(failure?.message ?? failure), type, supertypes };
+}
+
+/* JSON turns these values into null, and the node would start the command at once. */
+function checkTimes(commands) {
+  commands.forEach((command, index) => {
+    const name = ["delayMs", "notBefore"].find((name) => command?.[name] != null && JSON.stringify(command[name]) === "null");
+    if (name) {
+      const field = `commands[${index}].${name}`;
+      throw new MpregError("MPREG-1400", `${field}: it must be a finite time, is ${command[name]}`, { field });
+    }
+  });
+}
+
+/* Returns the option of a call that a node without workflows would ignore, or take for data. */
+function workflowDemandOf({ commands, onEnd }) {
+  const hasNewRef = (value) =>
+    value instanceof Object &&
+    !("$lit" in value) &&
+    ("$event" in value ? (value.type ?? value.timeoutMs) != null : Object.values(value).some(hasNewRef));
+  const fields = commands.flatMap((command, index) =>
+    [
+      ...["follows", "delayMs", "notBefore", "retry", "compensate"].filter((name) => command?.[name] != null),
+      ...["args", "kwargs"].filter((name) => hasNewRef(command?.[name])),
+    ].map((name) => `commands[${index}].${name}`),
+  );
+  const field = fields[0] ?? (onEnd && "onEnd");
+  return field ? { field, feature: "workflows", what: "workflows" } : undefined;
+}
+
 /* Returns the option of a request that needs a feature of the node, if there is one. */
 function demandOf(op, fields) {
   if (op === "subscribe" && fields.shared) {
@@ -294,12 +432,12 @@ function demandOf(op, fields) {
   return field ? { field, feature: "streams", what: "streams" } : undefined;
 }
 
-/* An unset variable must not move or delete the default group. */
-function named(group) {
-  if (typeof group !== "string") {
-    throw new MpregError("MPREG-1400", 'group must be a string; "" is the default group', { field: "group" });
+/* An unset variable must not stand for the default group, or for a wildcard. */
+function named(name, field = "group") {
+  if (typeof name !== "string") {
+    throw new MpregError("MPREG-1400", `${field} must be a string${field === "group" ? '; "" is the default group' : ""}`, { field });
   }
-  return group;
+  return name;
 }
 
 /**
@@ -395,6 +533,12 @@ function parseExactly(text) {
 /* Keeps the node from reading an argument, or a part of it, as a reference. */
 function quoted(argument) {
   return /"\$(ref|event|lit)":/.test(JSON.stringify(argument)) ? { $lit: argument } : argument;
+}
+
+/* The node leaves out the state of a call that has succeeded, and an older node every state. */
+function withState(result) {
+  result.state ??= Object.values(result.outcomes ?? {}).every(({ status }) => status === "SUCCEEDED") ? "SUCCEEDED" : "FAILED";
+  return result;
 }
 
 function traceOf(headers) {
@@ -761,22 +905,22 @@ export class Mpreg {
   // ---- calls
 
   /**
-   * Runs a graph of calls. A value `{$ref: "name.path"}` among arguments stands for the result of another command,
-   * and `{$event: "pattern", field: "path"}` for the payload of the next event on a topic.
+   * Runs a graph of calls. A {@link ref} among the arguments stands for the result of another command, or for an event.
    *
-   * @param {Array<{name: string, function: string, args?: any[], kwargs?: object, [more: string]: any}>} commands
+   * @param {Array<Command & Record<string, any>>} commands
    * @param {{timeoutMs?: number, requestId?: string, correlationId?: string, intermediate?: boolean, summary?: boolean,
    *   progress?: boolean | {topic?: string, everyMs?: number, metadata?: object}, headers?: Record<string, string>,
    *   cacheable?: boolean, priority?: string, deadline?: string, delivery?: string}} [options]
-   * @returns {Promise<{requestId: string, results: Record<string, any>, outcomes: Record<string, any>, successRate: number}>}
+   * @returns {Promise<Result>}
    */
-  call(commands, options = {}) {
+  async call(commands, options = {}) {
     const limit = Number(options.timeoutMs ?? 30_000);
-    return this.request("rpc.call", { ...options, commands }, { timeoutMs: limit + 5_000 });
+    return withState(await this.request("rpc.call", { ...options, commands }, { timeoutMs: limit + 5_000 }));
   }
 
   /**
-   * Calls one function; rejects if it does not succeed. The arguments are data, even if they look like references.
+   * Calls one function; rejects if it does not succeed, with the type of its failure in `details.type`, or with an
+   * {@link MpregRefusal}. The arguments are data, even if they look like references.
    *
    * @param {string} name
    * @param {...any} args
@@ -786,7 +930,8 @@ export class Mpreg {
     const reply = await this.call([{ name: "call", function: name, args: args.map(quoted) }]);
     const outcome = reply.outcomes.call;
     if (outcome.status !== "SUCCEEDED") {
-      throw new MpregError(outcome.error?.code ?? "MPREG-1003", outcome.error?.message ?? outcome.status);
+      const { code = FUNCTION_FAILED, message = outcome.status, type, refusal } = outcome.error ?? {};
+      throw refusal ? new MpregRefusal(type ?? "", message) : new MpregError(code, message, type ? { type } : {});
     }
     return reply.results.call;
   }
@@ -803,7 +948,7 @@ export class Mpreg {
 
   /**
    * Provides a function. The handler returns the value, or a promise of it. An exception fails the
-   * command.
+   * command, and its classes are the types for `retry.on`. An {@link MpregRefusal} refuses the call.
    *
    * @param {string} name
    * @param {(invocation: Invocation) => any} handler
@@ -836,6 +981,62 @@ export class Mpreg {
         return true;
       },
     };
+  }
+
+  // ---- workflows
+
+  /**
+   * Submits a request that outlives this client and the node; resolves when it is on stable storage. The same request under the
+   * same `requestId` runs once, so choose one if you may have to repeat this.
+   *
+   * @param {Array<Command & Record<string, any>>} commands see {@link inOrder}
+   * @param {{requestId?: string, onEnd?: {queue: string} | {topic: string}, deadline?: Date | string, timeoutMs?: number,
+   *   [more: string]: any}} [options] `onEnd` gets the result once; `timeoutMs` bounds each call, and `deadline` the whole
+   * @returns {Promise<string>} its id
+   */
+  async submit(commands, options = {}) {
+    return (await this.request("rpc.submit", { ...options, commands })).requestId;
+  }
+
+  /**
+   * A submitted request.
+   *
+   * @param {string} requestId
+   */
+  workflow(requestId) {
+    const ask = (op, fields = {}) => this.request(`rpc.${op}`, { ...fields, requestId });
+    return {
+      /** @returns {Promise<WorkflowInfo & {correlationId: string, reason: string, steps: Step[]} | undefined>} undefined if it is unknown */
+      status: async () => (await ask("status")).workflow,
+      /** @returns {Promise<Result | undefined>} undefined until it has ended, and if it is unknown */
+      result: async () => {
+        const reply = await ask("result");
+        return reply.found ? withState(reply) : undefined;
+      },
+      /** Makes the calls now that wait for their next try. @returns {Promise<boolean>} whether there were any */
+      retry: async () => (await ask("retry")).retried,
+      /**
+       * Goes on without a command that waits, which then has the value null. While the request compensates, gives up the
+       * command's compensation.
+       *
+       * @param {string} command
+       * @returns {Promise<boolean>} false if the request is not open
+       */
+      skip: async (command) => (await ask("skip", { command })).skipped,
+      /** Starts no further command, and runs the compensations that are due. @returns {Promise<boolean>} false if it is not open */
+      cancel: () => this.cancel(requestId),
+    };
+  }
+
+  /**
+   * Returns a page of the cluster's submitted requests, newest first. `next` is the `cursor` of the following page, and `missing`
+   * names the nodes and queues that have not answered.
+   *
+   * @param {{state?: WorkflowState, stuck?: boolean, limit?: number, cursor?: string}} [options]
+   * @returns {Promise<{workflows: WorkflowInfo[], next?: string, counts: Record<string, number>, stuck: number, missing: string[]}>}
+   */
+  workflows(options = {}) {
+    return this.request("rpc.workflows", options);
   }
 
   // ---- queues
@@ -1915,7 +2116,7 @@ export class Mpreg {
     request.sent = true;
     let text;
     try {
-      this.#checkFeatures(request);
+      this.#checkOptions(request);
       text = this.#text(request);
     } catch (failure) {
       this.#settle(request);
@@ -1930,8 +2131,12 @@ export class Mpreg {
     }
   }
 
-  #checkFeatures({ op, fields }) {
-    const demand = demandOf(op, fields);
+  #checkOptions({ op, fields }) {
+    let demand = demandOf(op, fields);
+    if (WITH_COMMANDS.test(op) && Array.isArray(fields.commands)) {
+      checkTimes(fields.commands);
+      demand = this.#features.includes("workflows") ? undefined : workflowDemandOf(fields);
+    }
     if (demand && !this.#features.includes(demand.feature)) {
       const { field, what } = demand;
       throw new MpregError("MPREG-1400", `${field}: the node is too old for ${what}, so nothing was done; upgrade the node`, { field });
@@ -2179,8 +2384,9 @@ export class Mpreg {
       this.#running.delete(id);
       if (this.#socket === socket && !controller.signal.aborted) {
         this.request("rpc.return", { ...fields, invocation: id }).catch((failure) => {
-          if (failure.code === TOO_LARGE && "value" in fields) {
-            answer({ error: { message: failure.message } });
+          // The function has had its effect, so the node must neither repeat it nor omit its compensation.
+          if ("value" in fields && (failure.code === TOO_LARGE || !(failure instanceof MpregError))) {
+            answer({ error: { message: String(failure.message), unsendable: true } });
           }
         });
       }
@@ -2199,7 +2405,7 @@ export class Mpreg {
       const value = await scoped(frame.correlationId, frame.headers, () => provided.handler(invocation));
       answer({ value: value ?? null });
     } catch (failure) {
-      answer({ error: { message: String(failure?.message ?? failure), type: failure?.name ?? "Error" } });
+      answer({ error: errorOf(failure) });
     }
   }
 }

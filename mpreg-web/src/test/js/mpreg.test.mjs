@@ -381,7 +381,7 @@ test("answers invocations, reports failures, and aborts cancelled ones", async (
   it.last().push({ op: "rpc.cancelled", invocation: "i2" });
   await tick();
   const returns = Object.fromEntries(it.of("rpc.return").map((frame) => [frame.invocation, frame.error]));
-  assert.deepEqual(returns.i1, { message: "no", type: "TypeError" });
+  assert.deepEqual(returns.i1, { message: "no", type: "TypeError", supertypes: ["Error"] });
   assert.match(returns.i3.message, /no longer/);
   assert(!("i2" in returns));
   assert.equal(it.of("rpc.progress")[0].percent, 50);
@@ -750,7 +750,7 @@ test("reads and changes the federation", async () => {
 test("leaves a stopping node without a failed request", async () => {
   const it = node({ "queue.send": (frame, socket) => frame.payload > 1 && { via: it.sockets.indexOf(socket) } });
   const mpreg = await it.connect();
-  assert.deepEqual(it.seen[0].features, ["leaving", "streams", "shared", "throttle", "atomics"]);
+  assert.deepEqual(it.seen[0].features, ["leaving", "streams", "shared", "throttle", "atomics", "workflows"]);
   const first = mpreg.send("q", 1);
   it.last().push({ op: "node.leaving" });
   await new Promise((resolve) => mpreg.onState(resolve));

@@ -31,7 +31,13 @@ class BrowserClientTest {
         copy(Path.of("src/main/webapp/mpreg.js"), folder.resolve("mpreg.mjs"));
         copy(Path.of("src/main/webapp/console/position.js"), folder.resolve("position.mjs"));
         copy(Path.of("src/main/webapp/console/settings.js"), folder.resolve("settings.mjs"));
-        for (String name : List.of("scripted-node", "mpreg.test", "locks.test", "console.test")) {
+        for (String name :
+                List.of(
+                        "scripted-node",
+                        "mpreg.test",
+                        "locks.test",
+                        "workflows.test",
+                        "console.test")) {
             copy(Path.of("src/test/js", name + ".mjs"), folder.resolve(name + ".mjs"));
         }
         File output = folder.resolve("output.txt").toFile();

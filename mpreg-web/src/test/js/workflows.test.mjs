@@ -1,0 +1,144 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { inOrder, MpregError, MpregRefusal, ref } from "./mpreg.mjs";
+import { node } from "./scripted-node.mjs";
+
+const current = (answers) => node({ hello: ({ features }) => ({ features }), ...answers });
+const plain = (value) => JSON.parse(JSON.stringify(value));
+const command = (name, more) => ({ name, function: "f", ...more });
+
+/* Returns the error with which a provided function answers. */
+async function answerOf(handler, limits) {
+  let returned;
+  const answered = new Promise((resolve) => (returned = resolve));
+  const it = node({ hello: () => ({ limits }), "rpc.register": () => ({ provider: "p" }), "rpc.return": (frame) => returned(frame) ?? {} });
+  await (await it.connect()).register("f", handler);
+  it.last().push({ op: "rpc.invoke", invocation: "i", provider: "p", args: [] });
+  return (await answered).error;
+}
+
+test("commands in order follow each other, and keep what they follow already", () => {
+  const last = command("c", { follows: ["a"] });
+  assert.deepEqual(
+    inOrder(command("a"), [command("b"), last]).map(({ follows }) => follows),
+    [undefined, ["a"], ["a", "b"]],
+  );
+  assert.deepEqual(last.follows, ["a"]);
+});
+
+test("references escape their names, and an unset name is no wildcard", () => {
+  assert.deepEqual(
+    plain([
+      ref.to("order.lines[0]"),
+      ref.event("orders.*.paid", { field: "amount", timeoutMs: 5 }),
+      ref.queue("eu.mail", "completed"),
+      ref.queue("mail"),
+      ref.cache("eu.prices", "a b.#"),
+      ref.federation("eu", "join"),
+    ]),
+    [
+      { $ref: "order.lines[0]" },
+      { $event: "orders.*.paid", field: "amount", timeoutMs: 5 },
+      { $event: "eu%2Email.completed", type: "QUEUE_MESSAGE" },
+      { $event: "mail.*", type: "QUEUE_MESSAGE" },
+      { $event: "eu%2Eprices.a%20b.%23", type: "CACHE_UPDATE" },
+      { $event: "eu.join", type: "FEDERATION_SYNC" },
+    ],
+  );
+  assert.throws(() => ref.queue(undefined, "completed"), { code: "MPREG-1400", details: { field: "queue" } });
+  assert.throws(() => ref.cache("prices"), { code: "MPREG-1400", details: { field: "key" } });
+});
+
+test("a saga is submitted as it is written", async () => {
+  const it = current({ "rpc.submit": ({ requestId }) => ({ requestId }) });
+  const commands = inOrder(
+    command("a", { retry: { attempts: 3 }, compensate: { function: "undo", args: [ref.to("a")] } }),
+    command("b", { delayMs: 5, notBefore: new Date(0) }),
+  );
+  assert.equal(await (await it.connect()).submit(commands, { requestId: "r", onEnd: { queue: "q" } }), "r");
+  const [sent] = it.of("rpc.submit");
+  assert.deepEqual([sent.commands, sent.onEnd], [plain(commands), { queue: "q" }]);
+});
+
+test("a time that JSON would drop is refused", async () => {
+  const it = current();
+  const mpreg = await it.connect();
+  for (const [name, value] of [
+    ["delayMs", Number.NaN],
+    ["delayMs", Infinity],
+    ["notBefore", new Date("soon")],
+  ]) {
+    await assert.rejects(mpreg.submit([command("a"), command("b", { [name]: value })]), { details: { field: `commands[1].${name}` } });
+  }
+  assert.deepEqual(it.of("rpc.submit"), []);
+});
+
+test("an older node gets no option that it would ignore", async () => {
+  const it = node();
+  const mpreg = await it.connect();
+  for (const [name, value] of Object.entries({
+    follows: ["x"],
+    delayMs: 5,
+    notBefore: new Date(),
+    retry: { attempts: 2 },
+    compensate: { function: "undo" },
+    args: [{ deep: [ref.queue("q", "completed")] }],
+    kwargs: { late: ref.event("t", { timeoutMs: 5 }) },
+  })) {
+    await assert.rejects(mpreg.call([command("a", { [name]: value })]), { message: /too old/, details: { field: `commands[0].${name}` } });
+  }
+  await assert.rejects(mpreg.submit([command("a")], { onEnd: { topic: "t" } }), { details: { field: "onEnd" } });
+  assert.deepEqual(it.ops(), ["hello", "ping"]);
+  await mpreg.submit([command("a", { args: [ref.event("t"), { $lit: ref.queue("q") }] })]);
+});
+
+test("a workflow is read and steered by its id", async () => {
+  const it = current({
+    "rpc.status": ({ requestId }) => (requestId === "r" ? { found: true, workflow: { stuck: true } } : { found: false }),
+    "rpc.result": ({ requestId }) => (requestId === "r" ? { found: false, state: "WAITING" } : { found: true, state: "COMPENSATED" }),
+    "rpc.retry": () => ({ retried: true }),
+    "rpc.skip": ({ command }) => ({ skipped: command === "a" }),
+    "rpc.cancel": () => ({ cancelled: true }),
+    "rpc.workflows": ({ state, cursor }) => ({ workflows: [{ state }], next: `${cursor}+` }),
+  });
+  const mpreg = await it.connect();
+  const [open, other] = [mpreg.workflow("r"), mpreg.workflow("s")];
+  assert.deepEqual([await open.status(), await other.status()], [{ stuck: true }, undefined]);
+  assert.deepEqual([await open.result(), (await other.result()).state], [undefined, "COMPENSATED"]);
+  assert.deepEqual([await open.retry(), await open.skip("a"), await open.cancel()], [true, true, true]);
+  assert.deepEqual(it.seen.slice(-3).map(({ requestId }) => requestId), ["r", "r", "r"]);
+  const page = await mpreg.workflows({ state: "FAILED", cursor: "c" });
+  assert.deepEqual([page.workflows, page.next], [[{ state: "FAILED" }], "c+"]);
+});
+
+test("the result of a call has a state, also from an older node", async () => {
+  const mpreg = await node({ "rpc.call": ({ commands: [{ name }] }) => ({ outcomes: { [name]: { status: name } } }) }).connect();
+  assert.equal((await mpreg.call([command("SUCCEEDED")])).state, "SUCCEEDED");
+  assert.equal((await mpreg.call([command("TIMED_OUT")])).state, "FAILED");
+});
+
+test("a caller learns the type of a failure, and tells a refusal from it", async () => {
+  const it = node({ "rpc.call": ({ commands }) => ({ outcomes: { call: { status: "FAILED", error: commands[0].args[0] } } }) });
+  const mpreg = await it.connect();
+  const fail = (error) => mpreg.invoke("f", { code: "MPREG-1003", message: "no", ...error }).catch((failure) => failure);
+  const broken = await fail({ type: "IOException" });
+  assert(broken instanceof MpregError && !(broken instanceof MpregRefusal));
+  assert.equal(broken.details.type, "IOException");
+  const refused = await fail({ type: "CardDeclined", refusal: true });
+  assert(refused instanceof MpregRefusal);
+  assert.deepEqual([refused.code, refused.type, refused.reason], ["MPREG-1003", "CardDeclined", "no"]);
+});
+
+test("a provider sends the classes of its error, most specific first", async () => {
+  class BankDown extends RangeError {}
+  const thrown = (failure) => answerOf(() => Promise.reject(failure));
+  assert.deepEqual(await thrown(new BankDown("no")), { message: "no", type: "BankDown", supertypes: ["RangeError", "Error"] });
+  assert.deepEqual(await thrown(new DOMException("no", "AbortError")), { message: "no", type: "AbortError", supertypes: ["DOMException", "Error"] });
+  assert.deepEqual(await thrown("no"), { message: "no", type: "Error", supertypes: [] });
+  assert.deepEqual(await thrown(new MpregRefusal("CardDeclined", "no")), { message: "no", type: "CardDeclined", refusal: true });
+});
+
+test("a value that cannot be sent is reported as such", async () => {
+  assert.equal((await answerOf(() => 1n)).unsendable, true);
+  assert.equal((await answerOf(() => "x".repeat(2000), { frameBytes: 1000 })).unsendable, true);
+});
