@@ -143,7 +143,7 @@ public final class CacheEngine implements AutoCloseable {
             }
         }
         settings.regions().keySet().forEach(regions::obtain);
-        this.timer = timers.schedule(settings.coordination().gossipInterval(), this::tick);
+        this.timer = timers.upkeep(settings.coordination().gossipInterval(), this::tick);
     }
 
     /** Returns the transport over the links of a cluster, and registers its metric. */
@@ -172,7 +172,7 @@ public final class CacheEngine implements AutoCloseable {
             cascade.processEvictions();
             cluster.tick();
             metrics.tick();
-            timer = timers.schedule(settings.coordination().gossipInterval(), this::tick);
+            timer = timers.upkeep(settings.coordination().gossipInterval(), this::tick);
         }
     }
 

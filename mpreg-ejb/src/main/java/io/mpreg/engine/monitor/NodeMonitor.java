@@ -73,7 +73,7 @@ public final class NodeMonitor implements Monitor, AutoCloseable {
         this.alerts = new Alerts(settings.alerts(), node.node(), wall, ulids);
         this.client = new MonitorReader(this, node);
         alerts.watch(client::measure);
-        this.timer = timers.schedule(settings.interval(), this::rotate);
+        this.timer = timers.upkeep(settings.interval(), this::rotate);
     }
 
     @Override
@@ -305,7 +305,7 @@ public final class NodeMonitor implements Monitor, AutoCloseable {
         watchedCounters.forEach(meter -> meter.rotate(settings.interval()));
         synchronized (ring) {
             if (!closed) {
-                timer = timers.schedule(settings.interval(), this::rotate);
+                timer = timers.upkeep(settings.interval(), this::rotate);
             }
         }
     }

@@ -72,7 +72,7 @@ final class NodeAlerts implements AutoCloseable {
 
     private void reviewLater() {
         if (!closed) {
-            timer = systems.platform().timers().schedule(interval, this::reviewOnWorker);
+            timer = systems.platform().timers().upkeep(interval, this::reviewOnWorker);
         }
     }
 

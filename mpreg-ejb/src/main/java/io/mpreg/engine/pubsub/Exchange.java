@@ -314,7 +314,7 @@ public final class Exchange implements AutoCloseable {
     }
 
     private void sweepLater() {
-        shared.platform.timers().schedule(SWEEP, this::sweep);
+        shared.platform.timers().upkeep(SWEEP, this::sweep);
     }
 
     private void sweep() {

@@ -71,7 +71,7 @@ public final class Sessions implements AutoCloseable {
     }
 
     private void sweepLater() {
-        host.platform().timers().schedule(host.settings().links().sweep(), this::sweep);
+        host.platform().timers().upkeep(host.settings().links().sweep(), this::sweep);
     }
 
     private void sweep() {

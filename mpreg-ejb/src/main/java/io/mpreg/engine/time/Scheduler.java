@@ -58,6 +58,11 @@ public final class Scheduler implements Executor {
         return platform.timers().schedule(delay, () -> execute(task));
     }
 
+    /** Runs the next round of an {@linkplain Timers#upkeep upkeep} after a delay. */
+    public Timers.Timer upkeep(Duration delay, Runnable task) {
+        return platform.timers().upkeep(delay, () -> execute(task));
+    }
+
     /** Returns a future that completes on a thread of the pool after a delay. */
     public CompletableFuture<Void> pause(Duration delay) {
         CompletableFuture<Void> over = new CompletableFuture<>();

@@ -14,6 +14,14 @@ public interface Timers {
     /** Runs a task once, after a delay; a task of a stopped timer never runs. */
     Timer schedule(Duration delay, Runnable task);
 
+    /**
+     * Runs the next round of a periodic upkeep, such as a sweep. A test's clock may run it later
+     * while the node is idle, so that days pass quickly.
+     */
+    default Timer upkeep(Duration delay, Runnable task) {
+        return schedule(delay, task);
+    }
+
     /** Cancels a task, if there is one. */
     static void cancel(@Nullable Timer timer) {
         if (timer != null) {

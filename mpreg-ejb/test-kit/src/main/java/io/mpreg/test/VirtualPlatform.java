@@ -12,8 +12,9 @@ final class VirtualPlatform implements AutoCloseable {
     private static final long POLL_NANOS = 5_000_000;
 
     private final VirtualTime time = new VirtualTime();
+    private final IdleTimers timers = new IdleTimers(time);
     private final ObservedWorkers workers = new ObservedWorkers();
-    private final Platform platform = new Platform(time, time, workers, ObservedWorkers::daemon);
+    private final Platform platform = new Platform(time, timers, workers, ObservedWorkers::daemon);
     private volatile boolean closed;
 
     Platform platform() {
@@ -30,7 +31,7 @@ final class VirtualPlatform implements AutoCloseable {
 
             @Override
             public Runnable after(Duration delay, Runnable action) {
-                return time.schedule(delay, action)::cancel;
+                return timers.schedule(delay, action)::cancel;
             }
 
             @Override
@@ -50,7 +51,13 @@ final class VirtualPlatform implements AutoCloseable {
     synchronized void advance(Duration duration) {
         long until = time.nanos() + duration.toNanos();
         workers.reconsider();
+        timers.wake();
         workers.repeatAtRest(() -> time.runNext(until));
+        if (!duration.isZero()) {
+            // The test sees the effect of all upkeep that was due.
+            timers.wake();
+            workers.repeatAtRest(() -> time.runNext(until));
+        }
     }
 
     /** Fires timers whenever a thread waits for the node and nothing else can end its wait. */

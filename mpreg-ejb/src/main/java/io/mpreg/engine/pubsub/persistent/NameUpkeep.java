@@ -56,7 +56,7 @@ final class NameUpkeep {
                         LogText.of(e));
             }
         }
-        workers.after(Duration.ofMillis(Math.max(MIN_PAUSE_MS, pause)), this::round);
+        workers.upkeep(Duration.ofMillis(Math.max(MIN_PAUSE_MS, pause)), this::round);
     }
 
     /** Returns the milliseconds after which the queue has to be looked at again. */
