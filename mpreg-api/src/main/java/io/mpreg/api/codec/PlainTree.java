@@ -8,6 +8,7 @@ import io.mpreg.wire.Payloads;
 import io.mpreg.wire.json.Json;
 import io.mpreg.wire.json.JsonException;
 import io.mpreg.wire.json.RawJson;
+import io.mpreg.wire.rpc.RefForm;
 import java.lang.reflect.Array;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
@@ -59,7 +60,7 @@ final class PlainTree {
             return Payloads.toFrame(carried.payload());
         }
         if (value instanceof Ref ref) {
-            return Map.of("$ref", ref.path());
+            return RefForm.of(ref);
         }
         if (value instanceof Map<?, ?> map) {
             return object(map, depth);

@@ -17,9 +17,6 @@ import org.jspecify.annotations.Nullable;
 /** The wire form of call arguments, with references at any depth. */
 final class ArgumentForm {
 
-    private static final String REF = "$ref";
-    private static final String EVENT = "$event";
-    private static final String FIELD = "field";
     private static final String LITERAL = "$lit";
 
     private final ValueCodec codec;
@@ -138,7 +135,7 @@ final class ArgumentForm {
             return value;
         }
         if (value instanceof Ref ref) {
-            return reference(ref);
+            return RefForm.of(ref);
         }
         if (value instanceof Payload payload) {
             return ready(payload);
@@ -158,14 +155,6 @@ final class ArgumentForm {
         return Payloads.toFrame(codec.encode(value));
     }
 
-    private static Map<String, String> reference(Ref ref) {
-        return ref.event().isEmpty()
-                ? Map.of(REF, ref.path())
-                : ref.path().isEmpty()
-                        ? Map.of(EVENT, ref.event().get())
-                        : Map.of(EVENT, ref.event().get(), FIELD, ref.path());
-    }
-
     private static boolean isObject(@Nullable Object value) {
         return value instanceof Map<?, ?> map
                 && map.keySet().stream().allMatch(String.class::isInstance);
@@ -181,8 +170,9 @@ final class ArgumentForm {
         Map<String, @Nullable Object> object = new LinkedHashMap<>();
         map.forEach((name, item) -> object.put((String) name, one(item, depth + 1)));
         boolean needsQuoting =
-                map.containsKey(EVENT)
-                        || (map.size() == 1 && (map.containsKey(REF) || map.containsKey(LITERAL)));
+                map.containsKey(RefForm.EVENT)
+                        || (map.size() == 1
+                                && (map.containsKey(RefForm.REF) || map.containsKey(LITERAL)));
         return needsQuoting ? Map.of(LITERAL, Payloads.toFrame(codec.encode(map))) : object;
     }
 

@@ -1,6 +1,7 @@
 package io.mpreg.api.codec.jsonb;
 
 import io.mpreg.api.rpc.Ref;
+import io.mpreg.wire.rpc.RefForm;
 import jakarta.json.bind.serializer.JsonbSerializer;
 import jakarta.json.bind.serializer.SerializationContext;
 import jakarta.json.stream.JsonGenerator;
@@ -11,7 +12,15 @@ public final class RefSerializer implements JsonbSerializer<Ref> {
     @Override
     public void serialize(Ref ref, JsonGenerator generator, SerializationContext context) {
         generator.writeStartObject();
-        generator.write("$ref", ref.path());
+        RefForm.of(ref)
+                .forEach(
+                        (name, value) -> {
+                            if (value instanceof Long number) {
+                                generator.write(name, number.longValue());
+                            } else {
+                                generator.write(name, value.toString());
+                            }
+                        });
         generator.writeEnd();
     }
 }

@@ -59,7 +59,7 @@ final class CompensationPlanner {
         TemplateParser templates =
                 new TemplateParser(
                         caller,
-                        (place, pattern) -> {
+                        (place, event) -> {
                             throw GraphBuilder.badGraph(
                                     name, place, "a compensation cannot wait for an event");
                         });

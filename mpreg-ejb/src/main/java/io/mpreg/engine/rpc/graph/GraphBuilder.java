@@ -5,6 +5,7 @@ import io.mpreg.api.MpregException;
 import io.mpreg.api.MpregRequestException;
 import io.mpreg.api.rpc.Command;
 import io.mpreg.api.rpc.EventDependency;
+import io.mpreg.api.rpc.Ref;
 import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.rpc.spi.RpcSettings;
 import io.mpreg.engine.topic.TopicName;
@@ -185,12 +186,9 @@ public final class GraphBuilder {
 
     private void arguments(Command command) {
         int index = args.size();
-        Map<String, String> names = new HashMap<>();
-        TemplateParser templates =
-                new TemplateParser(
-                        caller,
-                        (place, pattern) ->
-                                names.computeIfAbsent(pattern, p -> event(index, place, p)));
+        EventReferences referred =
+                new EventReferences(command.name(), (place, event) -> event(index, place, event));
+        TemplateParser templates = new TemplateParser(caller, referred);
         List<Template> positional = new ArrayList<>(command.args().size());
         for (int i = 0; i < command.args().size(); i++) {
             positional.add(templates.of(command.name(), "args[" + i + "]", command.args().get(i)));
@@ -207,7 +205,7 @@ public final class GraphBuilder {
     }
 
     /** Adds the event that an argument refers to and returns its generated name. */
-    private String event(int index, String place, String pattern) {
+    private String event(int index, String place, Ref event) {
         int number = events.size();
         String name = "event-" + number;
         while (isTaken(name)) {
@@ -220,25 +218,13 @@ public final class GraphBuilder {
                         index,
                         commands.get(index).name(),
                         place,
-                        EventDependency.on(name, type(pattern), pattern)));
+                        EventReferences.dependency(name, event)));
         return name;
     }
 
     private boolean isTaken(String name) {
         return indexes.containsKey(name)
                 || events.stream().anyMatch(event -> event.name().equals(name));
-    }
-
-    private static EventDependency.Type type(String pattern) {
-        if (pattern.startsWith(EventPlanner.QUEUE)) {
-            return EventDependency.Type.QUEUE_MESSAGE;
-        }
-        if (pattern.startsWith(EventPlanner.ANY_CACHE)) {
-            return EventDependency.Type.CACHE_UPDATE;
-        }
-        return pattern.startsWith(EventPlanner.COMMAND)
-                ? EventDependency.Type.RPC_COMMAND
-                : EventDependency.Type.PUBSUB_MESSAGE;
     }
 
     private void link(int index) {

@@ -63,7 +63,7 @@ public final class SingleCallPlanner {
 
     /** Encodes a command's arguments; empty if they contain references. */
     public static Optional<CallArguments> arguments(Command command, ClientContext caller) {
-        TemplateParser templates = new TemplateParser(caller, (place, pattern) -> "");
+        TemplateParser templates = new TemplateParser(caller, (place, event) -> "");
         List<Payload> args = new ArrayList<>(command.args().size());
         for (int i = 0; i < command.args().size(); i++) {
             Payload value = value(templates, caller, command, i, null, command.args().get(i));

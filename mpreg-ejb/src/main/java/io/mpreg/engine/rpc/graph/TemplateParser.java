@@ -12,6 +12,7 @@ import io.mpreg.wire.json.Json;
 import io.mpreg.wire.json.JsonException;
 import io.mpreg.wire.json.JsonPart;
 import io.mpreg.wire.json.RawJson;
+import io.mpreg.wire.rpc.RefForm;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.util.ArrayList;
@@ -28,9 +29,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class TemplateParser {
 
-    private static final String REF = "$ref";
-    private static final String EVENT = "$event";
-    private static final String FIELD = "field";
     private static final String LITERAL = "$lit";
 
     private final ClientContext caller;
@@ -48,7 +46,7 @@ final class TemplateParser {
          *
          * @param place the position of the reference in the command
          */
-        String name(String place, String pattern);
+        String name(String place, Ref event);
     }
 
     TemplateParser(ClientContext caller, Events events) {
@@ -168,8 +166,8 @@ final class TemplateParser {
             unquoted++;
             return new Template.Constant(literal(map.get(LITERAL)));
         }
-        if (map.size() == 1 && map.containsKey(REF)) {
-            Object target = JsonPart.open(map.get(REF));
+        if (map.size() == 1 && map.containsKey(RefForm.REF)) {
+            Object target = JsonPart.open(map.get(RefForm.REF));
             if (target instanceof Ref ref) {
                 return reference(command, place, ref);
             }
@@ -179,11 +177,9 @@ final class TemplateParser {
             }
             return reference(command, place, path);
         }
-        if (JsonPart.open(map.get(EVENT)) instanceof String pattern
-                && (map.size() == 1
-                        || (map.size() == 2 && JsonPart.open(map.get(FIELD)) instanceof String))) {
-            Object field = JsonPart.open(map.get(FIELD));
-            return event(command, place, pattern, field == null ? "" : (String) field);
+        Ref event = EventReferences.read(place, map);
+        if (event != null) {
+            return event(command, place, event);
         }
         Payload binary = PayloadTrees.binary(map);
         if (binary != null) {
@@ -212,11 +208,12 @@ final class TemplateParser {
 
     private Template reference(String command, String place, Ref ref) {
         return ref.event().isPresent()
-                ? event(command, place, ref.event().get(), ref.path())
+                ? event(command, place, ref)
                 : reference(command, place, ref.path());
     }
 
-    private Template event(String command, String place, String pattern, String field) {
+    private Template event(String command, String place, Ref event) {
+        String field = event.path();
         ValuePath path;
         try {
             path = ValuePath.ofFields(field);
@@ -226,7 +223,7 @@ final class TemplateParser {
                     place,
                     "the field '" + field + "' of an event is malformed: " + e.getMessage());
         }
-        return new Template.Reference(events.name(place, pattern), path, place);
+        return new Template.Reference(events.name(place, event), path, place);
     }
 
     private static Template reference(String command, String place, String text) {
