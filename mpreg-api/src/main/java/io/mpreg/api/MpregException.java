@@ -1,6 +1,7 @@
 package io.mpreg.api;
 
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -82,6 +83,10 @@ public class MpregException extends RuntimeException {
     /** Creates an exception of the type that belongs to the code. */
     public static MpregException of(
             ErrorCode code, String message, Map<String, ?> details, @Nullable Throwable cause) {
+        if (code == ErrorCode.EXECUTION_FAILED
+                && Objects.equals(details.get(MpregRefusalException.REFUSAL), true)) {
+            return new MpregRefusalException(message, details, cause);
+        }
         return switch (code) {
             case UNKNOWN_FUNCTION,
                     BAD_GRAPH,

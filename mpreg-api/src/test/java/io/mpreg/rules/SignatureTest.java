@@ -24,6 +24,10 @@ class SignatureTest {
         // True of every class, also of one that has got a superclass.
         released.removeIf(line -> line.endsWith(" extends java.lang.Object"));
         current = Signatures.of(Path.of("target/classes"));
+        // A class that is no longer final still serves every program.
+        for (String line : List.copyOf(current)) {
+            current.add(line.replace(" is public class", " is public final class"));
+        }
     }
 
     @Test

@@ -92,7 +92,8 @@ public record RpcResult(
     /**
      * Returns the value of a command, whether or not others depend on it.
      *
-     * @throws MpregException with the command's own code if it did not succeed
+     * @throws MpregException with the command's own code if it did not succeed: an {@link
+     *     io.mpreg.api.MpregRefusalException} if its function has refused
      */
     public Value result(String command) {
         CommandOutcome outcome = outcomes.get(command);
@@ -110,7 +111,7 @@ public record RpcResult(
             return MpregException.of(
                     code,
                     error.message(),
-                    error.type().isEmpty()
+                    error.type().isEmpty() && !error.refusal()
                             ? details
                             : Map.of(
                                     "command",

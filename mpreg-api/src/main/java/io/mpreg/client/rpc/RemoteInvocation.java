@@ -20,8 +20,10 @@ import io.mpreg.wire.Payloads;
 import io.mpreg.wire.bin.InvokeCodec;
 import io.mpreg.wire.rpc.CallDenial;
 import io.mpreg.wire.rpc.CallScope;
+import io.mpreg.wire.rpc.FunctionFailure;
 import io.mpreg.wire.rpc.RpcForms;
 import io.mpreg.wire.rpc.ThreadUsage;
+import io.mpreg.wire.rpc.ThrownFailures;
 import io.mpreg.wire.text.LogText;
 import java.lang.reflect.Type;
 import java.time.Duration;
@@ -156,7 +158,10 @@ final class RemoteInvocation implements RpcContext {
     void succeed(@Nullable Object value, boolean alone) {
         Payload payload = codec.encode(value);
         if (compact) {
-            sendOneWay((out, none) -> InvokeCodec.returned(out, invoked.number(), payload), alone);
+            sendOneWay(
+                    (out, none) -> InvokeCodec.returned(out, invoked.number(), payload),
+                    alone,
+                    this::tooLong);
         } else {
             ask(
                     withUsage(Request.op(RETURN).with("value", Payloads.toFrame(payload))),
@@ -164,53 +169,62 @@ final class RemoteInvocation implements RpcContext {
         }
     }
 
-    void fail(Throwable failure) {
-        String message = failure.getMessage();
-        fail(message == null ? failure.toString() : message, type(failure));
-    }
-
-    private static String type(Throwable failure) {
-        if (CallDenial.is(failure)) {
-            return CallDenial.TYPE;
+    void fail(Throwable thrown) {
+        if (CallDenial.is(thrown)) {
+            fail(FunctionFailure.fault(ThrownFailures.message(thrown), CallDenial.TYPE));
+        } else if (thrown instanceof MpregException typed
+                && typed.code() == ErrorCode.PROVIDER_UNREACHABLE) {
+            refuse(typed.code(), ThrownFailures.message(thrown));
+        } else {
+            fail(ThrownFailures.of(thrown));
         }
-        return failure instanceof MpregException typed
-                        && typed.code() == ErrorCode.PROVIDER_UNREACHABLE
-                ? typed.code().id()
-                : failure.getClass().getName();
     }
 
     /** Reports that the provider, not the function, has failed: it is gone, or full. */
     void refuse(ErrorCode code, String message) {
-        fail(message, code.id());
+        fail(FunctionFailure.fault(message, code.id()));
     }
 
-    void fail(String message) {
-        fail(message, "");
+    /** Reports that the function has returned a value that cannot be sent. */
+    void unsendable(Throwable reason) {
+        fail(FunctionFailure.unsendable(ThrownFailures.message(reason)));
     }
 
-    private void fail(String message, String type) {
+    private void fail(FunctionFailure failure) {
+        send(
+                failure,
+                refusal -> {
+                    if (refusal.code() == ErrorCode.PAYLOAD_TOO_LARGE) {
+                        // The caller still learns the kind of a failure whose message is too long.
+                        send(
+                                new FunctionFailure(
+                                        failure.kind(),
+                                        ThrownFailures.message(refusal),
+                                        failure.types()),
+                                RemoteInvocation::note);
+                    } else {
+                        note(refusal);
+                    }
+                });
+    }
+
+    private void send(FunctionFailure failure, Consumer<MpregException> otherwise) {
         if (compact) {
             sendOneWay(
-                    (out, none) -> InvokeCodec.failed(out, invoked.number(), message, type), true);
+                    (out, none) -> InvokeCodec.failed(out, invoked.number(), failure),
+                    true,
+                    otherwise);
         } else {
-            ask(withUsage(error(message, type)), RemoteInvocation::note);
+            ask(withUsage(Request.op(RETURN).with("error", failure.json())), otherwise);
         }
     }
 
-    private static Request error(String message, String type) {
-        Map<String, String> error = new LinkedHashMap<>();
-        error.put("message", message);
-        if (!type.isEmpty()) {
-            error.put("type", type);
-        }
-        return Request.op(RETURN).with("error", error);
-    }
-
-    private void sendOneWay(Request.Compact form, boolean alone) {
+    private void sendOneWay(
+            Request.Compact form, boolean alone, Consumer<MpregException> otherwise) {
         try {
             connection.sendOneWay(epoch, Request.oneWay(RETURN, invoked.number(), form), alone);
         } catch (MpregException e) {
-            tooLong(e);
+            otherwise.accept(e);
         }
     }
 
@@ -231,7 +245,7 @@ final class RemoteInvocation implements RpcContext {
      */
     private void tooLong(MpregException failure) {
         if (failure.code() == ErrorCode.PAYLOAD_TOO_LARGE) {
-            fail(String.valueOf(failure.getMessage()));
+            unsendable(failure);
         } else {
             note(failure);
         }

@@ -1,7 +1,6 @@
 package io.mpreg.client.rpc;
 
 import io.mpreg.api.ErrorCode;
-import io.mpreg.api.MpregException;
 import io.mpreg.api.Registration;
 import io.mpreg.api.codec.ValueCodec;
 import io.mpreg.api.rpc.FunctionHandler;
@@ -127,8 +126,12 @@ final class RemoteProvider implements Registration, Restorable {
         }
         try {
             invocation.succeed(value, providers.isQuiet());
-        } catch (MpregException e) {
-            failed(invocation, e);
+        } catch (RuntimeException | LinkageError | StackOverflowError e) {
+            LOG.log(
+                    System.Logger.Level.DEBUG,
+                    "the result of function " + spec.name() + " cannot be sent",
+                    LogText.of(e));
+            invocation.unsendable(e);
         }
     }
 

@@ -1,6 +1,7 @@
 package io.mpreg.wire.bin;
 
 import io.mpreg.api.Payload;
+import io.mpreg.wire.rpc.FunctionFailure;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -22,6 +23,9 @@ public final class InvokeCodec {
     private static final int HAS_PRINCIPAL = 32;
     private static final int HAS_ROLES = 64;
     private static final int HAS_TYPE = 4;
+    private static final int HAS_SUPERTYPES = 2;
+    private static final int REFUSAL = 8;
+    private static final int UNSENDABLE = 16;
 
     private InvokeCodec() {}
 
@@ -55,10 +59,10 @@ public final class InvokeCodec {
      *
      * @param number the id of the invocation
      * @param value the result; null after a failure
-     * @param message the error text; empty after success
-     * @param type the type of the exception; empty if unknown
+     * @param failure the failure; null after success
      */
-    public record Returned(long number, @Nullable Payload value, String message, String type) {}
+    public record Returned(
+            long number, @Nullable Payload value, @Nullable FunctionFailure failure) {}
 
     /** Writes an invocation. */
     public static void invoke(BinaryWriter out, Invoked invoked) {
@@ -159,9 +163,23 @@ public final class InvokeCodec {
         out.rest(value.bytes()).end();
     }
 
-    /** Writes the failure of an invocation. */
-    public static void failed(BinaryWriter out, long number, String message, String type) {
-        out.begin(MessageType.RETURN).number(number).octet(HAS_ERROR).text(message).text(type);
+    /** Writes the failure of an invocation. An older node skips what follows the type. */
+    public static void failed(BinaryWriter out, long number, FunctionFailure failure) {
+        List<String> supertypes = failure.supertypes();
+        out.begin(MessageType.RETURN)
+                .number(number)
+                .octet(
+                        HAS_ERROR
+                                | (supertypes.isEmpty() ? 0 : HAS_SUPERTYPES)
+                                | (failure.kind() == FunctionFailure.Kind.REFUSAL ? REFUSAL : 0)
+                                | (failure.kind() == FunctionFailure.Kind.UNSENDABLE
+                                        ? UNSENDABLE
+                                        : 0))
+                .text(failure.message())
+                .text(failure.type());
+        if (!supertypes.isEmpty()) {
+            out.texts(supertypes);
+        }
         out.end();
     }
 
@@ -170,12 +188,20 @@ public final class InvokeCodec {
         long number = in.number();
         int flags = in.octet();
         if ((flags & HAS_ERROR) != 0) {
-            return new Returned(number, null, in.text(), in.text());
+            return new Returned(
+                    number,
+                    null,
+                    FunctionFailure.of(
+                            in.text(),
+                            in.text(),
+                            (flags & HAS_SUPERTYPES) != 0 ? in.list(BinaryReader::text) : List.of(),
+                            (flags & REFUSAL) != 0,
+                            (flags & UNSENDABLE) != 0));
         }
         Payload value =
                 (flags & HAS_TYPE) != 0
                         ? new Payload(in.text(), in.rest())
                         : Payload.json(in.rest());
-        return new Returned(number, value, "", "");
+        return new Returned(number, value, null);
     }
 }

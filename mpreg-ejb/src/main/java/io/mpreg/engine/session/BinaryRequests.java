@@ -22,6 +22,7 @@ import io.mpreg.wire.bin.PartCodec;
 import io.mpreg.wire.bin.PublishCodec;
 import io.mpreg.wire.bin.QueueCodec;
 import io.mpreg.wire.bin.StringCache;
+import io.mpreg.wire.rpc.FunctionFailure;
 import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -257,7 +258,9 @@ final class BinaryRequests {
             case MessageType.RETURN -> {
                 returned(
                         new InvokeCodec.Returned(
-                                head.number(), null, String.valueOf(failure.getMessage()), ""));
+                                head.number(),
+                                null,
+                                FunctionFailure.unsendable(String.valueOf(failure.getMessage()))));
                 session.sendError(failure, "rpc.return");
             }
             default -> session.sendError(failure, "");

@@ -4,13 +4,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregClient;
+import io.mpreg.api.MpregRefusalException;
+import io.mpreg.api.MpregRpcException;
 import io.mpreg.api.federation.FederationKind;
 import io.mpreg.api.federation.FederationRule;
 import io.mpreg.api.rpc.Command;
+import io.mpreg.api.rpc.CommandOutcome;
 import io.mpreg.api.rpc.EventDependency;
 import io.mpreg.api.rpc.FunctionHandler;
 import io.mpreg.api.rpc.FunctionInfo;
 import io.mpreg.api.rpc.FunctionSpec;
+import io.mpreg.api.rpc.Ref;
 import io.mpreg.api.rpc.RpcContext;
 import io.mpreg.api.rpc.RpcRequest;
 import io.mpreg.api.rpc.RpcResult;
@@ -90,6 +94,37 @@ class FederatedCallsTest extends FederationFixture {
         assertThat(result.result("x").as(String.class)).isEqualTo("far");
         assertThat(result.outcomes().get("x").node()).isEqualTo("b/b-2");
         assertFails(ErrorCode.UNKNOWN_FUNCTION, "prices.total", () -> call("a-2", TOTAL));
+    }
+
+    @Test
+    void aFailureKeepsItsTypeAcrossClusters() {
+        chain(PRICES);
+        provide(
+                "c",
+                call -> {
+                    throw new MpregRefusalException("sold-out", "no");
+                });
+        assertThat(world.await(begin("a", TOTAL)).outcomes().get("x").error())
+                .contains(new CommandOutcome.Error("MPREG-1003", "no", "sold-out", true));
+
+        provide("b", call -> new Object());
+        assertThat(world.await(begin("a", TOTAL)).outcomes().get("x").error().orElseThrow().type())
+                .isEqualTo(MpregRpcException.UNSENDABLE_VALUE);
+    }
+
+    @Test
+    void anArgumentCanWaitForAnotherCluster() {
+        chain(PRICES);
+        CompletionStage<RpcResult> result =
+                begin(
+                        "a",
+                        Command.of(
+                                "x", "mpreg.echo", Ref.federation("c", "leave").field("cluster")));
+        world.advance(100);
+        assertThat(result.toCompletableFuture()).isNotDone();
+        world.cut("b", "c");
+
+        assertThat(world.await(result).result("x").as(String.class)).isEqualTo("c");
     }
 
     @Test

@@ -61,7 +61,10 @@ class BuiltInsTest {
     void failWithTheMessage() {
         CommandOutcome outcome =
                 fixture.run(Command.of("a", "mpreg.fail", "no luck")).outcomes().get("a");
-        assertThat(outcome.error()).contains(new CommandOutcome.Error("MPREG-1003", "no luck"));
+        assertThat(outcome.error())
+                .contains(
+                        new CommandOutcome.Error(
+                                "MPREG-1003", "no luck", "io.mpreg.api.MpregRpcException", false));
     }
 
     @Test

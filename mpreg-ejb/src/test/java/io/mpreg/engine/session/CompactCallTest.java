@@ -18,6 +18,7 @@ import io.mpreg.wire.bin.InvokeCodec;
 import io.mpreg.wire.bin.MessageType;
 import io.mpreg.wire.bin.StringCache;
 import io.mpreg.wire.json.Json;
+import io.mpreg.wire.rpc.FunctionFailure;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -175,7 +176,7 @@ class CompactCallTest {
         provide();
         caller.say(out -> CallCodec.call(out, 1, call("f")));
         long number = provider.invoked.get(0).number();
-        provider.say(out -> InvokeCodec.failed(out, number, "no", "E"));
+        provider.say(out -> InvokeCodec.failed(out, number, FunctionFailure.fault("no", "E")));
         CallCodec.Result result = caller.results.get(1L);
         assertThat(result.status()).isEqualTo(CommandStatus.FAILED);
         assertThat(result.error().orElseThrow().code()).isEqualTo("MPREG-1003");
@@ -293,7 +294,10 @@ class CompactCallTest {
             BinaryWriter out = new BinaryWriter();
             CallCodec.call(out, 1, call("f", Payload.json("[1, \"x\"]"), ONE));
             InvokeCodec.returned(out, 5, ONE);
-            InvokeCodec.failed(out, 6, "a", "b");
+            InvokeCodec.failed(
+                    out,
+                    6,
+                    new FunctionFailure(FunctionFailure.Kind.REFUSAL, "a", List.of("b", "c")));
             byte[] frame = out.toBytes();
             for (int i = random.nextInt(4); i >= 0; i--) {
                 frame[random.nextInt(frame.length)] = (byte) random.nextInt(256);

@@ -14,9 +14,13 @@ import jakarta.transaction.RollbackException;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Trouble that is not the message's fault costs no attempt, and is no function's result. */
@@ -137,6 +141,49 @@ class OutsideTroubleTest extends TransactionFixture {
                 .isInstanceOfSatisfying(
                         MpregException.class,
                         e -> assertThat(e.code()).isEqualTo(ErrorCode.PROVIDER_UNREACHABLE));
+        stop.join();
+    }
+
+    @Test
+    void stagesAndFuturesThatFailWhileTheApplicationStopsAreALostProviderToo() throws Exception {
+        Billing billing = billing(Map.of());
+        CompletableFuture<Object> stage = new CompletableFuture<>();
+        FutureTask<Object> future =
+                new FutureTask<>(
+                        () -> {
+                            throw new NoClassDefFoundError("Invoice");
+                        });
+        BlockingQueue<Object> answers = new LinkedBlockingQueue<>(List.of(stage, future));
+        CountDownLatch running = new CountDownLatch(2);
+        billing.work =
+                () -> {
+                    running.countDown();
+                    return answers.remove();
+                };
+        List<CompletableFuture<Object>> calls =
+                Stream.generate(
+                                () ->
+                                        CompletableFuture.supplyAsync(
+                                                this::charge, task -> new Thread(task).start()))
+                        .limit(2)
+                        .toList();
+        running.await();
+        Thread stop = new Thread(container::close);
+        stop.start();
+        while (stop.getState() != Thread.State.TIMED_WAITING) {
+            Thread.onSpinWait();
+        }
+        stage.completeExceptionally(new IllegalStateException("no active context"));
+        future.run();
+
+        for (CompletableFuture<Object> call : calls) {
+            assertThatThrownBy(call::join)
+                    .cause()
+                    .hasMessageContaining("has stopped during the call")
+                    .isInstanceOfSatisfying(
+                            MpregException.class,
+                            e -> assertThat(e.code()).isEqualTo(ErrorCode.PROVIDER_UNREACHABLE));
+        }
         stop.join();
     }
 

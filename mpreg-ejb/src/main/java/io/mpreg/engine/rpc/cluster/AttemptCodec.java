@@ -3,12 +3,14 @@ package io.mpreg.engine.rpc.cluster;
 import io.mpreg.api.Headers;
 import io.mpreg.api.Priority;
 import io.mpreg.api.rpc.CommandOutcome;
+import io.mpreg.engine.rpc.graph.FailureType;
 import io.mpreg.engine.rpc.provider.AttemptEnd;
 import io.mpreg.engine.rpc.provider.Invocation;
 import io.mpreg.engine.rpc.provider.Measurement;
 import io.mpreg.wire.bin.Arguments;
 import io.mpreg.wire.bin.BinaryReader;
 import io.mpreg.wire.bin.BinaryWriter;
+import io.mpreg.wire.rpc.FunctionFailure;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -28,6 +30,11 @@ final class AttemptCodec {
 
     /** The tag of the node in a result; that of its measurement is {@link #MEASURED}. */
     private static final int NODE = 16;
+
+    /**
+     * The tag of a failure's type. It comes last, because an older node stops at an unknown tag.
+     */
+    private static final int TYPE = 32;
 
     private static final int RETURNED = 0;
     private static final int RAISED = 1;
@@ -139,6 +146,10 @@ final class AttemptCodec {
             if (!node.isEmpty()) {
                 out.octet(NODE).text(node);
             }
+            if (end instanceof AttemptEnd.Raised raised
+                    && !raised.type().equals(FailureType.NONE)) {
+                out.octet(TYPE).octet(raised.type().refusal() ? 1 : 0).texts(raised.type().names());
+            }
             return out.end();
         }
 
@@ -163,7 +174,7 @@ final class AttemptCodec {
                         case NOT_STARTED -> new AttemptEnd.Lost(in.text(), false);
                         case LOST -> new AttemptEnd.Lost(in.text(), true);
                         case DENIED -> new AttemptEnd.Denied(in.text());
-                        default -> new AttemptEnd.Raised(in.text());
+                        default -> new AttemptEnd.Raised(in.text(), FailureType.NONE);
                     };
             int tag = nextTag(in);
             Measurement measurement = null;
@@ -171,7 +182,24 @@ final class AttemptCodec {
                 measurement = readMeasurement(in);
                 tag = nextTag(in);
             }
-            return new End(number, load, end, measurement, tag == NODE ? in.text() : "");
+            String node = "";
+            if (tag == NODE) {
+                node = in.text();
+                tag = nextTag(in);
+            }
+            if (tag == TYPE && end instanceof AttemptEnd.Raised raised) {
+                end = new AttemptEnd.Raised(raised.message(), readType(in));
+            }
+            return new End(number, load, end, measurement, node);
+        }
+
+        /* The bounds hold for the types of another cluster too. */
+        private static FailureType readType(BinaryReader in) {
+            boolean refusal = in.flag();
+            FailureType sent = new FailureType(in.list(BinaryReader::text), refusal);
+            return sent.equals(FailureType.UNSENDABLE_VALUE)
+                    ? sent
+                    : new FailureType(FunctionFailure.bounded(sent.names()), refusal);
         }
 
         private static int nextTag(BinaryReader in) {

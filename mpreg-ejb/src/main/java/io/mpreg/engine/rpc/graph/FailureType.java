@@ -1,5 +1,7 @@
 package io.mpreg.engine.rpc.graph;
 
+import io.mpreg.api.MpregRpcException;
+import io.mpreg.wire.rpc.FunctionFailure;
 import java.util.List;
 
 /**
@@ -15,10 +17,17 @@ public record FailureType(List<String> names, boolean refusal) {
 
     /** The function has returned, and so has had its effect, but its value cannot be passed on. */
     public static final FailureType UNSENDABLE_VALUE =
-            new FailureType(List.of("UnsendableValue"), false);
+            new FailureType(List.of(MpregRpcException.UNSENDABLE_VALUE), false);
 
     public FailureType {
         names = List.copyOf(names);
+    }
+
+    /** Returns the kind of a provider's answer. */
+    public static FailureType of(FunctionFailure failure) {
+        return failure.kind() == FunctionFailure.Kind.UNSENDABLE
+                ? UNSENDABLE_VALUE
+                : new FailureType(failure.types(), failure.kind() == FunctionFailure.Kind.REFUSAL);
     }
 
     /** Returns the most specific type; empty if there is none. */

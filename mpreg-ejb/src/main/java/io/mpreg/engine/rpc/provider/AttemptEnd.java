@@ -3,6 +3,7 @@ package io.mpreg.engine.rpc.provider;
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.Payload;
 import io.mpreg.engine.rpc.graph.CommandEnd;
+import io.mpreg.engine.rpc.graph.FailureType;
 
 /** The result of one attempt at a provider. */
 public sealed interface AttemptEnd {
@@ -24,10 +25,10 @@ public sealed interface AttemptEnd {
     }
 
     /** The function failed. */
-    record Raised(String message) implements AttemptEnd {
+    record Raised(String message, FailureType type) implements AttemptEnd {
         @Override
         public CommandEnd outcome() {
-            return new CommandEnd.Failed(ErrorCode.EXECUTION_FAILED, message);
+            return new CommandEnd.Failed(ErrorCode.EXECUTION_FAILED, message, type);
         }
     }
 

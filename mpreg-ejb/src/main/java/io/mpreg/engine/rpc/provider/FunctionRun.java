@@ -9,8 +9,12 @@ import io.mpreg.api.Value;
 import io.mpreg.api.rpc.CommandOutcome;
 import io.mpreg.concurrent.Gatherer;
 import io.mpreg.engine.monitor.Spans;
+import io.mpreg.engine.rpc.graph.FailureType;
+import io.mpreg.engine.rpc.spi.ReportedFailure;
 import io.mpreg.wire.rpc.CallDenial;
 import io.mpreg.wire.rpc.CallScope;
+import io.mpreg.wire.rpc.FunctionFailure;
+import io.mpreg.wire.rpc.ThrownFailures;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -170,7 +174,12 @@ final class FunctionRun implements Runnable {
 
     private void finish(AttemptEnd end) {
         if (span != null) {
-            span.end(end.outcome().error().map(CommandOutcome.Error::code).orElse(""));
+            span.end(
+                    end.outcome()
+                            .error()
+                            .filter(error -> !error.refusal())
+                            .map(CommandOutcome.Error::code)
+                            .orElse(""));
         }
         if (measured != null) {
             attempt.measured(
@@ -196,15 +205,22 @@ final class FunctionRun implements Runnable {
             return new AttemptEnd.Returned(payload);
         } catch (MpregException e) {
             return unsendable(e);
-        } catch (RuntimeException e) {
+        } catch (RuntimeException | LinkageError | StackOverflowError e) {
             provider.failures.failed(attempt.invocation(), e);
             return unsendable(e);
         }
     }
 
-    private AttemptEnd unsendable(RuntimeException e) {
-        return new AttemptEnd.Raised(
-                "the result of '" + provider.descriptor().name() + "' cannot be sent: " + text(e));
+    private AttemptEnd unsendable(Throwable reason) {
+        String message =
+                "the result of '"
+                        + provider.descriptor().name()
+                        + "' cannot be sent: "
+                        + ThrownFailures.message(reason);
+        // An application that has stopped takes its codec and its classes along.
+        return provider.isClosed()
+                ? new AttemptEnd.Lost(message, true)
+                : new AttemptEnd.Raised(message, FailureType.UNSENDABLE_VALUE);
     }
 
     private AttemptEnd failure(Throwable thrown) {
@@ -214,27 +230,37 @@ final class FunctionRun implements Runnable {
         while (cause instanceof CompletionException && cause.getCause() != null) {
             cause = cause.getCause();
         }
+        if (cause instanceof ReportedFailure report) {
+            return reported(report.failure());
+        }
         if (CallDenial.is(cause)) {
-            return new AttemptEnd.Denied(text(cause));
+            return new AttemptEnd.Denied(ThrownFailures.message(cause));
         }
-        if (cause instanceof MpregException typed) {
-            // An MpregException is expected and explains itself, so it is not logged.
-            // A provider over a connection names its own trouble by the type of its error.
-            Object type = typed.details().get("type");
-            if (ErrorCode.LIMIT_REACHED.id().equals(type)) {
-                return new AttemptEnd.Refused(text(cause));
-            }
-            return typed.code() == ErrorCode.PROVIDER_UNREACHABLE
-                            || ErrorCode.PROVIDER_UNREACHABLE.id().equals(type)
-                    ? new AttemptEnd.Lost(text(cause), true)
-                    : new AttemptEnd.Raised(text(cause));
+        if (cause instanceof MpregException typed
+                && typed.code() == ErrorCode.PROVIDER_UNREACHABLE) {
+            return new AttemptEnd.Lost(ThrownFailures.message(cause), true);
         }
-        provider.failures.failed(attempt.invocation(), cause);
-        return new AttemptEnd.Raised(text(cause));
+        FunctionFailure failure = ThrownFailures.of(cause);
+        // An MpregException and a refusal are expected and explain themselves.
+        if (!(cause instanceof MpregException) && failure.kind() != FunctionFailure.Kind.REFUSAL) {
+            provider.failures.failed(attempt.invocation(), cause);
+        }
+        return new AttemptEnd.Raised(failure.message(), FailureType.of(failure));
     }
 
-    private static String text(Throwable cause) {
-        String message = cause.getMessage();
-        return message == null || message.isEmpty() ? cause.getClass().getName() : message;
+    /* A provider over a connection names its own trouble by the type of a fault. */
+    private static AttemptEnd reported(FunctionFailure failure) {
+        String trouble = failure.kind() == FunctionFailure.Kind.FAULT ? failure.type() : "";
+        String message =
+                failure.message().isEmpty() ? "the function gives no reason" : failure.message();
+        if (trouble.equals(CallDenial.TYPE)) {
+            return new AttemptEnd.Denied(message);
+        }
+        if (trouble.equals(ErrorCode.LIMIT_REACHED.id())) {
+            return new AttemptEnd.Refused(message);
+        }
+        return trouble.equals(ErrorCode.PROVIDER_UNREACHABLE.id())
+                ? new AttemptEnd.Lost(message, true)
+                : new AttemptEnd.Raised(message, FailureType.of(failure));
     }
 }

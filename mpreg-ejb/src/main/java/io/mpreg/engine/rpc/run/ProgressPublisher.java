@@ -19,6 +19,7 @@ import io.mpreg.wire.Payloads;
 import io.mpreg.wire.json.Json;
 import io.mpreg.wire.rpc.CallScope;
 import io.mpreg.wire.rpc.LevelForm;
+import io.mpreg.wire.rpc.ResultForm;
 import io.mpreg.wire.rpc.RpcForms;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -188,12 +189,7 @@ final class ProgressPublisher {
         Map<String, @Nullable Object> body = command(run);
         body.put("status", outcome.status().name());
         outcome.skippedBecause().ifPresent(other -> body.put("skippedBecause", other));
-        outcome.error()
-                .ifPresent(
-                        error ->
-                                body.put(
-                                        "error",
-                                        Map.of("code", error.code(), "message", error.message())));
+        outcome.error().ifPresent(error -> body.put("error", ResultForm.error(error)));
         return body;
     }
 

@@ -10,9 +10,12 @@ import io.mpreg.engine.monitor.Monitor;
 import io.mpreg.engine.rpc.await.EventWaitRegistry;
 import io.mpreg.engine.rpc.graph.CommandEnd;
 import io.mpreg.engine.topic.TopicName;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The lifecycle events of one request. They go to the monitor and, with progress on, to topics. An
@@ -29,6 +32,12 @@ final class RequestEvents {
     private final CommandDetails details;
     private final ProgressPublisher topics;
     private final boolean progress;
+
+    // Only the thread that ends a command or the request uses these two.
+    /** The commands whose functions have refused their calls; null if there are none. */
+    private @Nullable Set<String> refused;
+
+    private boolean faulted;
 
     RequestEvents(
             RequestServices services,
@@ -58,7 +67,7 @@ final class RequestEvents {
             record(
                     "rpc.completed",
                     nanos,
-                    successRate == 100,
+                    successRate == 100 || (refused != null && !faulted),
                     successRate == 100
                             ? COMPLETE
                             : Map.of("successRate", Double.toString(successRate)));
@@ -97,7 +106,7 @@ final class RequestEvents {
             record(
                     outcome.succeeded() ? "rpc.command.completed" : "rpc.command.failed",
                     run.started() ? run.endedAt() - run.startedAt() : 0,
-                    outcome.succeeded(),
+                    outcome.succeeded() || isExcused(run, outcome),
                     ending(run, outcome));
         }
         // Another request may wait for this command's end even if progress is off.
@@ -105,6 +114,26 @@ final class RequestEvents {
         if (progress || awaited) {
             topics.commandEnded(run, outcome, awaited);
         }
+    }
+
+    /**
+     * Returns whether a command has refused its call, or was skipped because of a refusal. Neither
+     * counts against health, nor does a request that has no other failures.
+     */
+    private boolean isExcused(CommandRun run, CommandEnd outcome) {
+        Set<String> known = refused;
+        if (outcome.error().filter(CommandOutcome.Error::refusal).isPresent()) {
+            if (known == null) {
+                known = new HashSet<>();
+                refused = known;
+            }
+            known.add(run.plan().name());
+            return true;
+        }
+        boolean excused =
+                known != null && outcome.skippedBecause().filter(known::contains).isPresent();
+        faulted |= !excused;
+        return excused;
     }
 
     void functionEnded(TopicName topic, CommandRun run, CommandEnd outcome) {
@@ -144,6 +173,8 @@ final class RequestEvents {
         }
         Map<String, String> all = new LinkedHashMap<>(known);
         error.ifPresent(e -> all.put("code", e.code()));
+        error.filter(e -> !e.type().isEmpty()).ifPresent(e -> all.put("errorType", e.type()));
+        error.filter(CommandOutcome.Error::refusal).ifPresent(e -> all.put("refusal", "true"));
         because.ifPresent(other -> all.put("skippedBecause", other));
         return all;
     }

@@ -10,6 +10,7 @@ import io.mpreg.api.MpregRequestException;
 import io.mpreg.api.Payload;
 import io.mpreg.api.Registration;
 import io.mpreg.api.rpc.FunctionSpec;
+import io.mpreg.engine.rpc.spi.ReportedFailure;
 import io.mpreg.engine.rpc.spi.SessionRpc;
 import io.mpreg.engine.session.core.OperationRows;
 import io.mpreg.engine.session.core.PendingReply;
@@ -20,11 +21,13 @@ import io.mpreg.wire.Fields;
 import io.mpreg.wire.bin.InvokeCodec;
 import io.mpreg.wire.json.Json;
 import io.mpreg.wire.json.JsonException;
+import io.mpreg.wire.rpc.FunctionFailure;
 import io.mpreg.wire.rpc.RpcForms;
 import io.mpreg.wire.text.LogText;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 
@@ -86,12 +89,7 @@ public final class ProviderOperations {
         RemoteInvocation invocation = running(fields.text("invocation"));
         invocation.reported(fields);
         if (fields.has("error")) {
-            Fields error = fields.optionalObject("error").orElseThrow();
-            String message = error.text("message", "the function gives no reason");
-            failed(
-                    invocation,
-                    message,
-                    error.optionalText("type").map(type -> Map.of("type", type)).orElse(Map.of()));
+            failed(invocation, FunctionFailure.read(fields.optionalObject("error").orElseThrow()));
         } else {
             Payload value = fields.payload("value");
             succeeded(invocation, value);
@@ -121,10 +119,7 @@ public final class ProviderOperations {
         try {
             Payload value = returned.value();
             if (value == null) {
-                failed(
-                        invocation,
-                        returned.message(),
-                        returned.type().isEmpty() ? Map.of() : Map.of("type", returned.type()));
+                failed(invocation, Objects.requireNonNull(returned.failure()));
             } else {
                 if (value.isJson()) {
                     Json.check(value.bytes());
@@ -133,7 +128,7 @@ public final class ProviderOperations {
             }
         } catch (JsonException e) {
             String reason = "the value is " + e.getMessage();
-            failed(invocation, reason, Map.of());
+            failed(invocation, FunctionFailure.unsendable(reason));
             session.sendError(MpregRequestException.field("value", reason), "rpc.return");
         } catch (MpregException e) {
             session.sendError(e, "rpc.return");
@@ -146,9 +141,11 @@ public final class ProviderOperations {
         checkSize(value);
     }
 
-    private void failed(RemoteInvocation invocation, String message, Map<String, String> details) {
-        ended(invocation, Outcome.FAILED);
-        invocation.fail(MpregException.of(ErrorCode.EXECUTION_FAILED, message, details));
+    private void failed(RemoteInvocation invocation, FunctionFailure failure) {
+        ended(
+                invocation,
+                failure.kind() == FunctionFailure.Kind.REFUSAL ? Outcome.ANSWERED : Outcome.FAILED);
+        invocation.fail(new ReportedFailure(failure));
     }
 
     /*

@@ -106,7 +106,7 @@ final class RemoteInvocation implements Outgoing {
         result.complete(value);
     }
 
-    void fail(MpregException failure) {
+    void fail(RuntimeException failure) {
         result.completeExceptionally(failure);
     }
 

@@ -7,6 +7,7 @@ import io.mpreg.api.Payload;
 import io.mpreg.api.Priority;
 import io.mpreg.engine.cluster.spi.BodyCodec;
 import io.mpreg.engine.cluster.spi.FrameType;
+import io.mpreg.engine.rpc.graph.FailureType;
 import io.mpreg.engine.rpc.provider.AttemptEnd;
 import io.mpreg.engine.rpc.provider.Invocation;
 import io.mpreg.wire.bin.BinaryReader;
@@ -82,13 +83,16 @@ class AttemptCodecTest {
                 AttemptCodec.Progress::read);
         fixed("07", 7L, AttemptCodec::cancel, BinaryReader::number);
         end("00 0231", new AttemptEnd.Returned(one));
-        end("01 016d", new AttemptEnd.Raised("m"));
+        end("01 016d", new AttemptEnd.Raised("m", FailureType.NONE));
+        end(
+                "01 016d 20 01 02 0161 0162",
+                new AttemptEnd.Raised("m", new FailureType(List.of("a", "b"), true)));
         end("02 016d", new AttemptEnd.Refused("m"));
         end("03 016d", new AttemptEnd.Lost("m", false));
         end("04 016d", new AttemptEnd.Lost("m", true));
         end("05 016d", new AttemptEnd.Denied("m"));
         assertThat(AttemptCodec.End.read(open("07 02 63 016d")).end())
-                .isEqualTo(new AttemptEnd.Raised("m"));
+                .isEqualTo(new AttemptEnd.Raised("m", FailureType.NONE));
         assertThat(
                         List.of(
                                 FrameType.CALL_INVOKE,

@@ -2,6 +2,7 @@ package io.mpreg.engine.rpc.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.mpreg.api.MpregRefusalException;
 import io.mpreg.api.rpc.Cacheability;
 import io.mpreg.api.rpc.Command;
 import io.mpreg.api.rpc.CommandOutcome;
@@ -10,10 +11,13 @@ import io.mpreg.api.rpc.Ref;
 import io.mpreg.api.rpc.RpcContext;
 import io.mpreg.api.rpc.RpcRequest;
 import io.mpreg.api.rpc.RpcResult;
+import io.mpreg.api.workflow.Retry;
 import io.mpreg.engine.cluster.FullLanes;
 import io.mpreg.engine.cluster.spi.Lane;
 import io.mpreg.wire.Fields;
 import io.mpreg.wire.json.Json;
+import java.io.FileNotFoundException;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -43,6 +47,22 @@ class RemoteCallTest extends ClusterFixture {
         assertThat(call("a", X.resources("gpu"))).isEqualTo("b");
         assertThat(call("c", X.resources("node:a"))).isEqualTo("a");
         assertThat(call("c", X.resources("node:z"))).isEqualTo("MPREG-1001");
+    }
+
+    @Test
+    void aFailureKeepsItsTypesAcrossNodes() {
+        hold("b", F);
+        var result =
+                begin(
+                        "a",
+                        RpcRequest.of(X.retry(Retry.attempts(2).on(IOException.class)))
+                                .summary(true));
+        held.get(0).result().completeExceptionally(new FileNotFoundException());
+        pass(500);
+        held.get(1).result().completeExceptionally(new MpregRefusalException("declined", "no"));
+
+        assertThat(nodes.await(result).outcomes().get("x").error())
+                .contains(new CommandOutcome.Error("MPREG-1003", "no", "declined", true));
     }
 
     @Test
@@ -220,7 +240,9 @@ class RemoteCallTest extends ClusterFixture {
                 .extracting(CommandOutcome::node)
                 .containsExactly("b", "c", "a", "b", "");
         assertThat(result.outcomes().get("bad").error())
-                .contains(new CommandOutcome.Error("MPREG-1003", "no stock"));
+                .contains(
+                        new CommandOutcome.Error(
+                                "MPREG-1003", "no stock", "io.mpreg.api.MpregRpcException", false));
         assertThat(result.outcomes().get("after").skippedBecause()).contains("bad");
     }
 
