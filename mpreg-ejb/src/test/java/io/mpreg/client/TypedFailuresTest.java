@@ -33,6 +33,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -199,6 +200,26 @@ class TypedFailuresTest {
                 .rpc()
                 .execute(RpcRequest.of(Command.of("x", provider + ".pay").retry(rule)));
         return runs.get();
+    }
+
+    @Test
+    void aCallWhoseApplicationHasLostItsContextIsALostProvider() {
+        Executor stopped =
+                task -> {
+                    throw new IllegalStateException("the application is not available");
+                };
+        node.client("stopped", Codecs.plain(), stopped)
+                .rpc()
+                .register(FunctionSpec.named("late").concurrency(1), call -> 1);
+
+        // The second call needs the slot of the first.
+        for (int i = 0; i < 2; i++) {
+            assertThatThrownBy(() -> clients.get("JVM").rpc().call("late"))
+                    .hasMessageContaining("is not available")
+                    .isInstanceOfSatisfying(
+                            MpregException.class,
+                            e -> assertThat(e.code()).isEqualTo(ErrorCode.PROVIDER_UNREACHABLE));
+        }
     }
 
     @MpregService("BINARY")

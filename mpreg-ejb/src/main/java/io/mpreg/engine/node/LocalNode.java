@@ -11,6 +11,7 @@ import io.mpreg.engine.cache.CacheEngine;
 import io.mpreg.engine.cluster.Cluster;
 import io.mpreg.engine.cluster.spi.Group;
 import io.mpreg.engine.federation.spi.FederationPort;
+import io.mpreg.engine.gate.AwaitedCallback;
 import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.gate.Gate;
@@ -153,7 +154,7 @@ public final class LocalNode implements MpregNode, AutoCloseable {
 
     MpregClient client(Caller caller, ValueCodec codec, Executor context) {
         Executor workers = systems.platform().workers();
-        Executor own = task -> workers.execute(() -> context.execute(task));
+        Executor own = task -> workers.execute(() -> AwaitedCallback.runIn(context, task));
         return client(new ClientContext(caller, codec, systems.gate(), own), own, own);
     }
 

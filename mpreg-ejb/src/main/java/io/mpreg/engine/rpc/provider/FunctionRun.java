@@ -8,6 +8,7 @@ import io.mpreg.api.Payload;
 import io.mpreg.api.Value;
 import io.mpreg.api.rpc.CommandOutcome;
 import io.mpreg.concurrent.Gatherer;
+import io.mpreg.engine.gate.AwaitedCallback;
 import io.mpreg.engine.monitor.Spans;
 import io.mpreg.engine.rpc.graph.FailureType;
 import io.mpreg.engine.rpc.spi.ReportedFailure;
@@ -28,7 +29,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** One run of a function on its owner's executor. */
-final class FunctionRun implements Runnable {
+final class FunctionRun implements AwaitedCallback {
 
     /**
      * The number of runs after which a thread returns to its executor, so that other tasks can run.
@@ -40,6 +41,7 @@ final class FunctionRun implements Runnable {
     private final Consumer<AttemptEnd> ended;
     private final AtomicBoolean slotReleased = new AtomicBoolean();
     private Spans.@Nullable OpenSpan span;
+    private boolean begun;
 
     // Set for a measured invocation only.
     private final long queuedAt;
@@ -63,7 +65,22 @@ final class FunctionRun implements Runnable {
     }
 
     @Override
+    public boolean abandon(RuntimeException reason) {
+        if (!begun) {
+            finish(
+                    new AttemptEnd.Lost(
+                            "the application that provides '"
+                                    + provider.descriptor().name()
+                                    + "' cannot run it: "
+                                    + ThrownFailures.message(reason),
+                            false));
+        }
+        return !begun;
+    }
+
+    @Override
     public void run() {
+        begun = true;
         FunctionRun next = this;
         for (int i = 1; next != null; i++) {
             List<FunctionRun> ready = next.once();
