@@ -39,9 +39,10 @@ class SubpackageRulesTest {
                             "cluster cluster.protocol publish persistent durable deliver buffer event backlog store spi"),
                     Map.entry(
                             "queue",
-                            "cluster cluster.move cluster.consume cluster.send cluster.directory cluster.protocol host replica definition live stream state cursor retry dedupe capacity store spi.client spi spi.subscription"),
+                            "cluster cluster.move cluster.consume cluster.send cluster.directory cluster.protocol host replica definition live record stream state cursor retry dedupe capacity store spi.client spi spi.subscription"),
                     Map.entry("registry", "member voter copy state spi"),
-                    Map.entry("rpc", "cluster trigger durable run await provider graph spi"),
+                    Map.entry(
+                            "rpc", "cluster trigger durable workflow run await provider graph spi"),
                     Map.entry("session", "admin cache lock queue rpc topic core spi"),
                     Map.entry("topic", "table"),
                     Map.entry("transport", "spi"));

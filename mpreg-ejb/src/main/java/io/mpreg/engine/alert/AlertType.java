@@ -93,7 +93,13 @@ public enum AlertType {
             Unit.SECONDS,
             10,
             300,
-            "Schedule '{subject}' has been unable to send for {value}");
+            "Schedule '{subject}' has been unable to send for {value}"),
+    WORKFLOW_STUCK(
+            "workflow",
+            Unit.SECONDS,
+            1,
+            600,
+            "Request '{subject}' has needed an operator for {value}");
 
     /** The unit of a value and its thresholds. */
     public enum Unit {

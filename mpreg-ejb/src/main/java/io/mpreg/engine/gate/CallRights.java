@@ -21,6 +21,9 @@ public final class CallRights {
         for (int i = 0; i < commands.size(); i++) {
             String function = commands.get(i).function();
             caller.authorize(Action.CALL, function);
+            commands.get(i)
+                    .compensation()
+                    .ifPresent(undo -> caller.authorize(Action.CALL, undo.function()));
             if (stored && caller.isPage()) {
                 throw caller.deny(Action.CALL, function, "a public page makes no durable calls");
             }
@@ -52,15 +55,18 @@ public final class CallRights {
      */
     public static void authorizeResult(
             Permissions caller, String requestId, String owner, List<String> functions) {
-        boolean allowed =
-                functions.isEmpty()
-                        ? caller.owns(owner) || caller.overseesAllCalls()
-                        : functions.stream().allMatch(function -> caller.seesCall(owner, function));
-        if (!allowed) {
+        if (!seesResult(caller, owner, functions)) {
             throw caller.deny(
                     Action.CALL,
                     requestId,
                     "this request belongs to somebody else, or calls a forbidden function");
         }
+    }
+
+    /** Returns whether {@link #authorizeResult} would pass. */
+    public static boolean seesResult(Permissions caller, String owner, List<String> functions) {
+        return functions.isEmpty()
+                ? caller.owns(owner) || caller.overseesAllCalls()
+                : functions.stream().allMatch(function -> caller.seesCall(owner, function));
     }
 }

@@ -71,6 +71,7 @@ public final class Journal implements AutoCloseable {
     private final Keeper keeper;
     private final JournalThreads threads;
     private final long latest;
+    private final int maxRecordBytes;
 
     private Journal(
             Disk disk,
@@ -84,6 +85,7 @@ public final class Journal implements AutoCloseable {
         this.lock = lock;
         this.recovery = recovered.report();
         this.latest = recovered.latest();
+        this.maxRecordBytes = settings.maxRecordBytes();
         SegmentChain chain = recovered.chain();
         this.log = new AppendLog(disk, settings, chain, recovered.end(), recovered.nextSequence());
         this.reader = new JournalReader(disk, log);
@@ -302,6 +304,11 @@ public final class Journal implements AutoCloseable {
      */
     public long latest() {
         return latest;
+    }
+
+    /** Returns the maximum size of a record's header and body together. */
+    public int maxRecordBytes() {
+        return maxRecordBytes;
     }
 
     /** Returns the current state and counters. */

@@ -56,6 +56,7 @@ final class NodeAlerts implements AutoCloseable {
         alerts.watchDuration(AlertType.LEADER_MISSING, systems.replicas()::leaderless);
         alerts.watchDuration(AlertType.REPLICA_MISSING, systems.replicas()::incomplete);
         alerts.watchDuration(AlertType.SCHEDULE_FAILING, systems.schedules()::failing);
+        alerts.watchDuration(AlertType.WORKFLOW_STUCK, systems.rpc()::stuckRequests);
         alerts.reportTo(this::report);
         for (Alert.Severity severity : Alert.Severity.values()) {
             systems.metrics()

@@ -27,15 +27,19 @@ import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.gate.Permissions;
 import io.mpreg.engine.queue.cluster.consume.ConsumerRequest;
 import io.mpreg.engine.queue.host.QueueEditor;
+import io.mpreg.engine.queue.host.ServedQueues;
+import io.mpreg.engine.queue.live.LiveQueue;
 import io.mpreg.engine.queue.live.LocalConsumer;
 import io.mpreg.engine.queue.live.QueueArguments;
 import io.mpreg.engine.queue.live.QueueContext;
 import io.mpreg.engine.queue.live.SendTerms;
+import io.mpreg.engine.queue.record.RecordTable;
 import io.mpreg.engine.queue.spi.client.DeliverySink;
 import io.mpreg.engine.queue.spi.client.NodeConsumer;
 import io.mpreg.engine.queue.spi.client.NodeDelivery;
 import io.mpreg.engine.queue.spi.client.NodeQueueClient;
 import io.mpreg.engine.queue.spi.client.QueuePage;
+import io.mpreg.engine.queue.spi.client.RecordQueue;
 import io.mpreg.engine.queue.spi.subscription.QueueSubscription;
 import io.mpreg.engine.topic.TopicPattern;
 import io.mpreg.wire.form.Nothing;
@@ -261,6 +265,16 @@ final class LocalQueues implements NodeQueueClient {
     @Override
     public Optional<String> browse(QueuePage page, Predicate<WaitingMessage> sink) {
         return owner.browse(page, sink);
+    }
+
+    @Override
+    public Optional<RecordQueue> records(String queue) {
+        ServedQueues served = placement.served();
+        return Optional.ofNullable(served.replication().find(queue))
+                .or(() -> Optional.ofNullable(served.own().find(queue)))
+                .filter(any -> context.caller().origin() == Caller.Origin.NODE)
+                .flatMap(LiveQueue::records)
+                .flatMap(RecordTable::period);
     }
 
     @Override

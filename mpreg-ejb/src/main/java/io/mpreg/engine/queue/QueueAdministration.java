@@ -22,7 +22,6 @@ import io.mpreg.engine.queue.spi.DeadLetterJob;
 import io.mpreg.engine.queue.spi.QueueGauges;
 import io.mpreg.engine.queue.spi.client.QueuePage;
 import io.mpreg.engine.queue.spi.subscription.QueueSubscription;
-import io.mpreg.engine.queue.state.QueueReadings;
 import io.mpreg.engine.queue.state.QueueState;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -114,7 +113,7 @@ public final class QueueAdministration {
     }
 
     public QueueGauges gauges(String queue) {
-        return served.get(queue).call(QueueReadings::gauges);
+        return served.get(queue).gauges();
     }
 
     /** Returns the user or application that made a queue; empty if there is none. */

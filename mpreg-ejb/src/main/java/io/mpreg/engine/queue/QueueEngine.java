@@ -23,7 +23,6 @@ import io.mpreg.engine.queue.spi.QueueStore;
 import io.mpreg.engine.queue.spi.client.NodeQueueClient;
 import io.mpreg.engine.queue.spi.client.OrderedSends;
 import io.mpreg.engine.queue.spi.client.SubscriptionQueues;
-import io.mpreg.engine.queue.state.QueueReadings;
 import io.mpreg.engine.registry.spi.SharedRegistry;
 import io.mpreg.engine.route.Router;
 import io.mpreg.engine.time.Platform;
@@ -209,7 +208,7 @@ public final class QueueEngine implements AutoCloseable {
     /** Returns the figures of the queues that this node owns or leads, by name. */
     public Map<String, QueueGauges> gauges() {
         Map<String, QueueGauges> all = new TreeMap<>();
-        served.all().forEach(queue -> all.put(queue.name(), queue.call(QueueReadings::gauges)));
+        served.all().forEach(queue -> all.put(queue.name(), queue.gauges()));
         return all;
     }
 

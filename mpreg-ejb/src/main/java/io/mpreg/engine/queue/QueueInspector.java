@@ -35,12 +35,13 @@ final class QueueInspector {
 
     QueueInfo info(Optional<String> node) {
         List<String> replicas = queue.shared().store.replicas();
+        long more = queue.recordDepth();
         return queue.call(
                 state ->
                         new QueueInfo(
                                 queue.name(),
                                 queue.settings(),
-                                QueueReadings.stats(state),
+                                QueueReadings.stats(state, more),
                                 state.groups().isPaused(),
                                 node,
                                 replicas.stream().sorted().toList(),

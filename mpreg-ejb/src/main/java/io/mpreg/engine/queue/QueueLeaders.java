@@ -3,6 +3,8 @@ package io.mpreg.engine.queue;
 import io.mpreg.api.queue.QueueSpec;
 import io.mpreg.engine.cluster.spi.Member;
 import io.mpreg.engine.queue.host.ServedQueues;
+import io.mpreg.engine.queue.live.LiveQueue;
+import io.mpreg.engine.queue.spi.client.RecordQueue;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -33,10 +35,13 @@ public final class QueueLeaders {
 
     /**
      * Returns an object that is new each time that this node begins to lead a queue; empty while it
-     * does not.
+     * does not. That of a queue of records is its {@link RecordQueue}.
      */
     public Optional<Object> term(String queue) {
-        return Optional.ofNullable(served.replication().find(queue));
+        LiveQueue led = served.replication().find(queue);
+        return led == null || led.records().isEmpty()
+                ? Optional.ofNullable(led)
+                : led.records().get().period().map(Object.class::cast);
     }
 
     /**

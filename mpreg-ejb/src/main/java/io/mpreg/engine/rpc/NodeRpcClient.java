@@ -160,15 +160,15 @@ final class NodeRpcClient implements SessionRpc {
     @Override
     public boolean cancel(String requestId) {
         CompletableFuture<Boolean> cancelled = cancelAsync(requestId);
-        return cluster == null ? cancelled.join() : cluster.requests().await(cancelled);
+        return cluster == null ? await(cancelled, () -> {}) : cluster.requests().await(cancelled);
     }
 
     @Override
     public CompletableFuture<Boolean> cancelAsync(String requestId) {
-        boolean here =
-                requests.cancel(requestId, context.permissions())
-                        || (durable.isPresent()
-                                && durable().cancel(requestId, context.permissions()));
+        boolean here = requests.cancel(requestId, context.permissions());
+        if (!here && durable.isPresent() && durable().own().has(requestId)) {
+            return durable().cancel(requestId, context.permissions());
+        }
         return here || cluster == null
                 ? CompletableFuture.completedFuture(here)
                 : cluster.requests().cancel(requestId, context);

@@ -3,24 +3,24 @@ package io.mpreg.engine.rpc;
 import io.mpreg.api.NodeInfo;
 import io.mpreg.api.rpc.FunctionReport;
 import io.mpreg.api.rpc.RpcRequest;
+import io.mpreg.engine.event.SeriesSender;
 import io.mpreg.engine.gate.CallRights;
 import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.gate.Gate;
 import io.mpreg.engine.gate.GateSettings;
 import io.mpreg.engine.memory.MemoryBudget;
-import io.mpreg.engine.metric.Metric;
 import io.mpreg.engine.metric.MetricSink;
 import io.mpreg.engine.monitor.Activity;
 import io.mpreg.engine.monitor.Monitor;
 import io.mpreg.engine.queue.spi.client.NodeQueueClient;
 import io.mpreg.engine.route.Router;
 import io.mpreg.engine.rpc.await.EventWaitRegistry;
+import io.mpreg.engine.rpc.await.RoutedTopics;
 import io.mpreg.engine.rpc.cluster.ClusterRpc;
 import io.mpreg.engine.rpc.cluster.FederatedRpc;
 import io.mpreg.engine.rpc.durable.CallServices;
 import io.mpreg.engine.rpc.durable.KeptCalls;
-import io.mpreg.engine.rpc.durable.WaitingResults;
 import io.mpreg.engine.rpc.provider.ProviderSelector;
 import io.mpreg.engine.rpc.provider.Providers;
 import io.mpreg.engine.rpc.run.OpenRequests;
@@ -29,15 +29,20 @@ import io.mpreg.engine.rpc.spi.ForeignCalls;
 import io.mpreg.engine.rpc.spi.RpcHost;
 import io.mpreg.engine.rpc.spi.RpcSettings;
 import io.mpreg.engine.rpc.spi.SessionRpc;
+import io.mpreg.engine.rpc.spi.TriggerTopics;
 import io.mpreg.engine.rpc.trigger.TopicTriggers;
+import io.mpreg.engine.rpc.workflow.EndSender;
+import io.mpreg.engine.rpc.workflow.WaitingResults;
+import io.mpreg.engine.rpc.workflow.WorkflowCounts;
+import io.mpreg.engine.rpc.workflow.WorkflowServices;
 import io.mpreg.engine.time.Platform;
 import io.mpreg.engine.time.UlidSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
-import java.util.concurrent.atomic.LongAdder;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -64,7 +69,7 @@ public final class RpcEngine implements AutoCloseable {
     private final ClientContext own;
     private final TopicTriggers topics;
     private final WaitingResults waitingResults;
-    private final LongAdder droppedResults = new LongAdder();
+    private final WorkflowCounts workflows;
     private final @Nullable ClusterRpc cluster;
     private final Optional<KeptCalls> durable;
 
@@ -119,6 +124,7 @@ public final class RpcEngine implements AutoCloseable {
                         memory.account("rpc keys", bytes -> providers.sweep()));
         waits = new EventWaitRegistry(host);
         waitingResults = new WaitingResults(host);
+        workflows = new WorkflowCounts(platform.clock());
         requests =
                 new OpenRequests(
                         host,
@@ -134,7 +140,7 @@ public final class RpcEngine implements AutoCloseable {
         topics = new TopicTriggers(host, requests, this::durable, neighbours.topics(), own);
         new BuiltIns(host)
                 .register(new ClientFunctions(host, requests, providers, topics, own, null));
-        durable = neighbours.queues().map(clients -> keep(clients.apply(own)));
+        durable = neighbours.queues().map(clients -> keep(clients, neighbours.topics(), gate));
 
         cluster =
                 neighbours
@@ -147,16 +153,26 @@ public final class RpcEngine implements AutoCloseable {
         return durable.orElseThrow(KeptCalls::missing);
     }
 
-    private KeptCalls keep(NodeQueueClient queues) {
-        return new KeptCalls(
-                new CallServices(
+    private KeptCalls keep(
+            Function<ClientContext, NodeQueueClient> queues, TriggerTopics exchange, Gate gate) {
+        SeriesSender sender =
+                new SeriesSender(
+                        queues,
+                        exchange.clients(),
+                        new ClientContext(own.caller(), own.codec(), gate, own.callbacks()));
+        WorkflowServices services =
+                new WorkflowServices(
                         host,
                         requests,
-                        queues,
+                        waits,
                         topics::publish,
+                        new EndSender(sender, gate, host),
                         own,
+                        host.memory().account("rpc results"),
                         waitingResults,
-                        droppedResults));
+                        workflows);
+        return new KeptCalls(
+                new CallServices(services, queues.apply(own), queue -> new RoutedTopics(host)));
     }
 
     private ClusterRpc join(RpcNeighbours.Members members, KeptCalls kept) {
@@ -188,7 +204,7 @@ public final class RpcEngine implements AutoCloseable {
      */
     public void gauges(BiConsumer<String, Supplier<? extends Number>> registry) {
         topics.gauges(registry);
-        registry.accept("rpc.results.dropped", droppedResults::sum);
+        registry.accept("rpc.results.dropped", workflows::droppedResults);
         registry.accept("rpc.results.waitingBytes", waitingResults::bytes);
         registry.accept("rpc.progress.refused", requests.callerTopics()::refused);
         if (cluster != null) {
@@ -212,7 +228,12 @@ public final class RpcEngine implements AutoCloseable {
     /** Reports the metrics of RPC. */
     public void report(MetricSink out) {
         requests.report(out);
-        out.value(Metric.RPC_RESULTS_DROPPED, droppedResults.sum());
+        workflows.report(out);
+    }
+
+    /** Returns the ids of the first submitted requests that need an operator. */
+    public List<String> stuckRequests() {
+        return workflows.stuck();
     }
 
     /** Returns the port for calls between clusters. */

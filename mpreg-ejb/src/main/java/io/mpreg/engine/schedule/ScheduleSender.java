@@ -1,38 +1,29 @@
 package io.mpreg.engine.schedule;
 
-import io.mpreg.api.Guarantee;
 import io.mpreg.api.Headers;
 import io.mpreg.api.MpregRequestException;
 import io.mpreg.api.Ulid;
-import io.mpreg.api.queue.QueueClient;
-import io.mpreg.api.queue.QueueMessage;
 import io.mpreg.api.queue.SendReceipt;
 import io.mpreg.api.schedule.OverlapPolicy;
 import io.mpreg.api.schedule.ScheduleClient;
 import io.mpreg.api.schedule.ScheduleSpec;
-import io.mpreg.api.topic.Publication;
-import io.mpreg.api.topic.TopicClient;
+import io.mpreg.engine.event.SeriesSender;
 import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.gate.ClientContext;
-import io.mpreg.engine.gate.PrincipalHeader;
-import io.mpreg.engine.memory.RecentMap;
 import io.mpreg.engine.pubsub.Exchange;
 import io.mpreg.engine.queue.QueueEngine;
 import io.mpreg.engine.time.MessageSeries;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /**
- * Turns the due times of schedules into sends and publications. They have the rights and the name
- * of their author, but come from the node, which alone may send a {@link MessageSeries}.
+ * Turns the due times of schedules into sends and publications. Those of one schedule are a {@link
+ * MessageSeries}.
  *
  * <p><b>Threads.</b> Thread-safe.
  */
 final class ScheduleSender {
-
-    private static final int MAX_AUTHORS = 256;
 
     /** The outcomes of a due time. */
     enum Outcome {
@@ -43,35 +34,13 @@ final class ScheduleSender {
         SKIPPED
     }
 
-    private record Clients(QueueClient queues, TopicClient topics, PrincipalHeader signature) {}
-
     private final QueueEngine queues;
-    private final Exchange exchange;
-    private final ClientContext node;
 
-    // Guarded by this.
-    private final Map<Caller, Clients> clients = RecentMap.lastUsed(MAX_AUTHORS);
+    private final SeriesSender sender;
 
     ScheduleSender(QueueEngine queues, Exchange exchange, ClientContext node) {
         this.queues = queues;
-        this.exchange = exchange;
-        this.node = node;
-    }
-
-    private synchronized Clients clientsOf(Caller author) {
-        return clients.computeIfAbsent(author, this::connect);
-    }
-
-    private Clients connect(Caller author) {
-        ClientContext context =
-                new ClientContext(
-                        node.caller(),
-                        node.codec(),
-                        node.gate(),
-                        node.callbacks(),
-                        node.gate().permissions(author));
-        return new Clients(
-                queues.client(context), exchange.client(context), new PrincipalHeader(author));
+        this.sender = new SeriesSender(queues::client, exchange::client, node);
     }
 
     /** Refuses a policy that cannot act on the schedule's queue. */
@@ -92,11 +61,14 @@ final class ScheduleSender {
         ScheduleSpec spec = schedule.spec();
         try {
             checkOverlap(spec);
-            Clients as = clientsOf(schedule.author());
+
             if (spec.topic().isPresent()) {
-                return as.topics
-                        .publishAsync(
-                                publication(as, spec, id).header(MessageSeries.HEADER, "true"))
+                return sender.publish(
+                                schedule.author(),
+                                spec.topic().get(),
+                                id,
+                                headers(spec, id),
+                                spec.payload())
                         .thenApply(
                                 receipt -> receipt.duplicate() ? Outcome.REPEATED : Outcome.SENT);
             }
@@ -104,8 +76,13 @@ final class ScheduleSender {
                     spec.overlap() == OverlapPolicy.SKIP
                             ? MessageSeries.Rule.ALONE
                             : MessageSeries.Rule.NEXT;
-            return as.queues
-                    .sendAsync(spec.queue().orElseThrow(), message(as, spec, id, rule))
+            return sender.send(
+                            schedule.author(),
+                            spec.queue().orElseThrow(),
+                            id,
+                            headers(spec, id),
+                            spec.payload(),
+                            rule)
                     .thenApply(receipt -> outcome(id, receipt));
         } catch (RuntimeException e) {
             return CompletableFuture.failedFuture(e);
@@ -127,38 +104,26 @@ final class ScheduleSender {
      * Sends an additional message for a caller, due at the time of a fresh id, and waits for it.
      */
     void sendNow(ScheduleSpec spec, long series, Caller caller, Ulid fresh) {
-        Clients as = clientsOf(caller);
+        SeriesSender.Clients as = sender.as(caller);
         if (spec.topic().isPresent()) {
-            as.topics.publish(publication(as, spec, fresh));
+            as.topics()
+                    .publish(
+                            as.publication(
+                                    spec.topic().get(),
+                                    fresh,
+                                    headers(spec, fresh),
+                                    spec.payload()));
         } else {
-            as.queues.send(
-                    spec.queue().orElseThrow(),
-                    message(
-                            as,
-                            spec,
-                            MessageSeries.extraId(series, fresh),
-                            MessageSeries.Rule.EXTRA));
+            Ulid id = MessageSeries.extraId(series, fresh);
+            as.queues()
+                    .send(
+                            spec.queue().orElseThrow(),
+                            as.message(
+                                    id,
+                                    headers(spec, id),
+                                    spec.payload(),
+                                    MessageSeries.Rule.EXTRA));
         }
-    }
-
-    private static QueueMessage message(
-            Clients as, ScheduleSpec spec, Ulid id, MessageSeries.Rule rule) {
-        return as.signature.stamp(
-                QueueMessage.of(spec.payload())
-                        .headers(headers(spec, id))
-                        .messageId(id)
-                        .dedupeId(rule.dedupeId(id))
-                        .guarantee(Guarantee.EXACTLY_ONCE));
-    }
-
-    private static Publication publication(Clients as, ScheduleSpec spec, Ulid id) {
-        return as.signature.stamp(
-                new Publication(
-                        spec.topic().orElseThrow(),
-                        spec.payload(),
-                        headers(spec, id),
-                        Optional.of(id),
-                        Guarantee.EXACTLY_ONCE));
     }
 
     private static Headers headers(ScheduleSpec spec, Ulid id) {

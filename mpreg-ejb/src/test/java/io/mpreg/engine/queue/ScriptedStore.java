@@ -186,7 +186,12 @@ final class ScriptedStore implements QueueStore, StreamStore {
 
     @Override
     public MessageContent read(long ref) {
-        return disk.messages.get(ref).content();
+        return readWhole(ref).content();
+    }
+
+    @Override
+    public StoredMessage readWhole(long ref) {
+        return disk.messages.get(ref);
     }
 
     @Override

@@ -16,6 +16,7 @@ import io.mpreg.api.rpc.Ref;
 import io.mpreg.api.rpc.RpcRequest;
 import io.mpreg.api.rpc.RpcResult;
 import io.mpreg.engine.gate.Caller;
+import io.mpreg.engine.rpc.spi.SessionRpc;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -53,6 +54,12 @@ class DurableRequestTest {
         CompletableFuture<String> id = fixture.client.submitAsync(request).toCompletableFuture();
         fixture.drain();
         return id.join();
+    }
+
+    private boolean cancel(String id) {
+        CompletableFuture<Boolean> cancelled = ((SessionRpc) fixture.client).cancelAsync(id);
+        fixture.drain();
+        return cancelled.getNow(false);
     }
 
     private CompletableFuture<RpcResult> execute(RpcRequest request) {
@@ -195,24 +202,24 @@ class DurableRequestTest {
     void canBeCancelledInEveryState() {
         fixture.client.register(FunctionSpec.named("work"), call -> new CompletableFuture<>());
         submit(request("running"));
-        assertThat(fixture.client.cancel("running")).isTrue();
+        assertThat(cancel("running")).isTrue();
         fixture.drain();
         assertThat(status("running", "a")).isEqualTo(CommandStatus.SUCCEEDED);
         assertThat(status("running", "b")).isEqualTo(CommandStatus.CANCELLED);
 
         submit(RpcRequest.of(Command.of("a", "not.there")).requestId("waiting"));
-        assertThat(fixture.client.cancel("waiting")).isTrue();
+        assertThat(cancel("waiting")).isTrue();
         fixture.advance(Duration.ofMinutes(2));
         assertThat(status("waiting", "a")).isEqualTo(CommandStatus.CANCELLED);
 
         submit(RpcRequest.of(Command.of("a", "not.there")).requestId("left"));
         fixture.crash();
-        assertThat(fixture.client.cancel("left")).as("not taken up yet").isTrue();
+        assertThat(cancel("left")).as("not taken up yet").isTrue();
         fixture.advance(Duration.ofMinutes(2));
         assertThat(status("left", "a")).isEqualTo(CommandStatus.CANCELLED);
 
-        assertThat(fixture.client.cancel("left")).isFalse();
-        assertThat(fixture.client.cancel("unknown")).isFalse();
+        assertThat(cancel("left")).isFalse();
+        assertThat(cancel("unknown")).isFalse();
         assertThat(fixture.store.messages()).as("three results").isEqualTo(3);
     }
 

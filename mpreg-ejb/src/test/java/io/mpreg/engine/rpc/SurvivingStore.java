@@ -78,8 +78,13 @@ public final class SurvivingStore implements QueueStore {
 
     @Override
     public MessageContent read(long ref) {
+        return readWhole(ref).content();
+    }
+
+    @Override
+    public StoredMessage readWhole(long ref) {
         reads++;
-        return messages.get(ref).content();
+        return messages.get(ref);
     }
 
     @Override

@@ -12,7 +12,10 @@ import io.mpreg.api.stream.StreamStart;
 import io.mpreg.engine.monitor.Activity;
 import io.mpreg.engine.queue.capacity.QueueCapacity;
 import io.mpreg.engine.queue.dedupe.Deduplication;
+import io.mpreg.engine.queue.record.RecordHost;
+import io.mpreg.engine.queue.record.RecordTable;
 import io.mpreg.engine.queue.spi.MessageContent;
+import io.mpreg.engine.queue.spi.QueueGauges;
 import io.mpreg.engine.queue.spi.QueueStore;
 import io.mpreg.engine.queue.spi.StoredQueue;
 import io.mpreg.engine.queue.spi.StreamStore;
@@ -23,6 +26,7 @@ import io.mpreg.engine.queue.state.Copy;
 import io.mpreg.engine.queue.state.DeliveryState;
 import io.mpreg.engine.queue.state.QueueEffects;
 import io.mpreg.engine.queue.state.QueueEffects.StreamEffects;
+import io.mpreg.engine.queue.state.QueueReadings;
 import io.mpreg.engine.queue.state.QueueState;
 import io.mpreg.engine.queue.stream.LiveStream;
 import io.mpreg.engine.queue.stream.StreamContext;
@@ -52,7 +56,7 @@ import org.jspecify.annotations.Nullable;
  * <p><b>Threads.</b> Thread-safe. One lock guards the state. It is held briefly, and never while
  * the store or application code runs.
  */
-public final class LiveQueue implements StreamHost {
+public final class LiveQueue implements StreamHost, RecordHost {
 
     /** The approximate heap size of an empty queue. */
     public static final long BYTES = 6 << 10;
@@ -77,6 +81,7 @@ public final class LiveQueue implements StreamHost {
     private final QueueWriter writer;
     private final Settlements settlements;
     private final Optional<LiveSubscription> subscription;
+    private final Optional<RecordTable> records;
     private final AtomicInteger pins = new AtomicInteger();
     private final AtomicInteger jobs = new AtomicInteger();
     private volatile @Nullable LiveStream stream;
@@ -113,6 +118,7 @@ public final class LiveQueue implements StreamHost {
         this.refusals = new FullQueueRefusals(this, capacity);
         this.writer = new QueueWriter(this, capacity, refusals);
         this.settlements = new Settlements(this);
+        this.records = RecordTable.of(this, shared.store, shared.platform.clock(), shared.settings);
         if (settings.isStream()) {
             beginStream(shared.store.stream(stored)).watch();
         }
@@ -155,6 +161,21 @@ public final class LiveQueue implements StreamHost {
         return stream().orElseThrow(() -> QueueArguments.noStream("queue", name, operation));
     }
 
+    /** Returns the records; empty for a queue that delivers its messages. */
+    public Optional<RecordTable> records() {
+        return records;
+    }
+
+    /** Returns the depth that the user of the records reports. The lock must not be held. */
+    public long recordDepth() {
+        return records.map(RecordTable::depth).orElse(0L);
+    }
+
+    public QueueGauges gauges() {
+        long more = recordDepth();
+        return call(s -> QueueReadings.gauges(s, more));
+    }
+
     Optional<LiveSubscription> subscription() {
         return subscription;
     }
@@ -166,6 +187,7 @@ public final class LiveQueue implements StreamHost {
     /**
      * Keeps the queue on this node until {@link #unpin}; returns false if it has begun to leave.
      */
+    @Override
     public boolean pin() {
         pins.incrementAndGet();
         if (leaving) {
@@ -175,6 +197,7 @@ public final class LiveQueue implements StreamHost {
         return true;
     }
 
+    @Override
     public void unpin() {
         pins.decrementAndGet();
     }
@@ -255,6 +278,7 @@ public final class LiveQueue implements StreamHost {
         return shared;
     }
 
+    @Override
     public int number() {
         return number;
     }
@@ -407,6 +431,7 @@ public final class LiveQueue implements StreamHost {
     }
 
     /** Returns the groups that get a message sent now, one bit each. */
+    @Override
     public long receivers() {
         return state.groups().mask();
     }

@@ -85,6 +85,9 @@ public final class QueueRecovery implements QueueStore.Recovery {
         if (queue == null) {
             throw new IllegalArgumentException("there is no queue " + head.queue());
         }
+        if (queue.records().isPresent() && queue.records().get().adopt(ref, states)) {
+            return;
+        }
         // Only the wall clock gives the age, and it may have been set back.
         long age = Math.max(0, shared.millis() - head.sentAt());
         Deduplication.FirstSend first = Deduplication.FirstSend.known(head.id());

@@ -147,12 +147,30 @@ final class ReplicatedStore implements QueueStore {
     }
 
     @Override
+    public int maxMessageBytes() {
+        return leadership.maxBytes();
+    }
+
+    @Override
     public MessageContent read(long ref) {
+        Attachment found = attachment(ref);
+        return RecordFormats.content(found.header(), found.body());
+    }
+
+    @Override
+    public StoredMessage readWhole(long ref) {
+        Attachment found = attachment(ref);
+        return new StoredMessage(
+                RecordFormats.head(found.header(), offset).head(),
+                RecordFormats.content(found.header(), found.body()));
+    }
+
+    private Attachment attachment(long ref) {
         Attachment found = leadership.read(new long[] {ref})[0];
         if (found == null) {
             throw gone(ref);
         }
-        return RecordFormats.content(found.header(), found.body());
+        return found;
     }
 
     private MpregException gone(long ref) {

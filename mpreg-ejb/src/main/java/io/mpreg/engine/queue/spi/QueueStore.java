@@ -89,6 +89,32 @@ public interface QueueStore extends AutoCloseable {
     }
 
     /**
+     * Stores a message behind every earlier {@link #finishInOrder}.
+     *
+     * @throws MpregException as {@link #put}
+     */
+    default void putInOrder(StoredMessage message, Durability level, Progress progress) {
+        put(message, level, progress);
+    }
+
+    /** Removes a message, so that no later {@link #putInOrder} becomes durable before that. */
+    default void finishInOrder(long ref, Durability level, Progress progress) {
+        finish(ref, ALL, level, progress);
+    }
+
+    /** Returns the limit of a stored message, with its head and its headers. */
+    default int maxMessageBytes() {
+        return Integer.MAX_VALUE;
+    }
+
+    /**
+     * Reads a message with its head.
+     *
+     * @throws MpregException as {@link #read}
+     */
+    StoredMessage readWhole(long ref);
+
+    /**
      * Reads the content of a message.
      *
      * @throws MpregException {@link io.mpreg.api.ErrorCode#STORAGE} if it cannot be read

@@ -40,7 +40,8 @@ public final class QueueReadings {
         return next;
     }
 
-    public static QueueGauges gauges(QueueState state) {
+    /** Returns the gauges of a queue, whose records count as some more ready messages. */
+    public static QueueGauges gauges(QueueState state, long more) {
         List<Copy> next = new ArrayList<>();
         state.groups.forEachReady(ready -> ready.forEach(first -> !next.add(first)));
         if (!state.copies.unclaimed.isEmpty()) {
@@ -52,7 +53,7 @@ public final class QueueReadings {
         }
         return new QueueGauges(
                 state.groups.isPaused(),
-                saturated(state.copies.readyCopies() + unloaded(state)),
+                saturated(state.copies.readyCopies() + unloaded(state) + more),
                 state.deliveries().unsettled(),
                 state.copies.schedule.delayed(),
                 state.copies.dead.size(),
@@ -123,7 +124,8 @@ public final class QueueReadings {
         return (int) Math.min(Integer.MAX_VALUE, count);
     }
 
-    public static QueueStats stats(QueueState state) {
+    /** Returns the statistics of a queue, whose records count as some more waiting messages. */
+    public static QueueStats stats(QueueState state, long more) {
         long[] oldest = {unloadedAge(state)};
         Consumer<Copy> measure =
                 copy ->
@@ -150,7 +152,7 @@ public final class QueueReadings {
                         .orElse(0);
         return state.counters.stats(
                 state.step.now(),
-                saturated(state.copies.depth() + lag),
+                saturated(state.copies.depth() + lag + more),
                 state.deliveries().unsettled(),
                 oldest[0]);
     }

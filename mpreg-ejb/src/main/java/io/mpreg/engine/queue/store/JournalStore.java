@@ -216,6 +216,22 @@ public final class JournalStore implements QueueStore {
     }
 
     @Override
+    public void putInOrder(StoredMessage message, Durability level, Progress progress) {
+        work().placeReleases();
+        put(message, level, progress);
+    }
+
+    @Override
+    public void finishInOrder(long ref, Durability level, Progress progress) {
+        work().releaseInOrder(ref, work().states.forget(ref), level, progress);
+    }
+
+    @Override
+    public int maxMessageBytes() {
+        return work().journal.maxRecordBytes();
+    }
+
+    @Override
     public void putAndDrive(StoredMessage message, Durability level, Progress progress) {
         if (level == Durability.MEMORY) {
             put(message, level, progress);
@@ -273,6 +289,14 @@ public final class JournalStore implements QueueStore {
     public MessageContent read(long ref) {
         JournalRecord entry = work().read(ref);
         return MessageRecord.content(entry.header(), entry.body());
+    }
+
+    @Override
+    public StoredMessage readWhole(long ref) {
+        JournalRecord entry = work().read(ref);
+        return new StoredMessage(
+                MessageRecord.head(entry.header().duplicate()).head(),
+                MessageRecord.content(entry.header(), entry.body()));
     }
 
     @Override

@@ -12,7 +12,9 @@ import io.mpreg.engine.queue.spi.QueueStore.Progress;
 import io.mpreg.engine.queue.spi.StoredMark;
 import io.mpreg.engine.time.Platform;
 import io.mpreg.engine.time.Scheduler;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 
 /**
  * The open journal of a {@link JournalStore}, and its writers.
@@ -28,6 +30,9 @@ final class OpenJournal {
     private final MovedRecords moves;
     private final ReleaseWriter onDisk;
     private final ReleaseWriter written;
+
+    /** The positions whose ordered releases may still wait for a batch. Guarded by itself. */
+    private final Set<Long> unplaced = new LinkedHashSet<>();
 
     OpenJournal(
             Journal journal, MovedRecords moves, JournalStore.LogFolder logs, Platform platform) {
@@ -71,6 +76,50 @@ final class OpenJournal {
     /** Releases a record, and {@code another} unless that is 0. */
     void release(long position, long another, Durability level, Progress progress) {
         release(position, another, List.of(), level, progress);
+    }
+
+    /** Releases like {@link #release}, and lets {@link #placeReleases} hurry that. */
+    void releaseInOrder(long position, long another, Durability level, Progress progress) {
+        long now = moves.forget(position);
+        synchronized (unplaced) {
+            unplaced.add(now);
+        }
+        release(
+                now,
+                another,
+                level,
+                new Progress() {
+                    @Override
+                    public void reached(long ref, Durability reached) {
+                        placed(List.of(now));
+                        progress.reached(ref, reached);
+                    }
+
+                    @Override
+                    public void failed(MpregException reason) {
+                        placed(List.of(now));
+                        progress.failed(reason);
+                    }
+                });
+    }
+
+    /**
+     * Puts the ordered releases before any later append; may wait for room. Their batches repeat
+     * them, which has no effect, and confirm them.
+     */
+    void placeReleases() {
+        List<Long> positions;
+        synchronized (unplaced) {
+            positions = List.copyOf(unplaced);
+        }
+        releaseNow(positions);
+        placed(positions);
+    }
+
+    private void placed(List<Long> positions) {
+        synchronized (unplaced) {
+            positions.forEach(unplaced::remove);
+        }
     }
 
     /** Releases a record that is no longer needed, without waiting. */

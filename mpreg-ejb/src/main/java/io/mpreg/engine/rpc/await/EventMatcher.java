@@ -17,19 +17,19 @@ import java.util.Optional;
 import java.util.Set;
 
 /** The filter of an awaited event: it matches messages and extracts the event's value. */
-final class EventMatcher {
+public final class EventMatcher {
 
     /** Cache events that do not change an entry. */
     private static final Set<String> READS = Set.of("hit", "miss");
 
     private final EventPlan plan;
 
-    EventMatcher(EventPlan plan) {
+    public EventMatcher(EventPlan plan) {
         this.plan = plan;
     }
 
     /** Returns whether a message passes the header filter, entry pattern and conditions. */
-    boolean matches(UnifiedMessage message) {
+    public boolean matches(UnifiedMessage message) {
         if (!message.headers().contains(plan.spec().filter())
                 || ControlView.hides(message, plan.viewer())) {
             return false;
@@ -56,7 +56,7 @@ final class EventMatcher {
     }
 
     /** Extracts the event's value from a matching message. */
-    Payload value(UnifiedMessage message) throws ValuePath.Missing {
+    public Payload value(UnifiedMessage message) throws ValuePath.Missing {
         return whole(view(message)).at(plan.field());
     }
 
@@ -104,5 +104,12 @@ final class EventMatcher {
             // A message without a valid region and key matches no entry.
             return false;
         }
+    }
+
+    /** Returns whether it may turn down a message that matches the pattern of its event. */
+    public boolean isSelective() {
+        return !plan.spec().filter().isEmpty()
+                || plan.entries().isPresent()
+                || !plan.conditions().isEmpty();
     }
 }

@@ -1,12 +1,10 @@
 package io.mpreg.engine.rpc.await;
 
-import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregSystem;
 import io.mpreg.api.Payload;
 import io.mpreg.engine.route.InterestKind;
 import io.mpreg.engine.route.RouteReceiver;
 import io.mpreg.engine.route.UnifiedMessage;
-import io.mpreg.engine.rpc.graph.CommandEnd;
 import io.mpreg.engine.rpc.graph.EventPlan;
 import io.mpreg.engine.rpc.graph.PayloadTrees;
 import io.mpreg.engine.rpc.graph.ValuePath;
@@ -26,12 +24,6 @@ import org.jspecify.annotations.Nullable;
  * <p><b>Threads.</b> Thread-safe.
  */
 final class EventWait implements RouteReceiver {
-
-    /**
-     * The size at which a batch is complete regardless of its count. It also completes when memory
-     * runs out.
-     */
-    private static final long MAX_BATCH_BYTES = 4 << 20;
 
     private final RpcHost host;
     private final EventPlan plan;
@@ -110,16 +102,7 @@ final class EventWait implements RouteReceiver {
     private void unreadable(ValuePath.Missing reason) {
         if (take()) {
             close();
-            listener.failed(
-                    plan,
-                    new CommandEnd.Failed(
-                            ErrorCode.UNRESOLVABLE_REFERENCE,
-                            "the event '"
-                                    + plan.name()
-                                    + "' arrived without the field '"
-                                    + plan.field()
-                                    + "': "
-                                    + reason.getMessage()));
+            listener.failed(plan, plan.unreadable(reason));
         }
     }
 
@@ -155,9 +138,8 @@ final class EventWait implements RouteReceiver {
             batch.add(Payloads.toFrame(value));
             boolean fits = host.requestMemory().reserve(value.size());
             batchBytes += fits ? value.size() : 0;
-            int full =
-                    plan.spec().batchCount() == 0 ? EventPlan.MAX_BATCH : plan.spec().batchCount();
-            if (fits && batch.size() < full && batchBytes < MAX_BATCH_BYTES) {
+            // A batch is also complete when memory runs out.
+            if (fits && !plan.isFullBatch(batch.size(), batchBytes)) {
                 if (batch.size() == 1 && !within.isZero()) {
                     Timers.cancel(timeout);
                     due = host.platform().timers().schedule(within, this::batchDue);
@@ -189,17 +171,7 @@ final class EventWait implements RouteReceiver {
         if (plan.fallback().isPresent()) {
             listener.arrived(plan, plan.fallback().get());
         } else {
-            listener.failed(
-                    plan,
-                    new CommandEnd.TimedOut(
-                            "the event '"
-                                    + plan.name()
-                                    + "' on '"
-                                    + plan.pattern()
-                                    + "' that command '"
-                                    + plan.commandName()
-                                    + "' needs did not arrive within "
-                                    + plan.timeout()));
+            listener.failed(plan, plan.missed(plan.timeout()));
         }
     }
 

@@ -4,7 +4,7 @@ import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.engine.cluster.Cluster;
 import io.mpreg.engine.queue.QueueLeaders;
-import io.mpreg.engine.rpc.durable.CallQueues;
+import io.mpreg.engine.rpc.durable.CallQueue;
 import io.mpreg.engine.rpc.durable.CallServices;
 import io.mpreg.engine.rpc.durable.QueuedCalls;
 import io.mpreg.engine.time.HybridClock;
@@ -16,14 +16,14 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The runner of the replicated requests, which is active on the node that leads their queue. Each
- * term begins as a restart does, by reading the queues.
+ * term begins as a restart does, by reading the queue.
  *
  * <p><b>Threads.</b> Thread-safe. One review runs at a time, on a worker of the cluster.
  */
 final class CallKeeper {
     private static final Duration REVIEW_INTERVAL = Duration.ofSeconds(1);
 
-    private record Term(Object id, QueuedCalls calls) {}
+    private record Term(Object id, QueuedCalls calls, AtomicBoolean opened) {}
 
     private final Cluster cluster;
     private final QueueLeaders leaders;
@@ -31,7 +31,7 @@ final class CallKeeper {
     private final AtomicBoolean watching = new AtomicBoolean();
     private final AtomicBoolean reviewing = new AtomicBoolean();
     private final AtomicReference<@Nullable Term> term = new AtomicReference<>();
-    private @Nullable CallQueues queues;
+    private final CallQueue queue;
     private volatile String obstacle = "";
     private volatile boolean closed;
 
@@ -39,11 +39,12 @@ final class CallKeeper {
         this.cluster = cluster;
         this.leaders = leaders;
         this.services = services;
+        this.queue = CallQueue.replicated(services, this::millis, cluster.questions()::await);
         leaders.watch(this::changed);
     }
 
-    private void changed(String queue) {
-        if (queue.equals(CallQueues.REPLICATED)) {
+    private void changed(String name) {
+        if (name.equals(CallQueue.REPLICATED)) {
             reviewSoon(1);
             if (!watching.getAndSet(true)) {
                 watch();
@@ -59,7 +60,7 @@ final class CallKeeper {
      */
     QueuedCalls calls(int replicas) {
         Term now = term.get();
-        if (now != null && isCurrent(now)) {
+        if (now != null && isCurrent(now) && now.calls.isCurrent()) {
             return now.calls;
         }
         reviewSoon(replicas);
@@ -77,13 +78,13 @@ final class CallKeeper {
     }
 
     private boolean isCurrent(Term one) {
-        return !closed && leaders.term(CallQueues.REPLICATED).equals(Optional.of(one.id));
+        return !closed && leaders.term(CallQueue.REPLICATED).equals(Optional.of(one.id));
     }
 
     private void watch() {
         if (!closed) {
             reviewSoon(1);
-            services.host().platform().timers().schedule(REVIEW_INTERVAL, this::watch);
+            services.host().platform().timers().upkeep(REVIEW_INTERVAL, this::watch);
         }
     }
 
@@ -105,26 +106,27 @@ final class CallKeeper {
     }
 
     private void review(int replicas) {
-        CallQueues pair = queues == null ? CallQueues.replicated(services, this::millis) : queues;
-        queues = pair;
-        if (replicas > 1 && !leaders.isReplicated(CallQueues.REPLICATED)) {
-            pair.create(replicas);
+        if (replicas > 1 && !leaders.isReplicated(CallQueue.REPLICATED)) {
+            queue.create(replicas);
         }
         endPastTerm();
-        Optional<Object> led = leaders.term(CallQueues.REPLICATED);
+        Optional<Object> led = leaders.term(CallQueue.REPLICATED);
         if (led.isPresent() && term.get() == null) {
-            QueuedCalls calls = new QueuedCalls(pair);
-            calls.open();
-            term.set(new Term(led.get(), calls));
+            term.set(new Term(led.get(), new QueuedCalls(queue), new AtomicBoolean()));
+        }
+        Term now = term.get();
+        if (now != null && !now.opened.get()) {
+            now.calls.open();
+            now.opened.set(true);
             endPastTerm();
-            pair.applyLimits();
+            queue.applyLimit();
         }
     }
 
     private void endPastTerm() {
         Term past = term.get();
         if (past != null && !isCurrent(past) && term.compareAndSet(past, null)) {
-            past.calls.retire();
+            past.calls.close();
         }
     }
 

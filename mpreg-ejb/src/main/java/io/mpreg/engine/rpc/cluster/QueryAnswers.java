@@ -43,7 +43,10 @@ final class QueryAnswers implements Questions.Handler<RequestQuery, Fields> {
         String id = query.id();
         QueuedCalls durable = calls.get();
         return switch (query.kind()) {
-            case CANCEL -> now(requests.cancel(id, by) || durable.cancel(id, by) ? YES : NO);
+            case CANCEL ->
+                    requests.cancel(id, by)
+                            ? now(YES)
+                            : durable.cancel(id, by).thenCompose(done -> now(done ? YES : NO));
             case PROGRESS ->
                     now(requests.progress(id, by).map(RpcForms.COMMAND::json).orElse(Map.of()));
             case ACTIVE ->

@@ -13,7 +13,7 @@ import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.memory.MemoryAccount;
 import io.mpreg.engine.queue.QueueLeaders;
 import io.mpreg.engine.rpc.durable.CallDraft;
-import io.mpreg.engine.rpc.durable.CallQueues;
+import io.mpreg.engine.rpc.durable.CallQueue;
 import io.mpreg.engine.rpc.durable.CallStore;
 import io.mpreg.engine.rpc.durable.KeptCalls;
 import io.mpreg.engine.rpc.run.OpenRequest;
@@ -70,7 +70,7 @@ final class ReplicatedCalls implements CallStore {
         this.leaders = leaders;
         this.kept = kept;
         host = kept.services().host();
-        replicas = leaders.configuredReplicas(CallQueues.OWN);
+        replicas = leaders.configuredReplicas(CallQueue.OWN);
         // Serial, to keep the order of submissions; their senders' memory bounds it.
         storing = cluster.workers().loop();
         keeper = new CallKeeper(cluster, leaders, kept.services());
@@ -127,7 +127,7 @@ final class ReplicatedCalls implements CallStore {
 
     /** Yields the keeper's answer; an empty one if the cluster has no replicated requests. */
     CompletableFuture<Fields> query(RequestQuery query) {
-        return leaders.isReplicated(CallQueues.REPLICATED)
+        return leaders.isReplicated(CallQueue.REPLICATED)
                 ? ask(RequestQuery.REPLICATED.within(PATIENCE), query)
                 : CompletableFuture.completedFuture(new Fields(Map.of()));
     }
@@ -172,7 +172,7 @@ final class ReplicatedCalls implements CallStore {
                 return;
             }
             // The first member creates the queues.
-            Member to = leaders.leader(CallQueues.REPLICATED).orElse(cluster.members().get(0));
+            Member to = leaders.leader(CallQueue.REPLICATED).orElse(cluster.members().get(0));
             var unused =
                     cluster.questions()
                             .ask(to, question, request)
@@ -194,7 +194,7 @@ final class ReplicatedCalls implements CallStore {
                     MpregException.of(
                             ErrorCode.UNAVAILABLE,
                             "queue '"
-                                    + CallQueues.REPLICATED
+                                    + CallQueue.REPLICATED
                                     + "' needs a majority of its nodes; try again under the same request id ("
                                     + obstacle
                                     + ")"));

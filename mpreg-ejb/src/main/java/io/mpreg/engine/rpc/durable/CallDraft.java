@@ -3,12 +3,12 @@ package io.mpreg.engine.rpc.durable;
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.engine.gate.ClientContext;
+import io.mpreg.engine.rpc.workflow.StoredCall;
 import java.time.Duration;
 import java.util.Map;
 
 /** A valid durable request that is not stored yet. */
-public record CallDraft(
-        StoredCall call, Map<String, Integer> levels, ClientContext caller, Duration timeout) {
+public record CallDraft(StoredCall call, ClientContext caller, Duration timeout) {
     /**
      * Extra waiting time, so that the request's own, more specific timeout outcome arrives first.
      */

@@ -3,20 +3,32 @@ package io.mpreg.engine.rpc.durable;
 import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.queue.spi.client.NodeQueueClient;
 import io.mpreg.engine.rpc.run.OpenRequests;
+import io.mpreg.engine.rpc.spi.AwaitedTopics;
 import io.mpreg.engine.rpc.spi.RpcHost;
-import java.util.concurrent.atomic.LongAdder;
+import io.mpreg.engine.rpc.workflow.WorkflowServices;
+import java.util.function.Function;
 
 /**
  * The parts of a node that durable requests use.
  *
- * @param own the node's context, used to read arguments and write results
- * @param dropped counts the results that have made room for newer ones
+ * @param queues the node's own client
+ * @param topics creates the waits for events of the requests in a queue, for one period
  */
 public record CallServices(
-        RpcHost host,
-        OpenRequests requests,
+        WorkflowServices workflows,
         NodeQueueClient queues,
-        ResultPublication.Publisher publisher,
-        ClientContext own,
-        WaitingResults waiting,
-        LongAdder dropped) {}
+        Function<String, AwaitedTopics> topics) {
+
+    public RpcHost host() {
+        return workflows.host();
+    }
+
+    public OpenRequests requests() {
+        return workflows.requests();
+    }
+
+    /** Returns the node's context, used to read arguments and write results. */
+    public ClientContext own() {
+        return workflows.own();
+    }
+}

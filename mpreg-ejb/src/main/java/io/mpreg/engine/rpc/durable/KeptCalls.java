@@ -7,8 +7,10 @@ import io.mpreg.api.rpc.RpcRequest;
 import io.mpreg.api.rpc.RpcResult;
 import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.gate.Permissions;
-import io.mpreg.engine.rpc.graph.Graph;
 import io.mpreg.engine.rpc.run.OpenRequests;
+import io.mpreg.engine.rpc.workflow.EndSender;
+import io.mpreg.engine.rpc.workflow.ResultPublication;
+import io.mpreg.engine.rpc.workflow.StoredCall;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -27,16 +29,16 @@ public final class KeptCalls {
     private volatile LongSupplier clock;
 
     /**
-     * Resumes the requests stored before a restart. The queues exist only after the first durable
+     * Resumes the requests stored before a restart. The queue exists only after the first durable
      * request.
      */
     public KeptCalls(CallServices services) {
         this.services = services;
-        own = new QueuedCalls(CallQueues.own(services));
+        own = new QueuedCalls(CallQueue.own(services));
         store = own;
         clock = services.host().platform().clock()::millis;
-        if (services.queues().info(CallQueues.OWN).isPresent()) {
-            own.createAndOpen();
+        if (services.queues().info(CallQueue.OWN).isPresent()) {
+            var unused = own.created();
         }
     }
 
@@ -65,7 +67,8 @@ public final class KeptCalls {
             RpcRequest request, ClientContext caller, Optional<ResultPublication> publication) {
         OpenRequests requests = services.requests();
         Duration timeout = services.host().settings().timeoutOf(requests.withinDeadline(request));
-        Graph graph = requests.check(request, caller);
+        var unused = requests.check(request, caller);
+        request.onEnd().ifPresent(target -> EndSender.authorize(target, caller));
         return new CallDraft(
                 StoredCall.of(
                         request,
@@ -73,7 +76,6 @@ public final class KeptCalls {
                         caller,
                         clock.getAsLong(),
                         publication),
-                graph.levelsByName(),
                 caller,
                 timeout);
     }
@@ -84,7 +86,6 @@ public final class KeptCalls {
         ClientContext node = services.own();
         return new CallDraft(
                 call,
-                services.requests().check(call.request(), node).levelsByName(),
                 node.forCaller(call.caller()),
                 services.host().settings().timeoutOf(call.request()));
     }
@@ -119,8 +120,8 @@ public final class KeptCalls {
         return own.result(requestId, caller);
     }
 
-    /** Cancels a request; returns false if no open request has that id. */
-    public boolean cancel(String requestId, Permissions by) {
+    /** Cancels a request; yields false if no open request has that id. */
+    public CompletableFuture<Boolean> cancel(String requestId, Permissions by) {
         return own.cancel(requestId, by);
     }
 

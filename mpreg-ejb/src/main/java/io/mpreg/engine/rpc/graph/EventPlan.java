@@ -1,5 +1,6 @@
 package io.mpreg.engine.rpc.graph;
 
+import io.mpreg.api.ErrorCode;
 import io.mpreg.api.Payload;
 import io.mpreg.api.rpc.EventDependency;
 import io.mpreg.engine.gate.Permissions;
@@ -38,6 +39,40 @@ public record EventPlan(
 
     /** The maximum number of events in a batch. */
     public static final int MAX_BATCH = 1000;
+
+    /** The size at which a batch is complete regardless of its count. */
+    private static final long MAX_BATCH_BYTES = 4 << 20;
+
+    /** Returns whether a batch of this count and size is complete. */
+    public boolean isFullBatch(int count, long bytes) {
+        return count >= (spec.batchCount() == 0 ? MAX_BATCH : spec.batchCount())
+                || bytes >= MAX_BATCH_BYTES;
+    }
+
+    /** Returns the end of the commands whose event has not come within a time. */
+    public CommandEnd missed(Duration within) {
+        return new CommandEnd.TimedOut(
+                "the event '"
+                        + name()
+                        + "' on '"
+                        + pattern
+                        + "' that command '"
+                        + commandName
+                        + "' needs did not arrive within "
+                        + within);
+    }
+
+    /** Returns the end of the commands whose event lacks the wanted field. */
+    public CommandEnd unreadable(ValuePath.Missing reason) {
+        return new CommandEnd.Failed(
+                ErrorCode.UNRESOLVABLE_REFERENCE,
+                "the event '"
+                        + name()
+                        + "' arrived without the field '"
+                        + field
+                        + "': "
+                        + reason.getMessage());
+    }
 
     /** Returns whether the value is a list of events. */
     public boolean isBatch() {

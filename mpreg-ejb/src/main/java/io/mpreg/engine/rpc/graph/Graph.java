@@ -1,8 +1,8 @@
 package io.mpreg.engine.rpc.graph;
 
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 
 /**
  * The commands of a request and their dependencies.
@@ -35,15 +35,19 @@ public record Graph(
         return sum;
     }
 
-    public Map<String, Integer> levelsByName() {
-        Map<String, Integer> byName = new HashMap<>();
-        commands.forEach(plan -> byName.put(plan.name(), plan.level()));
-        return byName;
-    }
-
     /** Returns the number of calls: the commands and their compensations. */
     public int calls() {
         return commands.size() + compensations.size();
+    }
+
+    /** Returns the command of a call: the call itself, or the one that it undoes. */
+    public CommandPlan commandOf(CommandPlan call) {
+        if (call.index() < commands.size()) {
+            return call;
+        }
+        String name = call.name();
+        return commands.get(
+                Objects.requireNonNull(indexes.get(name.substring(0, name.lastIndexOf('.')))));
     }
 
     /** Returns whether a failure or a cancellation has anything to undo. */

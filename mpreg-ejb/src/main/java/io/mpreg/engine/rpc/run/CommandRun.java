@@ -273,7 +273,7 @@ final class CommandRun implements Attempt.Listener {
         owner.events.commandEnded(this, end);
     }
 
-    /** Gives a waiting command an outcome from storage, without any effect. */
+    /** Gives a command that does not run the outcome from storage, without any effect. */
     void restore(CommandEnd end) {
         state = State.ENDED;
         outcome = end;

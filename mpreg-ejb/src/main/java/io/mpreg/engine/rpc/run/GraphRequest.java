@@ -345,21 +345,10 @@ final class GraphRequest extends OpenRequest implements EventWaits.Listener {
         commands().forEach(end);
     }
 
-    private Duration progressInterval() {
-        return RpcSettings.bounded(
-                request.progressOptions().every().orElse(services.settings().progressInterval()));
-    }
-
     private void heartbeat() {
-        if (finished) {
-            return;
+        if (!finished) {
+            heartbeatTimer = schedule(repeatProgress(), this::heartbeat);
         }
-        Duration interval = progressInterval();
-        long silentSince = services.clock().nanos() - interval.toNanos();
-        for (CommandRun run : runs) {
-            run.heartbeat(silentSince);
-        }
-        heartbeatTimer = schedule(interval, this::heartbeat);
     }
 
     private Timers.Timer schedule(Duration delay, Runnable task) {

@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p><b>Threads.</b> The public methods are thread-safe.
  */
-public abstract sealed class OpenRequest permits SingleCall, GraphRequest {
+public abstract sealed class OpenRequest permits SingleCall, GraphRequest, DrivenRequest {
 
     private static final Logger LOG = System.getLogger(OpenRequest.class.getName());
 
@@ -102,11 +102,6 @@ public abstract sealed class OpenRequest permits SingleCall, GraphRequest {
         return result;
     }
 
-    /** Returns whether a provider was lost while it ran a command, which then had less time. */
-    public final boolean hasLostTime() {
-        return commands().stream().anyMatch(CommandRun::wasLost);
-    }
-
     /** Cancels every command that has no outcome yet. */
     public abstract void cancel(String reason);
 
@@ -118,6 +113,29 @@ public abstract sealed class OpenRequest permits SingleCall, GraphRequest {
     abstract void begin();
 
     abstract List<CommandRun> commands();
+
+    /** Returns the commands, and their compensations. */
+    List<CommandRun> calls() {
+        return commands();
+    }
+
+    /** Returns whether the request is in storage, and outlives this object. */
+    boolean isSubmitted() {
+        return false;
+    }
+
+    /** Repeats the progress of the silent commands, and returns the time until the next turn. */
+    final Duration repeatProgress() {
+        Duration interval = progressInterval();
+        long silentSince = services.clock().nanos() - interval.toNanos();
+        calls().forEach(run -> run.heartbeat(silentSince));
+        return interval;
+    }
+
+    final Duration progressInterval() {
+        return RpcSettings.bounded(
+                request.progressOptions().every().orElse(services.settings().progressInterval()));
+    }
 
     /** Runs a task on a worker, on behalf of a timer or publisher that must not be delayed. */
     abstract void post(Runnable task);
@@ -167,14 +185,19 @@ public abstract sealed class OpenRequest permits SingleCall, GraphRequest {
                 .orElse(result.successRate() == 100 ? "" : ErrorCode.EXECUTION_FAILED.id());
     }
 
-    /** Fails the request after an internal error. The caller gets only the id of the log entry. */
-    final void abort(RuntimeException error) {
+    /** Ends the open commands without an outcome, and the span with an error code or none. */
+    final void leave(String code) {
         release();
-        commands().forEach(CommandRun::abort);
+        calls().forEach(CommandRun::abort);
         if (span != null) {
-            span.end(ErrorCode.INTERNAL.id());
+            span.end(code);
         }
         onEnd.accept(this);
+    }
+
+    /** Fails the request after an internal error. The caller gets only the id of the log entry. */
+    final void abort(RuntimeException error) {
+        leave(ErrorCode.INTERNAL.id());
         String incident = services.host().ulids().next().toString();
         LOG.log(
                 Level.ERROR,

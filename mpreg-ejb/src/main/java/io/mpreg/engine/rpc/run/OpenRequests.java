@@ -10,6 +10,7 @@ import io.mpreg.api.rpc.CommandProgress;
 import io.mpreg.api.rpc.FunctionReport;
 import io.mpreg.api.rpc.RpcPlan;
 import io.mpreg.api.rpc.RpcRequest;
+import io.mpreg.concurrent.SerialExecutor;
 import io.mpreg.engine.gate.CallRights;
 import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.gate.Permissions;
@@ -34,6 +35,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -122,8 +124,37 @@ public final class OpenRequests {
             }
         }
         Graph graph = check(request, caller);
-
+        if (graph.isSaga() || request.onEnd().isPresent()) {
+            throw MpregRequestException.field(
+                    graph.isSaga() ? "compensate" : "onEnd",
+                    "it acts only in a durable request; use submit, or the delivery AT_LEAST_ONCE");
+        }
         return new GraphRequest(services, caller, request, graph, this::ended);
+    }
+
+    /**
+     * Opens a submitted request for its workflow, which has its own limits.
+     *
+     * @param listener gets the end of each try, on the serial executor
+     */
+    public DrivenRequest drive(
+            RpcRequest request,
+            Graph graph,
+            ClientContext caller,
+            SerialExecutor<Runnable> serial,
+            BiConsumer<CommandPlan, TryEnd> listener) {
+        DrivenRequest driven =
+                new DrivenRequest(
+                        services,
+                        caller,
+                        request,
+                        graph,
+                        serial,
+                        listener,
+                        left -> open.remove(left.identity.requestId(), left));
+        open.putIfAbsent(driven.identity.requestId(), driven);
+        driven.begin();
+        return driven;
     }
 
     /** Validates a request and returns its graph. */
@@ -203,7 +234,7 @@ public final class OpenRequests {
 
     public boolean cancel(String requestId, Permissions by) {
         OpenRequest execution = open.get(requestId);
-        if (execution == null) {
+        if (execution == null || execution.isSubmitted()) {
             return false;
         }
         CallRights.authorizeCancel(by, execution.caller.caller(), execution.request);
@@ -264,8 +295,7 @@ public final class OpenRequests {
         return open.values().stream()
                 .flatMap(
                         request ->
-                                request.commands().stream()
-                                        .filter(run -> sees(reader, request, run)))
+                                request.calls().stream().filter(run -> sees(reader, request, run)))
                 .filter(CommandRun::isRunning)
                 .map(run -> run.progress(now))
                 .toList();
@@ -277,7 +307,7 @@ public final class OpenRequests {
         OpenRequest request = colon < 0 ? null : open.get(commandId.substring(0, colon));
         if (request != null) {
             String name = commandId.substring(colon + 1);
-            for (CommandRun run : request.commands()) {
+            for (CommandRun run : request.calls()) {
                 if (run.plan().name().equals(name)
                         && sees(reader, request, run)
                         && (run.isRunning() || run.isEnded())) {

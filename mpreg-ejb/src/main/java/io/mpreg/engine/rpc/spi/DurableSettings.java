@@ -10,8 +10,8 @@ import java.time.Duration;
  *
  * @param maxCalls the maximum number of waiting and running requests
  * @param maxResults the maximum number of stored results
- * @param parallel the maximum number of running requests
- * @param lifetime the period during which a request is retried; at most 14 days
+ * @param parallel the maximum number of requests that make calls
+ * @param lifetime the period during which a call without a provider is repeated; at most 14 days
  * @param resultTime the retention time of a result
  */
 public record DurableSettings(
@@ -29,6 +29,6 @@ public record DurableSettings(
     }
 
     public static DurableSettings defaults() {
-        return new DurableSettings(10_000, 10_000, 64, Duration.ofDays(1), Duration.ofDays(1));
+        return new DurableSettings(100_000, 10_000, 64, Duration.ofDays(1), Duration.ofDays(1));
     }
 }

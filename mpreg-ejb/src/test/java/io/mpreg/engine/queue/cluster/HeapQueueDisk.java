@@ -185,7 +185,12 @@ public final class HeapQueueDisk {
 
         @Override
         public MessageContent read(long ref) {
-            return messages.get(ref).content();
+            return readWhole(ref).content();
+        }
+
+        @Override
+        public StoredMessage readWhole(long ref) {
+            return messages.get(ref);
         }
 
         @Override

@@ -120,7 +120,7 @@ final class RandomHistory {
             }
             step(this::command);
         }
-        outputs.add(QueueReadings.stats(state).toString());
+        outputs.add(QueueReadings.stats(state, 0).toString());
         return outputs.stream().map(line -> line.replace(salt, "")).toList();
     }
 

@@ -18,7 +18,7 @@ import java.util.function.UnaryOperator;
 public final class MemoryStore implements QueueStore {
 
     private final AtomicLong refs = new AtomicLong();
-    private final Map<Long, MessageContent> contents = new ConcurrentHashMap<>();
+    private final Map<Long, StoredMessage> messages = new ConcurrentHashMap<>();
     private final HeapStreams streams = new HeapStreams(Durability.MEMORY);
 
     @Override
@@ -38,31 +38,36 @@ public final class MemoryStore implements QueueStore {
     public void drop(int queue, long[] gone) {
         streams.drop(queue);
         for (long ref : gone) {
-            contents.remove(ref);
+            messages.remove(ref);
         }
     }
 
     @Override
     public void put(StoredMessage message, Durability level, Progress progress) {
         long ref = refs.incrementAndGet();
-        contents.put(ref, message.content());
+        messages.put(ref, message);
         progress.reached(ref, Durability.MEMORY);
     }
 
     @Override
     public MessageContent read(long ref) {
-        MessageContent content = contents.get(ref);
-        if (content == null) {
+        return readWhole(ref).content();
+    }
+
+    @Override
+    public StoredMessage readWhole(long ref) {
+        StoredMessage message = messages.get(ref);
+        if (message == null) {
             throw MpregException.of(
                     ErrorCode.STORAGE, "message " + ref + " is not in memory any more");
         }
-        return content;
+        return message;
     }
 
     @Override
     public void finish(long ref, int group, Durability level, Progress progress) {
         if (group == ALL) {
-            contents.remove(ref);
+            messages.remove(ref);
         }
         progress.reached(ref, Durability.MEMORY);
     }
@@ -78,11 +83,11 @@ public final class MemoryStore implements QueueStore {
 
     @Override
     public void close() {
-        contents.clear();
+        messages.clear();
         streams.close();
     }
 
     int size() {
-        return contents.size();
+        return messages.size();
     }
 }

@@ -8,6 +8,7 @@ import io.mpreg.concurrent.Futures;
 import io.mpreg.engine.queue.live.LiveQueue;
 import io.mpreg.engine.queue.live.QueueRecovery;
 import io.mpreg.engine.queue.live.WriteResult;
+import io.mpreg.engine.queue.record.RecordTable;
 import io.mpreg.engine.queue.spi.DeadLetterCause;
 import io.mpreg.engine.queue.spi.Failures;
 import io.mpreg.engine.queue.spi.QueueStore;
@@ -261,6 +262,9 @@ final class BatchImport {
                                 part.message.head(),
                                 part.message.content().size(),
                                 part.copies));
+        if (batch.last()) {
+            queue.records().ifPresent(RecordTable::merged);
+        }
     }
 
     private void discard(long ref) {

@@ -23,6 +23,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -130,7 +131,10 @@ final class QueueDeparture {
                         "queue '" + queue.name() + "' moves to another node; try again"));
         QueueContents all = queue.call(this::takeContents);
         Map<Boolean, List<QueueContents.Held>> moves =
-                all.messages().stream()
+                Stream.concat(
+                                all.messages().stream(),
+                                queue.records().stream()
+                                        .flatMap(table -> table.contents().stream()))
                         .collect(Collectors.partitioningBy(held -> held.head().sentAt() >= since));
         contents =
                 new QueueContents(

@@ -37,6 +37,13 @@ public interface NodeQueueClient extends QueueClient {
     Optional<String> deadLetters(QueuePage page, Collection<Ulid> ids, Predicate<DeadLetter> sink);
 
     /**
+     * Returns the records of a queue of durable requests, the same instance for one period. It is
+     * empty unless this node holds or leads that queue now, and for every client but the node's
+     * own. It does not block.
+     */
+    Optional<RecordQueue> records(String queue);
+
+    /**
      * Removes the oldest message of a queue without consumers, and yields its id; empty if there is
      * none. It does not block, and completes on a thread of the node.
      *

@@ -15,7 +15,7 @@ import java.util.function.LongSupplier;
  * in the order of the calls.
  *
  * <p><b>Threads.</b> Thread-safe. The futures complete on a thread of the store, which must not be
- * held up.
+ * held up. An append may wait for room in the journal, so it must not run on that thread.
  */
 public interface RecordQueue {
 
@@ -41,7 +41,10 @@ public interface RecordQueue {
     /** Reads a record on the calling thread. */
     Item read(long ref);
 
-    /** Removes a record, even on a full disk. The future completes once that is durable. */
+    /**
+     * Removes a record, even on a full disk, without blocking; a second removal has no effect. The
+     * future completes once that is durable.
+     */
     CompletableFuture<?> remove(long ref);
 
     /** Returns the size of the largest payload that fits into a record beside 4 KiB of headers. */

@@ -1,4 +1,4 @@
-package io.mpreg.engine.rpc.durable;
+package io.mpreg.engine.rpc.workflow;
 
 import io.mpreg.api.Guarantee;
 import io.mpreg.api.Headers;

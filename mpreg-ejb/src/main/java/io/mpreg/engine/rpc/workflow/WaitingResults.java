@@ -1,12 +1,12 @@
-package io.mpreg.engine.rpc.durable;
+package io.mpreg.engine.rpc.workflow;
 
 import io.mpreg.engine.memory.MemoryAccount;
 import io.mpreg.engine.rpc.spi.RpcHost;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * The heap for results that could not be stored or published yet. None is ever dropped, because its
- * request would run again; instead no request starts while they are above their limit.
+ * The heap for outcomes and results that could not be stored yet. None is ever dropped, because its
+ * function would run again; instead no call starts while they are above their limit.
  *
  * <p><b>Threads.</b> Thread-safe.
  */

@@ -1,4 +1,4 @@
-package io.mpreg.engine.rpc.durable;
+package io.mpreg.engine.rpc.workflow;
 
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.Guarantee;
@@ -16,9 +16,10 @@ import io.mpreg.wire.json.Json;
 import io.mpreg.wire.json.JsonException;
 import io.mpreg.wire.rpc.CallReader;
 import io.mpreg.wire.rpc.CallWriter;
-import java.util.List;
+import java.util.Arrays;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,17 +28,19 @@ import org.jspecify.annotations.Nullable;
  * @param request the request with its ids assigned and its arguments encoded
  * @param caller the submitter
  * @param since the time of acceptance, in milliseconds since the epoch
- * @param digest the SHA-256 of the commands
+ * @param digest the SHA-256 of the commands, and of the target of the result
  * @param publication the publication of its single command's value
  * @param payload the encoding of the other components
  */
-record StoredCall(
+public record StoredCall(
         RpcRequest request,
         Caller caller,
         long since,
         String digest,
         Optional<ResultPublication> publication,
         Payload payload) {
+
+    private static final int MAX_FUNCTIONS_LENGTH = 1024;
 
     private static final Form<ResultPublication> PUBLICATION =
             Form.builder(ResultPublication.class)
@@ -46,7 +49,8 @@ record StoredCall(
                     .rename("by", "caller")
                     .build();
 
-    static StoredCall of(
+    /** Encodes a request that is accepted now. */
+    public static StoredCall of(
             RpcRequest request,
             RequestIdentity identity,
             ClientContext by,
@@ -58,7 +62,14 @@ record StoredCall(
                                 request.requestId(identity.requestId())
                                         .correlationId(identity.correlationId())
                                         .delivery(Guarantee.FIRE_AND_FORGET));
-        object.put("digest", Sha256.hex(Json.write(object.get("commands"))));
+        Object commands = object.get("commands");
+        object.put(
+                "digest",
+                Sha256.hex(
+                        Json.write(
+                                request.onEnd().isEmpty()
+                                        ? commands
+                                        : Arrays.asList(commands, object.get("onEnd")))));
         object.put("since", now);
         object.put("caller", Caller.FORM.json(by.caller()));
         publication.ifPresent(to -> object.put("publish", PUBLICATION.json(to)));
@@ -70,7 +81,7 @@ record StoredCall(
      *
      * @throws MpregException {@link ErrorCode#PROTOCOL} if the payload is not a request
      */
-    static StoredCall read(Payload payload) {
+    public static StoredCall read(Payload payload) {
         Fields object;
         try {
             object =
@@ -94,22 +105,17 @@ record StoredCall(
                 payload);
     }
 
-    /** Returns a copy without arguments, to hold in memory while the queue has the full request. */
-    StoredCall outline() {
-        List<Command> commands =
+    /** Returns the names of its functions, with blanks between them; empty if they are too long. */
+    String functions() {
+        String all =
                 request.commands().stream()
-                        .map(command -> Command.of(command.name(), command.function()))
-                        .toList();
-        return new StoredCall(
-                RpcRequest.of(commands).requestId(requestId()).correlationId(correlationId()),
-                caller,
-                since,
-                digest,
-                publication,
-                Payload.NULL);
+                        .map(Command::function)
+                        .distinct()
+                        .collect(Collectors.joining(" "));
+        return all.length() <= MAX_FUNCTIONS_LENGTH ? all : "";
     }
 
-    String requestId() {
+    public String requestId() {
         return request.requestId().orElseThrow();
     }
 

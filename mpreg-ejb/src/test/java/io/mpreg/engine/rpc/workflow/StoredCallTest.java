@@ -1,4 +1,4 @@
-package io.mpreg.engine.rpc.durable;
+package io.mpreg.engine.rpc.workflow;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,0 +1,22 @@
+package io.mpreg.engine.rpc.run;
+
+import io.mpreg.api.rpc.CommandOutcome;
+import io.mpreg.engine.rpc.graph.CommandEnd;
+import java.util.Optional;
+
+/**
+ * The end of one try of a submitted request's call.
+ *
+ * @param node the node of its last attempt; empty if it has found no provider
+ * @param attempts the number of attempts, those of earlier tries included
+ * @param lost whether a provider was lost while it may have run the function
+ * @param hops the number of its attempts in other clusters
+ */
+public record TryEnd(
+        CommandEnd end,
+        String node,
+        int attempts,
+        double durationMs,
+        boolean lost,
+        int hops,
+        Optional<CommandOutcome.Usage> usage) {}

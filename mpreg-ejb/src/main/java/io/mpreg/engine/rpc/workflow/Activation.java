@@ -1,0 +1,173 @@
+package io.mpreg.engine.rpc.workflow;
+
+import io.mpreg.concurrent.SerialExecutor;
+import io.mpreg.engine.rpc.run.OpenRequests;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One stay of a request on the heap: its serial executor and its turns. It loads the workflow, lets
+ * it advance after each task, and ends when nothing is under way.
+ *
+ * <p><b>Threads.</b> {@link #post} and {@link #expect} are thread-safe; all else runs in its tasks.
+ */
+final class Activation implements SerialExecutor.Handler<Runnable> {
+
+    private static final long RETRY_AFTER_MS = 5_000;
+    private static final int TASKS_PER_TURN = 256;
+
+    final SerialExecutor<Runnable> serial;
+
+    private final Activations all;
+    private final WorkflowStore store;
+    private final Resident resident;
+
+    /** The number of tasks that are announced and have not begun. Guarded by the resident. */
+    private int expected;
+
+    private volatile boolean admitted;
+    private @Nullable LoadedCall fresh;
+    private @Nullable Workflow workflow;
+    private boolean hasTurn;
+    private boolean wantsTurn;
+    private boolean over;
+
+    /**
+     * Creates an activation.
+     *
+     * @param fresh the request, if its submission has just built it
+     */
+    Activation(
+            Activations all, WorkflowStore store, Resident resident, @Nullable LoadedCall fresh) {
+        this.all = all;
+        this.store = store;
+        this.resident = resident;
+        this.fresh = fresh;
+        // The graph bounds the tasks of its calls, and their senders those from outside.
+        this.serial = new SerialExecutor<>(this::execute, TASKS_PER_TURN, Integer.MAX_VALUE, this);
+    }
+
+    private void execute(Runnable work) {
+        if (admitted) {
+            store.onWorker(work);
+        } else {
+            all.stays.take(
+                    () -> {
+                        admitted = true;
+                        store.onWorker(work);
+                    });
+        }
+    }
+
+    /** Announces a task, so that the activation lasts until it has run. Guarded by the resident. */
+    void expect() {
+        expected++;
+    }
+
+    /** Runs a task that was announced. */
+    void post(Runnable task) {
+        serial.offer(
+                () -> {
+                    synchronized (resident) {
+                        expected--;
+                    }
+                    task.run();
+                });
+    }
+
+    /** Returns the workflow, which it loads at first; null if the request has ended. */
+    @Nullable Workflow workflow() {
+        if (store.isClosed()) {
+            throw OpenRequests.stopping();
+        }
+        if (resident.state.isFinal()) {
+            return null;
+        }
+        if (workflow == null) {
+            LoadedCall call =
+                    fresh != null
+                            ? fresh
+                            : LoadedCall.of(store.request(resident.ref), store.services);
+            fresh = null;
+            History history = call.history(resident, store);
+            if (!resident.resumed) {
+                var unused = all.resume(resident, call, history);
+            }
+            workflow = new Workflow(all, this, resident, call, history);
+            store.services.memory().add(resident.size);
+        }
+        return workflow;
+    }
+
+    /** Takes over a turn to make calls. */
+    void grantTurn() {
+        if (hasTurn) {
+            all.calls.giveBack();
+        }
+        hasTurn = true;
+    }
+
+    /** Returns whether calls may start. If not, the request is activated again in its turn. */
+    boolean takeTurn() {
+        hasTurn = hasTurn || all.calls.tryTake();
+        wantsTurn = !hasTurn;
+        return hasTurn;
+    }
+
+    @Override
+    public void run(Runnable task) {
+        if (over) {
+            // Only the timers of tries that have ended come so late.
+            return;
+        }
+        long wakeAt = Waits.NEVER;
+        wantsTurn = false;
+        try {
+            task.run();
+            Workflow open = store.isClosed() ? null : workflow();
+            wakeAt = open == null ? Waits.NEVER : open.advance();
+        } catch (RuntimeException e) {
+            // The facts are whole, so the next turn decides anew.
+            wakeAt = store.now() + RETRY_AFTER_MS;
+            if (!store.isClosed() && store.records.isCurrent()) {
+                store.services
+                        .counts()
+                        .mark(resident, Optional.of("it cannot be read or advanced: " + e));
+            }
+        }
+        boolean idle = workflow == null || workflow.isIdle() || store.isClosed();
+        all.wakeAt(resident, wakeAt);
+        if (wantsTurn) {
+            all.lineUp(resident, null);
+        }
+        if (idle) {
+            endUnlessExpected();
+        }
+    }
+
+    private void endUnlessExpected() {
+        synchronized (resident) {
+            if (expected > 0) {
+                return;
+            }
+        }
+        // The next activation may begin as soon as the resident is free.
+        if (workflow != null) {
+            workflow.suspend();
+        }
+        synchronized (resident) {
+            if (expected > 0) {
+                return;
+            }
+            resident.activation = null;
+            over = true;
+        }
+        if (workflow != null) {
+            store.services.memory().release(resident.size);
+        }
+        if (hasTurn) {
+            all.calls.giveBack();
+        }
+        all.stays.giveBack();
+    }
+}

@@ -1,0 +1,193 @@
+package io.mpreg.engine.rpc.workflow;
+
+import io.mpreg.api.MpregException;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.IntPredicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The way from resident requests to their workflows. It bounds the number of requests on the heap,
+ * and of those that make calls.
+ *
+ * <p><b>Threads.</b> Thread-safe; no method blocks.
+ */
+final class Activations {
+
+    /** The requests on the heap beyond those that make calls: they take an event, or end. */
+    private static final int VISITORS = 256;
+
+    /** The longest sleep, after which the wall clock is read again. */
+    private static final long MAX_SLEEP_MS = Duration.ofDays(1).toMillis();
+
+    final WorkflowStore store;
+    final Watches watches;
+    final Endings endings;
+
+    /** The turns to be on the heap. */
+    final Turns stays;
+
+    /** The turns to make calls. */
+    final Turns calls;
+
+    Activations(WorkflowStore store, Watches watches, Endings endings) {
+        this.store = store;
+        this.watches = watches;
+        this.endings = endings;
+        int parallel = store.services.settings().parallel();
+        this.calls = new Turns(parallel);
+        this.stays = new Turns((int) Math.min(Integer.MAX_VALUE, (long) parallel + VISITORS));
+    }
+
+    /**
+     * Puts a question to the workflow of a stored request.
+     *
+     * @param ifEnded the answer for a request that has its result
+     */
+    <T> CompletableFuture<T> ask(
+            Resident resident, Function<Workflow, CompletableFuture<T>> question, T ifEnded) {
+        CompletableFuture<T> answer = new CompletableFuture<>();
+        post(
+                resident,
+                null,
+                activation -> {
+                    try {
+                        Workflow workflow = activation.workflow();
+                        if (workflow == null) {
+                            answer.complete(ifEnded);
+                        } else {
+                            var unused =
+                                    question.apply(workflow)
+                                            .thenApply(answer::complete)
+                                            .exceptionally(answer::completeExceptionally);
+                        }
+                    } catch (RuntimeException e) {
+                        answer.completeExceptionally(e);
+                    }
+                });
+        return answer;
+    }
+
+    private void post(Resident resident, @Nullable LoadedCall fresh, Consumer<Activation> task) {
+        Activation activation;
+        synchronized (resident) {
+            activation =
+                    resident.activation != null
+                            ? resident.activation
+                            : new Activation(this, store, resident, fresh);
+            resident.activation = activation;
+            activation.expect();
+        }
+        activation.post(() -> task.accept(activation));
+    }
+
+    /**
+     * Activates a request when it has a turn to make calls.
+     *
+     * @param fresh the request, which spares its reading if a turn is free now
+     */
+    void lineUp(Resident resident, @Nullable LoadedCall fresh) {
+        synchronized (resident) {
+            if (resident.inLine || store.isClosed()) {
+                return;
+            }
+            resident.inLine = true;
+        }
+        if (calls.tryTake()) {
+            grant(resident, fresh);
+        } else {
+            calls.take(() -> grant(resident, null));
+        }
+    }
+
+    private void grant(Resident resident, @Nullable LoadedCall fresh) {
+        synchronized (resident) {
+            resident.inLine = false;
+        }
+        post(resident, fresh, Activation::grantTurn);
+    }
+
+    /** Takes a request over from a former owner. The future completes when its waits listen. */
+    CompletableFuture<?> recover(Resident resident) {
+        resident.begun = resident.facts.length > 0;
+        resident.uncertainUntil = store.now();
+        resident.resumed = false;
+        try {
+            LoadedCall call = LoadedCall.of(store.request(resident.ref), store.services);
+            return resume(resident, call, call.history(resident, store));
+        } catch (MpregException unreadable) {
+            // Its activation tries again, and reports it as stuck.
+            return CompletableFuture.completedFuture(true);
+        }
+    }
+
+    /** Begins the waits of a recovered request. */
+    CompletableFuture<?> resume(Resident resident, LoadedCall call, History history) {
+        resident.resumed = true;
+        // The clock of the former owner may have been ahead.
+        resident.uncertainUntil = Math.max(resident.uncertainUntil, history.latest());
+        Waits waits = new Waits(history, call.request());
+        resident.state = new WorkflowView(resident, history, waits, any -> false).state(false);
+        return watches.begin(resident, watchesOf(resident, call, waits::isOpen));
+    }
+
+    List<Watch> watchesOf(Resident resident, LoadedCall call, IntPredicate wanted) {
+        return call.graph().events().stream()
+                .filter(event -> wanted.test(event.index()))
+                .map(event -> new Watch(this, resident, event))
+                .toList();
+    }
+
+    /** Sets the time at which a request has something to do; {@link Waits#NEVER} for none. */
+    void wakeAt(Resident resident, long time) {
+        if (time == Waits.NEVER || store.isClosed()) {
+            resident.setTimer(null);
+        } else {
+            long sleep = Math.max(0, Math.min(MAX_SLEEP_MS, time - store.now()));
+            resident.setTimer(
+                    store.services
+                            .timers()
+                            .schedule(Duration.ofMillis(sleep), () -> wake(resident)));
+        }
+    }
+
+    /* The offers need turns themselves, so no request waits for them while it has one. */
+    private void wake(Resident resident) {
+        if (resident.watches.length == 0) {
+            rouse(resident);
+        } else {
+            var unused = watches.catchUp().thenRun(() -> rouse(resident));
+        }
+    }
+
+    private void rouse(Resident resident) {
+        boolean active;
+        synchronized (resident) {
+            active = resident.activation != null;
+        }
+        if (active) {
+            post(resident, null, activation -> {});
+        } else {
+            lineUp(resident, null);
+        }
+    }
+
+    /** Ends the activations of a store that has closed. */
+    void close(Collection<Resident> residents) {
+        calls.clear();
+        for (Resident resident : residents) {
+            Activation activation;
+            synchronized (resident) {
+                resident.setTimer(null);
+                activation = resident.activation;
+            }
+            if (activation != null) {
+                post(resident, null, any -> {});
+            }
+        }
+    }
+}

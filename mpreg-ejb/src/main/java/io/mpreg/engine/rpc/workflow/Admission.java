@@ -1,0 +1,92 @@
+package io.mpreg.engine.rpc.workflow;
+
+import io.mpreg.api.MpregLimitException;
+import io.mpreg.engine.gate.UserLimits;
+import java.util.Collection;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The open requests of one store by id, within the limits of their number, their bytes and the
+ * heap.
+ *
+ * <p><b>Threads.</b> Thread-safe.
+ */
+final class Admission {
+
+    private final WorkflowStore store;
+    private final WorkflowServices services;
+    private final Map<String, Resident> open = new ConcurrentHashMap<>();
+    private final AtomicLong bytes = new AtomicLong();
+
+    Admission(WorkflowStore store) {
+        this.store = store;
+        this.services = store.services;
+    }
+
+    @Nullable Resident find(String id) {
+        return open.get(id);
+    }
+
+    Collection<Resident> all() {
+        return open.values();
+    }
+
+    /** Refuses a further request of this size. */
+    void check(int size) {
+        int limit = services.settings().maxCalls();
+        if (open.size() >= limit) {
+            throw MpregLimitException.of(
+                    limit
+                            + " durable requests are waiting, which is the limit (mpreg.rpc.durable-calls); try again later",
+                    limit);
+        }
+        long capacity = store.records.capacity();
+        if (bytes.get() + size > capacity) {
+            throw MpregLimitException.of(
+                    "the durable requests would have more than "
+                            + capacity
+                            + " bytes, which is the limit (mpreg.queue.max-bytes); try again later",
+                    capacity);
+        }
+    }
+
+    /**
+     * Adds a new request, or refuses it. Guarded by the lock of submissions.
+     *
+     * @param extra the heap that it needs besides, and that others book
+     */
+    void admit(Resident resident, long extra, UserLimits limits) {
+        check(resident.size);
+        if (!services.memory().reserve(resident.bytes() + extra)) {
+            throw services.host().memory().refusal("request '" + resident.id + "'");
+        }
+        services.memory().release(resident.bytes() + extra);
+        if (limits.apply()) {
+            limits.acquire(UserLimits.Resource.DURABLE_CALLS, services.settings().maxCalls());
+            resident.limits = limits;
+        }
+        add(resident);
+    }
+
+    /** Adds a request that is stored already, whatever the limits. */
+    void add(Resident resident) {
+        services.memory().add(resident.bytes());
+        bytes.addAndGet(resident.size);
+        open.put(resident.id, resident);
+    }
+
+    void remove(Resident resident) {
+        if (open.remove(resident.id, resident)) {
+            services.memory().release(resident.bytes());
+            bytes.addAndGet(-resident.size);
+            services.counts().mark(resident, Optional.empty());
+            if (resident.limits != null) {
+                resident.limits.release(UserLimits.Resource.DURABLE_CALLS);
+            }
+        }
+    }
+}

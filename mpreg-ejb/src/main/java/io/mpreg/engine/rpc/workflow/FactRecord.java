@@ -1,0 +1,97 @@
+package io.mpreg.engine.rpc.workflow;
+
+import io.mpreg.api.ErrorCode;
+import io.mpreg.api.MpregException;
+import io.mpreg.api.Payload;
+import io.mpreg.api.rpc.CommandOutcome;
+import io.mpreg.wire.Fields;
+import io.mpreg.wire.form.Form;
+import io.mpreg.wire.json.Json;
+import io.mpreg.wire.rpc.RpcForms;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A fact in its stored format: the length of a JSON object in four bytes, that object, and the
+ * bytes of the value.
+ *
+ * @param since the time of the request's submission, which tells it from an earlier one of its id
+ * @param value the value; JSON null if the fact has none
+ */
+record FactRecord(String requestId, long since, Fact fact, Payload value) {
+
+    /** The content type of the records. A request is plain JSON, as in the released versions. */
+    private static final String CONTENT_TYPE = "application/vnd.mpreg.fact.1";
+
+    private static final Form<Fact.Tries> TRIES =
+            Form.builder(Fact.Tries.class).with(CommandOutcome.Usage.class, RpcForms.USAGE).build();
+
+    private record Kind<F extends Fact>(String name, Class<F> type, Form<F> form) {
+        Object json(Fact fact) {
+            return form.json(type.cast(fact));
+        }
+    }
+
+    private static final List<Kind<?>> KINDS =
+            List.of(
+                    new Kind<>(
+                            "outcome",
+                            Fact.Outcome.class,
+                            Form.builder(Fact.Outcome.class).with(Fact.Tries.class, TRIES).build()),
+                    new Kind<>(
+                            "pause",
+                            Fact.Pause.class,
+                            Form.builder(Fact.Pause.class).with(Fact.Tries.class, TRIES).build()),
+                    new Kind<>("arrival", Fact.Arrival.class, Form.of(Fact.Arrival.class)),
+                    new Kind<>("waitEnd", Fact.WaitEnd.class, Form.of(Fact.WaitEnd.class)),
+                    new Kind<>("stop", Fact.Stop.class, Form.of(Fact.Stop.class)),
+                    new Kind<>("end", Fact.End.class, Form.of(Fact.End.class)));
+
+    static boolean isFact(Payload stored) {
+        return stored.contentType().equals(CONTENT_TYPE);
+    }
+
+    Payload encode() {
+        Map<String, @Nullable Object> object = new LinkedHashMap<>();
+        object.put("requestId", requestId);
+        object.put("since", since);
+        object.put("contentType", value.contentType());
+        for (Kind<?> kind : KINDS) {
+            if (kind.type.isInstance(fact)) {
+                object.put(kind.name, kind.json(fact));
+            }
+        }
+        byte[] head = Json.write(object);
+        return new Payload(
+                CONTENT_TYPE,
+                ByteBuffer.allocate(Integer.BYTES + head.length + value.size())
+                        .putInt(head.length)
+                        .put(head)
+                        .put(value.bytes())
+                        .array());
+    }
+
+    static FactRecord decode(Payload stored) {
+        byte[] bytes = stored.bytes();
+        int end = Integer.BYTES + ByteBuffer.wrap(bytes).getInt();
+        Fields object = Fields.of(Json.message(Arrays.copyOfRange(bytes, Integer.BYTES, end)));
+        for (Kind<?> kind : KINDS) {
+            if (object.has(kind.name)) {
+                return new FactRecord(
+                        object.text("requestId"),
+                        object.whole("since"),
+                        kind.form.read(object, kind.name),
+                        new Payload(
+                                object.text("contentType"),
+                                Arrays.copyOfRange(bytes, end, bytes.length)));
+            }
+        }
+        throw MpregException.of(
+                ErrorCode.PROTOCOL,
+                "a record of request '" + object.text("requestId") + "' is of a newer release");
+    }
+}

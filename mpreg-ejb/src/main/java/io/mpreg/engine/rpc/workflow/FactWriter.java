@@ -1,0 +1,154 @@
+package io.mpreg.engine.rpc.workflow;
+
+import io.mpreg.api.MpregException;
+import io.mpreg.api.Payload;
+import io.mpreg.concurrent.SerialExecutor;
+import io.mpreg.engine.rpc.run.OpenRequests;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
+import java.util.function.LongConsumer;
+import java.util.stream.Stream;
+
+/**
+ * The facts of one workflow on their way to storage. A fact enters the history only when it is
+ * durable, so nothing follows from a fact that a crash could take back. Not thread-safe.
+ */
+final class FactWriter {
+
+    private final WorkflowStore store;
+    private final Resident resident;
+    private final History history;
+    private final SerialExecutor<Runnable> serial;
+    private final List<Fact> underWay = new ArrayList<>(2);
+
+    /** The number of those writes that the store has refused at least once. */
+    private int refused;
+
+    private String refusal = "";
+
+    FactWriter(
+            WorkflowStore store,
+            Resident resident,
+            History history,
+            SerialExecutor<Runnable> serial) {
+        this.store = store;
+        this.resident = resident;
+        this.history = history;
+        this.serial = serial;
+    }
+
+    /** Stores a fact, however long it takes. The future fails only if the store closes. */
+    CompletableFuture<Boolean> write(Fact fact, Payload value) {
+        return write(fact, value, failure -> {});
+    }
+
+    /** Stores the decision of a caller, whose future fails at the first refusal. */
+    CompletableFuture<Boolean> decide(Fact fact) {
+        CompletableFuture<Boolean> answer = new CompletableFuture<>();
+        var unused =
+                write(
+                                fact,
+                                Payload.NULL,
+                                failure ->
+                                        answer.completeExceptionally(
+                                                MpregException.of(
+                                                        failure.code(),
+                                                        "the decision is not stored yet, and acts if it can be before this node stops: "
+                                                                + failure.getMessage(),
+                                                        Map.of(
+                                                                "requestId",
+                                                                resident.id,
+                                                                "uncertain",
+                                                                true))))
+                        .thenApply(answer::complete)
+                        .exceptionally(answer::completeExceptionally);
+        return answer;
+    }
+
+    private CompletableFuture<Boolean> write(
+            Fact fact, Payload value, Consumer<MpregException> onRefusal) {
+        return keep(
+                fact,
+                new FactRecord(resident.id, resident.since, fact, value).encode(),
+                onRefusal,
+                ref -> {
+                    resident.addFact(ref);
+                    long replaced = history.add(fact, ref, value);
+                    if (replaced != History.UNSTORED) {
+                        resident.removeFact(replaced);
+                        store.discard(replaced);
+                    }
+                });
+    }
+
+    /** Stores the end of the request, and then passes its reference to a task of the workflow. */
+    void writeEnd(Fact.End end, Payload record, LongConsumer stored) {
+        var unused = keep(end, record, failure -> {}, stored);
+    }
+
+    private CompletableFuture<Boolean> keep(
+            Fact fact, Payload record, Consumer<MpregException> onRefusal, LongConsumer stored) {
+        CompletableFuture<Boolean> done = new CompletableFuture<>();
+        AtomicBoolean wasRefused = new AtomicBoolean();
+        underWay.add(fact);
+        var unused =
+                store.keep(
+                                record,
+                                failure -> {
+                                    wasRefused.set(true);
+                                    serial.offer(
+                                            () -> {
+                                                refused++;
+                                                refusal =
+                                                        "its progress cannot be stored: "
+                                                                + failure.getMessage();
+                                            });
+                                    onRefusal.accept(failure);
+                                })
+                        .whenComplete(
+                                (ref, failure) -> {
+                                    if (failure != null || store.isClosed()) {
+                                        done.completeExceptionally(OpenRequests.stopping());
+                                        return;
+                                    }
+                                    serial.offer(
+                                            () -> {
+                                                underWay.remove(fact);
+                                                refused -= wasRefused.get() ? 1 : 0;
+                                                stored.accept(ref);
+                                            });
+                                    done.complete(true);
+                                });
+        return done;
+    }
+
+    boolean isIdle() {
+        return underWay.isEmpty();
+    }
+
+    /** Returns the facts of a kind that are not durable yet. */
+    <F extends Fact> Stream<F> underWay(Class<F> kind) {
+        return underWay.stream().filter(kind::isInstance).map(kind::cast);
+    }
+
+    /** Returns whether an outcome or a pause of a call is under way. */
+    boolean concerns(int call) {
+        for (Fact fact : underWay) {
+            if ((fact instanceof Fact.Outcome outcome && outcome.call() == call)
+                    || (fact instanceof Fact.Pause pause && pause.call() == call)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Returns the reason why a write has to be repeated; empty if none has to. */
+    Optional<String> trouble() {
+        return refused > 0 ? Optional.of(refusal) : Optional.empty();
+    }
+}

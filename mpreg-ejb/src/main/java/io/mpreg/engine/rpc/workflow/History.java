@@ -1,0 +1,282 @@
+package io.mpreg.engine.rpc.workflow;
+
+import io.mpreg.api.Payload;
+import io.mpreg.api.workflow.WorkflowState;
+import io.mpreg.engine.rpc.graph.CommandEnd;
+import io.mpreg.engine.rpc.graph.CommandPlan;
+import io.mpreg.engine.rpc.graph.Graph;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.LongFunction;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The state of one request that follows from its facts. It decides nothing and knows no clock, so
+ * the same facts give the same state on any node. Not thread-safe.
+ */
+final class History {
+
+    /** The reference of a fact that has no record. */
+    static final long UNSTORED = 0;
+
+    /** The heap for values; the others are read when they are needed. */
+    private static final int CACHED_BYTES = 64 << 10;
+
+    /** A value in a record, and perhaps on the heap. */
+    record StoredValue(long ref, int size, @Nullable Payload cached) {}
+
+    /** A message for an event. */
+    record Arrived(Fact.Arrival fact, StoredValue value) {}
+
+    final Graph graph;
+    final long since;
+    private final LongFunction<Payload> reader;
+
+    // Indexed by call.
+    private final Fact.@Nullable Outcome[] outcomes;
+    private final @Nullable StoredValue[] values;
+    private final Fact.@Nullable Pause[] pauses;
+    private final long[] pauseRefs;
+
+    private final Map<Integer, List<Arrived>> arrivals = new HashMap<>();
+    private final Map<Integer, Fact.WaitEnd> waitEnds = new HashMap<>();
+    private Fact.@Nullable Stop stop;
+    private Fact.@Nullable Outcome firstFailure;
+    private int open;
+    private int cachedBytes;
+    private long latest;
+
+    /**
+     * Creates the state of a request without facts.
+     *
+     * @param reader reads the value of a record
+     */
+    History(Graph graph, long since, LongFunction<Payload> reader) {
+        this.graph = graph;
+        this.since = since;
+        this.reader = reader;
+        outcomes = new Fact.Outcome[graph.calls()];
+        values = new StoredValue[outcomes.length];
+        pauses = new Fact.Pause[outcomes.length];
+        pauseRefs = new long[outcomes.length];
+        open = graph.commands().size();
+        latest = since;
+    }
+
+    /**
+     * Adds a fact. One that comes twice, after a write with an unknown result, changes nothing.
+     *
+     * @return the record that the fact replaces; {@link #UNSTORED} for none
+     */
+    long add(Fact fact, long ref, Payload value) {
+        if (fact instanceof Fact.Pause pause) {
+            long replaced = pauseRefs[pause.call()];
+            pauses[pause.call()] = pause;
+            pauseRefs[pause.call()] = ref;
+            return replaced;
+        }
+        if (fact instanceof Fact.Outcome outcome && outcomes[outcome.call()] == null) {
+            values[outcome.call()] = keep(ref, value);
+            end(outcome);
+            if (!outcome.succeeded() && isCommand(outcome.call())) {
+                firstFailure = firstFailure == null ? outcome : firstFailure;
+                skipDependants(outcome);
+            }
+        } else if (fact instanceof Fact.Arrival arrival
+                && !hasArrived(arrival.event(), arrival.messageId())) {
+            arrivals.computeIfAbsent(arrival.event(), first -> new ArrayList<>(1))
+                    .add(new Arrived(arrival, keep(ref, value)));
+            latest = Math.max(latest, arrival.at());
+        } else if (fact instanceof Fact.WaitEnd end) {
+            waitEnds.putIfAbsent(end.event(), end);
+            latest = Math.max(latest, end.at());
+        } else if (fact instanceof Fact.Stop decision && stop == null) {
+            stop = decision;
+            endOpenCommands(decision);
+        }
+        return UNSTORED;
+    }
+
+    private StoredValue keep(long ref, Payload value) {
+        boolean cached = ref == UNSTORED || cachedBytes + value.size() <= CACHED_BYTES;
+        cachedBytes += cached ? value.size() : 0;
+        return new StoredValue(ref, value.size(), cached ? value : null);
+    }
+
+    private void end(Fact.Outcome outcome) {
+        outcomes[outcome.call()] = outcome;
+        latest = Math.max(latest, outcome.at());
+        if (isCommand(outcome.call())) {
+            open--;
+        }
+    }
+
+    private void skipDependants(Fact.Outcome failed) {
+        CommandPlan plan = graph.commands().get(failed.call());
+        CommandEnd skipped = new CommandEnd.Skipped(plan.name());
+        ArrayDeque<Integer> pending = new ArrayDeque<>(plan.dependants());
+        while (!pending.isEmpty()) {
+            int next = pending.remove();
+            if (outcomes[next] == null) {
+                end(Fact.Outcome.of(next, failed.at(), skipped, Fact.Tries.NONE));
+                pending.addAll(graph.commands().get(next).dependants());
+            }
+        }
+    }
+
+    private void endOpenCommands(Fact.Stop decision) {
+        for (int call = 0; call < graph.commands().size(); call++) {
+            if (outcomes[call] == null && !decision.unsettled().contains(call)) {
+                end(stopped(call, decision, decision.at()));
+            }
+        }
+    }
+
+    /** Returns the outcome of a command that a stop has kept from its answer. */
+    Fact.Outcome stopped(int call, Fact.Stop decision, long at) {
+        if (decision.command().isEmpty()) {
+            return new Fact.Outcome(
+                    call,
+                    at,
+                    Fact.statusOf(decision.error()),
+                    Optional.of(decision.error()),
+                    Optional.empty(),
+                    false,
+                    false,
+                    tries(call));
+        }
+        String failed = decision.command().get();
+        boolean tried = decision.interrupted().contains(call) || tries(call).attempts() > 0;
+        return Fact.Outcome.of(
+                call,
+                at,
+                tried
+                        ? new CommandEnd.Cancelled(
+                                "the request was stopped because command '"
+                                        + failed
+                                        + "' has failed")
+                        : new CommandEnd.Skipped(failed),
+                tries(call));
+    }
+
+    boolean isCommand(int call) {
+        return call < graph.commands().size();
+    }
+
+    Fact.@Nullable Outcome outcome(int call) {
+        return outcomes[call];
+    }
+
+    /** Returns the value of a call that has succeeded. */
+    StoredValue value(int call) {
+        return Objects.requireNonNull(values[call]);
+    }
+
+    Payload read(StoredValue value) {
+        return value.cached != null ? value.cached : reader.apply(value.ref);
+    }
+
+    Fact.@Nullable Pause pause(int call) {
+        return pauses[call];
+    }
+
+    Fact.Tries tries(int call) {
+        Fact.Pause pause = pauses[call];
+        return pause == null ? Fact.Tries.NONE : pause.tries();
+    }
+
+    List<Arrived> arrivals(int event) {
+        return arrivals.getOrDefault(event, List.of());
+    }
+
+    boolean hasArrived(int event, String messageId) {
+        return arrivals(event).stream().anyMatch(one -> one.fact.messageId().equals(messageId));
+    }
+
+    Fact.@Nullable WaitEnd waitEnd(int event) {
+        return waitEnds.get(event);
+    }
+
+    Fact.@Nullable Stop stop() {
+        return stop;
+    }
+
+    /** Returns the first stored outcome of a command that is no success. */
+    Fact.@Nullable Outcome firstFailure() {
+        return firstFailure;
+    }
+
+    /** Returns the number of commands without an outcome. */
+    int openCommands() {
+        return open;
+    }
+
+    /** Returns the latest time at which a command may have become ready. */
+    long latest() {
+        return latest;
+    }
+
+    /** Returns whether a command has had an effect that is still to be undone. */
+    boolean needsUndoing(int command) {
+        CommandPlan undo = graph.compensations().get(command);
+        Fact.Outcome outcome = outcomes[command];
+        return stop != null
+                && undo != null
+                && outcome != null
+                && outcome.effect()
+                && outcomes[undo.index()] == null;
+    }
+
+    /** Returns the compensations whose turn it is: all dependants have ended, and are undone. */
+    List<CommandPlan> dueCompensations() {
+        if (stop == null || !graph.isSaga()) {
+            return List.of();
+        }
+        List<CommandPlan> due = new ArrayList<>();
+        boolean[] clear = new boolean[graph.commands().size()];
+        for (int level = graph.levels().size() - 1; level >= 0; level--) {
+            for (int command : graph.levels().get(level)) {
+                boolean free =
+                        outcomes[command] != null
+                                && graph.commands().get(command).dependants().stream()
+                                        .allMatch(next -> clear[next]);
+                if (free && needsUndoing(command)) {
+                    due.add(Objects.requireNonNull(graph.compensations().get(command)));
+                } else {
+                    clear[command] = free;
+                }
+            }
+        }
+        return due;
+    }
+
+    /** Returns whether a saga has failed and not yet stopped. */
+    boolean mustStop() {
+        return stop == null && firstFailure != null && graph.isSaga();
+    }
+
+    boolean isComplete() {
+        return open == 0 && !mustStop() && dueCompensations().isEmpty();
+    }
+
+    /** Returns the state of a complete request. */
+    WorkflowState finalState() {
+        if (stop == null) {
+            return firstFailure == null ? WorkflowState.SUCCEEDED : WorkflowState.FAILED;
+        }
+        if (Arrays.stream(outcomes)
+                .anyMatch(end -> end != null && end.decided() && !end.succeeded())) {
+            return WorkflowState.FAILED;
+        }
+        if (stop.isCancellation()) {
+            return WorkflowState.CANCELLED;
+        }
+        return graph.isSaga() ? WorkflowState.COMPENSATED : WorkflowState.FAILED;
+    }
+}

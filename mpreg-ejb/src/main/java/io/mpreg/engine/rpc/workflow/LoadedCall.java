@@ -1,0 +1,61 @@
+package io.mpreg.engine.rpc.workflow;
+
+import io.mpreg.api.MpregAccessException;
+import io.mpreg.api.MpregException;
+import io.mpreg.api.rpc.Command;
+import io.mpreg.api.rpc.RpcRequest;
+import io.mpreg.engine.gate.ClientContext;
+import io.mpreg.engine.rpc.graph.Graph;
+import io.mpreg.engine.rpc.graph.GraphBuilder;
+import io.mpreg.engine.rpc.spi.RpcSettings;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * A stored request with its graph.
+ *
+ * @param caller the submitter, with the permissions of today
+ * @param refusal the reason why the submitter may no longer make this request
+ */
+record LoadedCall(
+        StoredCall stored, Graph graph, ClientContext caller, Optional<MpregException> refusal) {
+
+    /**
+     * Builds the graph of a request.
+     *
+     * @throws MpregException if it is no valid graph
+     */
+    static LoadedCall of(StoredCall stored, WorkflowServices services) {
+        RpcSettings settings = services.host().settings();
+        List<Command> commands = stored.request().commands();
+        ClientContext caller = services.own().forCaller(stored.caller());
+        try {
+            return new LoadedCall(
+                    stored,
+                    GraphBuilder.ofStored(settings, commands, caller),
+                    caller,
+                    Optional.empty());
+        } catch (MpregAccessException denied) {
+            // The request fails, but what it has done must still be undone.
+            return new LoadedCall(
+                    stored,
+                    GraphBuilder.ofStored(settings, commands, services.own()),
+                    caller,
+                    Optional.of(denied));
+        }
+    }
+
+    RpcRequest request() {
+        return stored.request();
+    }
+
+    /** Reads the facts of the request. */
+    History history(Resident resident, WorkflowStore store) {
+        History history = new History(graph, stored.since(), ref -> store.fact(ref).value());
+        for (long ref : resident.facts) {
+            FactRecord record = store.fact(ref);
+            history.add(record.fact(), ref, record.value());
+        }
+        return history;
+    }
+}

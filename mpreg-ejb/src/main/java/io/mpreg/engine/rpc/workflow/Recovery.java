@@ -1,0 +1,149 @@
+package io.mpreg.engine.rpc.workflow;
+
+import io.mpreg.api.Headers;
+import io.mpreg.api.MpregException;
+import io.mpreg.api.Payload;
+import io.mpreg.api.queue.WaitingMessage;
+import io.mpreg.api.rpc.RpcResult;
+import io.mpreg.api.workflow.WorkflowStatus;
+import io.mpreg.wire.text.LogText;
+import java.lang.System.Logger;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * The reading of a store at the beginning of a period: its results, and its open requests with
+ * their facts. Not thread-safe.
+ */
+final class Recovery {
+
+    private static final Logger LOG = System.getLogger(Recovery.class.getName());
+
+    private final WorkflowStore store;
+    private final ResultIndex results;
+    private final Map<String, Resident> requests = new LinkedHashMap<>();
+
+    /** The ids of requests that wait for a later period, because another has their id. */
+    private final Set<String> shadowed = new HashSet<>();
+
+    private final long[] refs;
+    private int next;
+
+    Recovery(WorkflowStore store, ResultIndex results) {
+        this.store = store;
+        this.results = results;
+        this.refs = store.records.recovered();
+    }
+
+    /**
+     * Reads all records, and returns the requests in the order of their submission. After a failure
+     * it goes on where it was.
+     */
+    Collection<Resident> read() {
+        for (; next < refs.length; next++) {
+            long ref = refs[next];
+            Payload record = store.records.read(ref).payload();
+            if (FactRecord.isFact(record)) {
+                add(FactRecord.decode(record), ref, record.size());
+            } else {
+                add(record, ref);
+            }
+        }
+        return requests.values();
+    }
+
+    private void add(Payload record, long ref) {
+        StoredCall call;
+        try {
+            call = StoredCall.read(record);
+        } catch (MpregException e) {
+            LOG.log(
+                    Logger.Level.WARNING,
+                    "a record among the submitted requests is no request, and is left alone: {0}",
+                    LogText.of(e.getMessage()));
+            return;
+        }
+        Resident resident =
+                new Resident(call, store.origin(call.caller().owner(), call.functions()));
+        resident.ref = ref;
+        Resident first = requests.putIfAbsent(resident.id, resident);
+        if (first != null && first.digest == resident.digest) {
+            // A submission was repeated after a write with an unknown result.
+            store.discard(ref);
+        } else if (first != null) {
+            shadowed.add(resident.id);
+            store.services
+                    .counts()
+                    .warn(
+                            resident.id,
+                            "exists twice after a merge of clusters; the second runs after the next restart or election at which the first has ended");
+        }
+    }
+
+    private void add(FactRecord record, long ref, int size) {
+        Resident resident = requests.get(record.requestId());
+        if (record.fact() instanceof Fact.End end) {
+            results.add(record.requestId(), record.since(), end, ref, size);
+        } else if (resident != null && resident.since == record.since()) {
+            resident.addFact(ref);
+        } else if (!shadowed.contains(record.requestId())) {
+            store.discard(ref);
+        }
+    }
+
+    /**
+     * Copies a result from the queue in which a released version has kept it.
+     *
+     * @return a future that completes when the copy is durable
+     */
+    CompletableFuture<?> adopt(WaitingMessage released) {
+        Headers headers = released.headers();
+        String id = headers.get("mpreg-request").orElse("");
+        if (id.isEmpty() || results.find(id).isPresent()) {
+            return CompletableFuture.completedFuture(true);
+        }
+        RpcResult result = ResultComposer.decode(released.payload(), store.services.own().codec());
+        List<WorkflowStatus.Step> steps = new ArrayList<>();
+        result.outcomes()
+                .forEach(
+                        (name, outcome) ->
+                                steps.add(
+                                        new WorkflowStatus.Step(
+                                                name,
+                                                outcome.level(),
+                                                List.of(),
+                                                List.of(),
+                                                new WorkflowStatus.Call(
+                                                        "",
+                                                        WorkflowView.stateOf(outcome.status()),
+                                                        0,
+                                                        false,
+                                                        outcome.error().map(WorkflowView::text),
+                                                        Optional.empty()),
+                                                Optional.empty())));
+        long at = released.timestamp().toEpochMilli();
+        Resident open = requests.get(id);
+        long since = open == null ? at : open.since;
+        Fact.End end =
+                new Fact.End(
+                        at,
+                        result.state(),
+                        headers.get("mpreg-digest").orElse(""),
+                        headers.get("mpreg-owner").orElse(""),
+                        headers.get("mpreg-functions").orElse(""),
+                        result.correlationId(),
+                        "",
+                        Optional.empty(),
+                        steps);
+        Payload record = new FactRecord(id, since, end, released.payload()).encode();
+        return store.append(record)
+                .thenAccept(ref -> results.add(id, since, end, ref, record.size()));
+    }
+}

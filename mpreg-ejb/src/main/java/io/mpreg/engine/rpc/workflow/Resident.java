@@ -1,0 +1,136 @@
+package io.mpreg.engine.rpc.workflow;
+
+import io.mpreg.api.Payload;
+import io.mpreg.api.workflow.WorkflowState;
+import io.mpreg.engine.gate.UserLimits;
+import io.mpreg.engine.time.Timers;
+import java.util.Arrays;
+import java.util.HexFormat;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The part of an open request that stays on the heap while nothing of it runs. There may be
+ * hundreds of thousands, so it holds references to its records and little else.
+ *
+ * <p><b>Threads.</b> The fields without a remark belong to its current activation.
+ */
+final class Resident {
+
+    /** The approximate heap size with its id, its timer and its place in the index. */
+    static final int BYTES = 480;
+
+    private static final long[] NO_FACTS = {};
+    private static final Watch[] NO_WATCHES = {};
+
+    final String id;
+    final long since;
+    final long digest;
+    final Origin origin;
+
+    /** The size of the request's record. */
+    final int size;
+
+    /** The reference of the request's record; 0 until it is stored. */
+    volatile long ref;
+
+    /** The references of its facts, oldest first. */
+    long[] facts = NO_FACTS;
+
+    volatile Watch[] watches = NO_WATCHES;
+
+    /** The time until which a former owner may have started commands; 0 if there was none. */
+    long uncertainUntil;
+
+    /** The time of the next try of the calls that have met an obstacle. */
+    long retryAt;
+
+    /** Whether the start of the request has been reported. */
+    boolean begun;
+
+    /** Whether its waits have begun in this period. */
+    boolean resumed = true;
+
+    volatile WorkflowState state = WorkflowState.WAITING;
+    volatile boolean stuck;
+
+    /** The limits of the user who has submitted it; null if there are none. */
+    @Nullable UserLimits limits;
+
+    // Guarded by this.
+    @Nullable Activation activation;
+    Timers.@Nullable Timer timer;
+    boolean inLine;
+    private String obstacle = "";
+
+    /** Completes when the request is stored; null afterwards. */
+    volatile @Nullable CompletableFuture<Void> storing;
+
+    /** Yields the result; null until somebody waits for it. Guarded by this. */
+    private @Nullable CompletableFuture<Payload> result;
+
+    Resident(StoredCall call, Origin origin) {
+        this.id = call.requestId();
+        this.since = call.since();
+        this.digest = shortDigest(call.digest());
+        this.origin = origin;
+        this.size = call.payload().size();
+    }
+
+    /**
+     * Returns the first 64 bits of a digest, which is enough to tell two requests of one id apart.
+     */
+    static long shortDigest(String hex) {
+        return hex.length() < 16 ? 0 : HexFormat.fromHexDigitsToLong(hex, 0, 16);
+    }
+
+    long bytes() {
+        return (long) BYTES + id.length();
+    }
+
+    CompletableFuture<Void> stored() {
+        CompletableFuture<Void> pending = storing;
+        return pending == null ? CompletableFuture.completedFuture(null) : pending;
+    }
+
+    void addFact(long added) {
+        facts = Arrays.copyOf(facts, facts.length + 1);
+        facts[facts.length - 1] = added;
+    }
+
+    void removeFact(long removed) {
+        facts = Arrays.stream(facts).filter(kept -> kept != removed).toArray();
+    }
+
+    /** Returns the future result; null if the request has ended, so that its result is stored. */
+    synchronized @Nullable CompletableFuture<Payload> awaitResult() {
+        if (result == null && !state.isFinal()) {
+            result = new CompletableFuture<>();
+        }
+        return result;
+    }
+
+    /** Keeps the latest failure of a call, but only for callers that wait. */
+    synchronized void noteObstacle(String message) {
+        if (result != null) {
+            obstacle = message;
+        }
+    }
+
+    synchronized String obstacle() {
+        return obstacle;
+    }
+
+    /** Takes the future that callers wait for, if there is one. */
+    synchronized Optional<CompletableFuture<Payload>> takeAwaited() {
+        Optional<CompletableFuture<Payload>> awaited = Optional.ofNullable(result);
+        result = null;
+        return awaited;
+    }
+
+    synchronized void setTimer(Timers.@Nullable Timer next) {
+        Timers.cancel(timer);
+        timer = next;
+    }
+}

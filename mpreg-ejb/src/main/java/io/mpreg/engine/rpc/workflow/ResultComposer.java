@@ -1,0 +1,219 @@
+package io.mpreg.engine.rpc.workflow;
+
+import io.mpreg.api.ErrorCode;
+import io.mpreg.api.Payload;
+import io.mpreg.api.Ulid;
+import io.mpreg.api.Value;
+import io.mpreg.api.codec.ValueCodec;
+import io.mpreg.api.rpc.CommandOutcome;
+import io.mpreg.api.rpc.CommandStatus;
+import io.mpreg.api.rpc.RpcResult;
+import io.mpreg.api.workflow.WorkflowState;
+import io.mpreg.engine.rpc.graph.CommandPlan;
+import io.mpreg.engine.rpc.graph.Graph;
+import io.mpreg.engine.rpc.run.GraphResult;
+import io.mpreg.wire.Fields;
+import io.mpreg.wire.json.Json;
+import io.mpreg.wire.rpc.ResultForm;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * The result of a complete workflow, made to fit into one record. If the values are too large
+ * together, those of inner commands give way first, and the largest before the others. Not
+ * thread-safe.
+ */
+final class ResultComposer {
+
+    /**
+     * A result in all its forms.
+     *
+     * @param json the result as callers get it
+     * @param record the stored form of the end with that JSON
+     */
+    record Composed(RpcResult result, Payload json, Fact.End end, Payload record) {}
+
+    private final LoadedCall call;
+    private final History history;
+    private final Graph graph;
+    private final WorkflowStore store;
+
+    ResultComposer(LoadedCall call, History history, WorkflowStore store) {
+        this.call = call;
+        this.history = history;
+        this.graph = call.graph();
+        this.store = store;
+    }
+
+    Composed compose(WorkflowView view, Optional<Ulid> announcement, long now) {
+        StoredCall stored = call.stored();
+        Fact.End end =
+                new Fact.End(
+                        now,
+                        history.finalState(),
+                        stored.digest(),
+                        stored.caller().owner(),
+                        stored.functions(),
+                        stored.correlationId(),
+                        view.reason(),
+                        announcement.map(Ulid::toString),
+                        view.finalSteps(now));
+        long limit = store.records.maxBytes();
+        for (long room = limit; ; room /= 2) {
+            RpcResult result = result(fitting(room), end.state());
+            Payload json = encode(result);
+            Payload record = new FactRecord(stored.requestId(), stored.since(), end, json).encode();
+            if (record.size() <= limit || room == 0) {
+                return new Composed(result, json, end, record);
+            }
+        }
+    }
+
+    static Payload encode(RpcResult result) {
+        return Payload.json(Json.write(ResultForm.withState(result)));
+    }
+
+    static RpcResult decode(Payload json, ValueCodec codec) {
+        return new ResultForm(codec)
+                .result(Fields.of(Json.message(json.bytes(), ResultForm.VALUES)));
+    }
+
+    /** Returns the calls whose values fit into a number of bytes. */
+    private BitSet fitting(long room) {
+        List<CommandPlan> succeeded =
+                Stream.concat(graph.commands().stream(), graph.compensations().values().stream())
+                        .filter(
+                                plan ->
+                                        Optional.ofNullable(history.outcome(plan.index()))
+                                                .filter(Fact.Outcome::succeeded)
+                                                .isPresent())
+                        .sorted(
+                                Comparator.comparing(
+                                                (CommandPlan plan) -> !plan.dependants().isEmpty())
+                                        .thenComparingInt(
+                                                plan -> history.value(plan.index()).size()))
+                        .toList();
+        BitSet fitting = new BitSet();
+        long left = room;
+        for (CommandPlan plan : succeeded) {
+            int size = history.value(plan.index()).size();
+            if (size <= left) {
+                fitting.set(plan.index());
+                left -= size;
+            }
+        }
+        return fitting;
+    }
+
+    private RpcResult result(BitSet fitting, WorkflowState state) {
+        List<CommandOutcome> outcomes = new ArrayList<>(graph.commands().size());
+        Map<String, CommandOutcome> undone = new LinkedHashMap<>();
+        int hops = 0;
+        for (CommandPlan command : graph.commands()) {
+            outcomes.add(outcome(command, fitting));
+            hops += Objects.requireNonNull(history.outcome(command.index())).tries().hops();
+            CommandPlan undo = graph.compensations().get(command.index());
+            if (undo != null && history.outcome(undo.index()) != null) {
+                undone.put(command.name(), outcome(undo, fitting));
+            }
+        }
+        RpcResult plain =
+                GraphResult.replay(call.request(), graph, outcomes, hops, call.caller().codec());
+        return new RpcResult(
+                plain.requestId(),
+                plain.correlationId(),
+                plain.results(),
+                plain.outcomes(),
+                plain.successRate(),
+                plain.intermediate(),
+                plain.summary(),
+                state,
+                undone);
+    }
+
+    private CommandOutcome outcome(CommandPlan plan, BitSet fitting) {
+        Fact.Outcome stored = Objects.requireNonNull(history.outcome(plan.index()));
+        CommandStatus status = stored.status();
+        Optional<CommandOutcome.Error> error = stored.error();
+        Optional<Value> value = Optional.empty();
+        Fact.Stop stop = history.stop();
+        if (stop != null
+                && stored.succeeded()
+                && stop.command().filter(plan.name()::equals).isPresent()) {
+            // Its answer came after it had failed, and served only its compensation.
+            status = Fact.statusOf(stop.error());
+            error = Optional.of(stop.error());
+        } else if (fitting.get(plan.index())) {
+            value =
+                    Optional.of(
+                            new Value(
+                                    history.read(history.value(plan.index())),
+                                    call.caller().codec()));
+        } else if (stored.succeeded()) {
+            error = Optional.of(leftOut(plan.name()));
+        }
+        Fact.Tries tries = stored.tries();
+        return new CommandOutcome(
+                status,
+                value,
+                error,
+                stored.skippedBecause(),
+                plan.level(),
+                tries.node(),
+                tries.attempts(),
+                tries.durationMs(),
+                Math.max(0, stored.at() - history.since - tries.durationMs()),
+                tries.usage());
+    }
+
+    private static CommandOutcome.Error leftOut(String command) {
+        return new CommandOutcome.Error(
+                ErrorCode.PAYLOAD_TOO_LARGE.id(),
+                "command '"
+                        + command
+                        + "' has succeeded, but its value is left out: the result would be too large");
+    }
+
+    /** Returns a result without any value, for a receiver that refuses the whole. */
+    static RpcResult withoutValues(RpcResult result) {
+        return new RpcResult(
+                result.requestId(),
+                result.correlationId(),
+                Map.of(),
+                withoutValues(result.outcomes()),
+                result.successRate(),
+                List.of(),
+                result.summary(),
+                result.state(),
+                withoutValues(result.compensations()));
+    }
+
+    private static Map<String, CommandOutcome> withoutValues(Map<String, CommandOutcome> outcomes) {
+        Map<String, CommandOutcome> bare = new LinkedHashMap<>();
+        outcomes.forEach(
+                (name, one) ->
+                        bare.put(
+                                name,
+                                one.value().isEmpty()
+                                        ? one
+                                        : new CommandOutcome(
+                                                one.status(),
+                                                Optional.empty(),
+                                                Optional.of(leftOut(name)),
+                                                one.skippedBecause(),
+                                                one.level(),
+                                                one.node(),
+                                                one.attempt(),
+                                                one.durationMs(),
+                                                one.waitedMs(),
+                                                one.usage())));
+        return bare;
+    }
+}

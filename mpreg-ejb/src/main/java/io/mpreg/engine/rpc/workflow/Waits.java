@@ -1,0 +1,176 @@
+package io.mpreg.engine.rpc.workflow;
+
+import io.mpreg.api.ErrorCode;
+import io.mpreg.api.Payload;
+import io.mpreg.api.rpc.RpcRequest;
+import io.mpreg.engine.rpc.graph.CommandEnd;
+import io.mpreg.engine.rpc.graph.CommandPlan;
+import io.mpreg.engine.rpc.graph.EventPlan;
+import io.mpreg.engine.rpc.graph.PayloadTrees;
+import io.mpreg.engine.rpc.spi.RpcSettings;
+import io.mpreg.wire.Payloads;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+
+/**
+ * The rules of a request's waits for events and times, applied to its history. A wait for an event
+ * begins with the submission. Not thread-safe.
+ */
+final class Waits {
+
+    /** The time of something that is not due yet. */
+    static final long NEVER = Long.MAX_VALUE;
+
+    private final History history;
+    private final Optional<Duration> requestTimeout;
+
+    Waits(History history, RpcRequest request) {
+        this.history = history;
+        this.requestTimeout = request.timeout();
+    }
+
+    static long after(long time, Duration pause) {
+        return time + RpcSettings.bounded(pause).toMillis();
+    }
+
+    private EventPlan plan(int event) {
+        return history.graph.events().get(event);
+    }
+
+    /** Returns whether so many messages of this size complete an event. */
+    static boolean isFull(EventPlan event, int count, long bytes) {
+        return event.isBatch() ? event.isFullBatch(count, bytes) : count > 0;
+    }
+
+    long bytes(int event) {
+        return history.arrivals(event).stream().mapToLong(one -> one.value().size()).sum();
+    }
+
+    /** Returns the time at which a wait has ended, before its delay. */
+    private long closedAt(int event) {
+        List<History.Arrived> arrived = history.arrivals(event);
+        if (isFull(plan(event), arrived.size(), bytes(event))) {
+            return arrived.get(arrived.size() - 1).fact().at();
+        }
+        Fact.WaitEnd end = history.waitEnd(event);
+        return end == null ? NEVER : end.at();
+    }
+
+    /** Returns whether a wait has not ended, and a command still needs it. */
+    boolean isOpen(int event) {
+        return history.stop() == null
+                && closedAt(event) == NEVER
+                && history.graph.commands().stream()
+                        .anyMatch(
+                                command ->
+                                        history.outcome(command.index()) == null
+                                                && command.events().contains(event));
+    }
+
+    /** Returns the time at which an open wait ends by itself. */
+    long expiry(int event) {
+        return isCollecting(event)
+                ? after(history.arrivals(event).get(0).fact().at(), plan(event).spec().batchTime())
+                : after(history.since, timeout(event));
+    }
+
+    private Duration timeout(int event) {
+        Duration own = plan(event).timeout();
+        return requestTimeout.filter(bound -> bound.compareTo(own) < 0).orElse(own);
+    }
+
+    private boolean isCollecting(int event) {
+        return !plan(event).spec().batchTime().isZero() && !history.arrivals(event).isEmpty();
+    }
+
+    private boolean hasMessages(int event) {
+        return isCollecting(event)
+                || isFull(plan(event), history.arrivals(event).size(), bytes(event));
+    }
+
+    /** Returns the end of a command for which an event will never have a value. */
+    Optional<CommandEnd> failure(CommandPlan command) {
+        for (int event : command.events()) {
+            Fact.WaitEnd end = history.waitEnd(event);
+            if (end != null && end.error().isPresent()) {
+                return Optional.of(
+                        new CommandEnd.Failed(
+                                ErrorCode.UNRESOLVABLE_REFERENCE, end.error().get().message()));
+            }
+            if (end != null && !hasMessages(event) && plan(event).fallback().isEmpty()) {
+                return Optional.of(plan(event).missed(timeout(event)));
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** Returns the value of an event whose wait has ended without a failure. */
+    Payload value(int event) {
+        if (!hasMessages(event)) {
+            return plan(event).fallback().orElseThrow();
+        }
+        List<History.Arrived> arrived = history.arrivals(event);
+        return plan(event).isBatch()
+                ? PayloadTrees.payload(
+                        arrived.stream()
+                                .map(one -> Payloads.toFrame(history.read(one.value())))
+                                .toList())
+                : history.read(arrived.get(0).value());
+    }
+
+    /** Returns whether all commands have succeeded that a command follows. */
+    boolean isReached(CommandPlan command) {
+        for (int other : command.dependencies()) {
+            Fact.Outcome outcome = history.outcome(other);
+            if (outcome == null || !outcome.succeeded()) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /** Returns the earliest time of a command's first try; {@link #NEVER} while it is unknown. */
+    long startAt(CommandPlan command) {
+        if (!isReached(command)) {
+            return NEVER;
+        }
+        long ready = history.since;
+        for (int other : command.dependencies()) {
+            ready = Math.max(ready, Objects.requireNonNull(history.outcome(other)).at());
+        }
+        for (int event : command.events()) {
+            long closed = closedAt(event);
+            if (closed == NEVER) {
+                return NEVER;
+            }
+            ready =
+                    Math.max(
+                            ready,
+                            hasMessages(event)
+                                    ? after(closed, plan(event).spec().delay())
+                                    : closed);
+        }
+        return Math.max(
+                after(ready, command.command().delay()),
+                command.command().notBefore().map(Waits::millis).orElse(0L));
+    }
+
+    /** Returns whether a command waits for a time at all; otherwise no clock can hold it back. */
+    boolean isTimed(CommandPlan command) {
+        return !command.command().delay().isZero()
+                || command.command().notBefore().isPresent()
+                || command.events().stream()
+                        .anyMatch(event -> !plan(event).spec().delay().isZero());
+    }
+
+    /** Converts any instant, even one beyond the range of milliseconds. */
+    static long millis(Instant time) {
+        if (time.isBefore(Instant.EPOCH)) {
+            return 0;
+        }
+        return time.isBefore(Instant.ofEpochMilli(NEVER - 1)) ? time.toEpochMilli() : NEVER - 1;
+    }
+}

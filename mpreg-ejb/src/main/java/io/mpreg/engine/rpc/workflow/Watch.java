@@ -1,0 +1,73 @@
+package io.mpreg.engine.rpc.workflow;
+
+import io.mpreg.api.rpc.EventDependency;
+import io.mpreg.engine.route.UnifiedMessage;
+import io.mpreg.engine.rpc.await.EventMatcher;
+import io.mpreg.engine.rpc.graph.EventPlan;
+import io.mpreg.engine.rpc.spi.AwaitedTopics;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The wait of a resident request for one event. It brings the request onto the heap only for a
+ * message that it may want.
+ *
+ * <p><b>Threads.</b> Thread-safe.
+ */
+final class Watch implements AwaitedTopics.Waiter {
+
+    /** The approximate heap size with its place in the index, and that of a filter. */
+    private static final int BYTES = 240;
+
+    private static final int FILTER_BYTES = 640;
+
+    final int event;
+    final boolean awaitsCommand;
+
+    private final Activations activations;
+    private final Resident resident;
+    private final String pattern;
+    private final @Nullable EventMatcher filter;
+
+    Watch(Activations activations, Resident resident, EventPlan plan) {
+        this.activations = activations;
+        this.resident = resident;
+        this.event = plan.index();
+        this.awaitsCommand = plan.spec().type() == EventDependency.Type.RPC_COMMAND;
+        this.pattern = plan.pattern().toString();
+        EventMatcher matcher = new EventMatcher(plan);
+        this.filter = matcher.isSelective() ? matcher : null;
+    }
+
+    long bytes() {
+        return (long) BYTES + pattern.length() + (filter == null ? 0 : FILTER_BYTES);
+    }
+
+    @Override
+    public String pattern() {
+        return pattern;
+    }
+
+    @Override
+    public long since() {
+        return resident.since;
+    }
+
+    @Override
+    public @Nullable CompletionStage<?> offer(UnifiedMessage message) {
+        if (filter != null && !filter.matches(message)) {
+            return null;
+        }
+        return resident.stored()
+                .handle((stored, refusal) -> refusal == null)
+                .thenCompose(
+                        open ->
+                                open
+                                        ? activations.ask(
+                                                resident,
+                                                workflow -> workflow.offer(event, message),
+                                                false)
+                                        : CompletableFuture.completedFuture(false));
+    }
+}

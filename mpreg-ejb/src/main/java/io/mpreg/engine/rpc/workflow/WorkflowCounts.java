@@ -1,0 +1,97 @@
+package io.mpreg.engine.rpc.workflow;
+
+import io.mpreg.api.workflow.WorkflowState;
+import io.mpreg.engine.metric.Metric;
+import io.mpreg.engine.metric.MetricSink;
+import io.mpreg.engine.time.Clock;
+import io.mpreg.engine.time.RateLimit;
+import io.mpreg.wire.text.LogText;
+import java.lang.System.Logger;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.concurrent.atomic.AtomicLongArray;
+import java.util.concurrent.atomic.LongAdder;
+
+/**
+ * The figures of a node's submitted requests, over all its stores.
+ *
+ * <p><b>Threads.</b> Thread-safe.
+ */
+public final class WorkflowCounts {
+
+    private static final Logger LOG = System.getLogger(WorkflowCounts.class.getName());
+
+    /** The number of stuck requests that get an alert each. */
+    private static final int MAX_ALERTS = 20;
+
+    final LongAdder droppedResults = new LongAdder();
+    final LongAdder failedCompensations = new LongAdder();
+    final Set<Workflows> stores = ConcurrentHashMap.newKeySet();
+
+    private final AtomicLongArray ended = new AtomicLongArray(WorkflowState.values().length);
+    private final Set<String> stuck = new ConcurrentSkipListSet<>();
+    private final RateLimit warnings;
+
+    public WorkflowCounts(Clock clock) {
+        warnings = new RateLimit(Duration.ofMillis(100), clock);
+    }
+
+    @SuppressWarnings("EnumOrdinal") // an index that is not stored
+    void ended(WorkflowState state) {
+        ended.incrementAndGet(state.ordinal());
+    }
+
+    /** Records whether a request needs an operator, and logs the reason when it begins to. */
+    void mark(Resident resident, Optional<String> trouble) {
+        if (resident.stuck == trouble.isPresent()) {
+            return;
+        }
+        resident.stuck = trouble.isPresent();
+        if (trouble.isPresent()) {
+            stuck.add(resident.id);
+            warn(resident.id, "is stuck: " + trouble.get());
+        } else {
+            stuck.remove(resident.id);
+        }
+    }
+
+    void warn(String requestId, String text) {
+        LOG.log(
+                warnings.allows() ? Logger.Level.WARNING : Logger.Level.DEBUG,
+                "request ''{0}'' {1}",
+                LogText.of(requestId),
+                LogText.of(text));
+    }
+
+    /** Returns the number of results that have made room for newer ones. */
+    public long droppedResults() {
+        return droppedResults.sum();
+    }
+
+    /** Returns the ids of the first requests that need an operator. */
+    public List<String> stuck() {
+        return stuck.stream().limit(MAX_ALERTS).toList();
+    }
+
+    @SuppressWarnings("EnumOrdinal") // an index that is not stored
+    public void report(MetricSink out) {
+        long[] open = new long[ended.length()];
+        stores.forEach(store -> store.residents().forEach(one -> open[one.state.ordinal()]++));
+        for (WorkflowState state : WorkflowState.values()) {
+            String label = state.name().toLowerCase(Locale.ROOT);
+            if (state.isFinal()) {
+                out.value(Metric.RPC_WORKFLOWS_ENDED, ended.get(state.ordinal()), label);
+            } else {
+                out.value(Metric.RPC_WORKFLOWS, open[state.ordinal()], label);
+            }
+        }
+        out.value(Metric.RPC_WORKFLOWS_STUCK, stuck.size());
+        out.value(Metric.RPC_COMPENSATION_FAILURES, failedCompensations.sum());
+        out.value(Metric.RPC_RESULTS_DROPPED, droppedResults.sum());
+    }
+}

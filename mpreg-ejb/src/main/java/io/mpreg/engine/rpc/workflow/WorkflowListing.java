@@ -1,0 +1,65 @@
+package io.mpreg.engine.rpc.workflow;
+
+import io.mpreg.api.workflow.WorkflowInfo;
+import io.mpreg.api.workflow.WorkflowPage;
+import io.mpreg.api.workflow.WorkflowQuery;
+import io.mpreg.api.workflow.WorkflowState;
+import io.mpreg.engine.gate.Permissions;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** One page of a store's requests, collected in one pass. Not thread-safe. */
+final class WorkflowListing {
+
+    private final WorkflowQuery query;
+    private final Permissions reader;
+    private final @Nullable WorkflowCursor after;
+    private final Map<Origin, Boolean> seen = new HashMap<>();
+    private final Map<WorkflowState, Long> counts = new EnumMap<>(WorkflowState.class);
+    private final TreeMap<WorkflowCursor, Supplier<WorkflowInfo>> page = new TreeMap<>();
+    private long stuck;
+    private boolean more;
+
+    WorkflowListing(WorkflowQuery query, Permissions reader) {
+        this.query = query;
+        this.reader = reader;
+        this.after = query.after().map(WorkflowCursor::parse).orElse(null);
+    }
+
+    void add(
+            WorkflowCursor place,
+            Origin origin,
+            WorkflowState state,
+            boolean needsOperator,
+            Supplier<WorkflowInfo> info) {
+        if (!seen.computeIfAbsent(origin, first -> first.isSeenBy(reader))) {
+            return;
+        }
+        counts.merge(state, 1L, Long::sum);
+        stuck += needsOperator ? 1 : 0;
+        if (query.state().orElse(state) == state
+                && (needsOperator || !query.stuck())
+                && (after == null || place.compareTo(after) > 0)) {
+            page.put(place, info);
+            if (page.size() > query.limit()) {
+                page.pollLastEntry();
+                more = true;
+            }
+        }
+    }
+
+    WorkflowPage page() {
+        return new WorkflowPage(
+                page.values().stream().map(Supplier::get).toList(),
+                more ? Optional.of(page.lastKey().text()) : Optional.empty(),
+                counts,
+                stuck,
+                List.of());
+    }
+}

@@ -1,0 +1,42 @@
+package io.mpreg.engine.rpc.workflow;
+
+import io.mpreg.engine.gate.ClientContext;
+import io.mpreg.engine.memory.MemoryAccount;
+import io.mpreg.engine.rpc.await.EventWaitRegistry;
+import io.mpreg.engine.rpc.run.OpenRequests;
+import io.mpreg.engine.rpc.spi.DurableSettings;
+import io.mpreg.engine.rpc.spi.RpcHost;
+import io.mpreg.engine.time.Timers;
+import java.util.concurrent.Executor;
+
+/**
+ * The parts of a node that submitted requests use.
+ *
+ * @param waits counts the waits for the commands of other requests
+ * @param publisher publishes the values of calls that a topic has caused
+ * @param own the node's context, used to read arguments and write results
+ * @param memory the account of the open requests and the index of results
+ */
+public record WorkflowServices(
+        RpcHost host,
+        OpenRequests requests,
+        EventWaitRegistry waits,
+        ResultPublication.Publisher publisher,
+        EndSender ends,
+        ClientContext own,
+        MemoryAccount memory,
+        WaitingResults waiting,
+        WorkflowCounts counts) {
+
+    DurableSettings settings() {
+        return host.settings().durable();
+    }
+
+    Executor workers() {
+        return host.platform().workers();
+    }
+
+    Timers timers() {
+        return host.platform().timers();
+    }
+}

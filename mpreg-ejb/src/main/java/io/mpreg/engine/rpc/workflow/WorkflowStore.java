@@ -1,0 +1,143 @@
+package io.mpreg.engine.rpc.workflow;
+
+import io.mpreg.api.Headers;
+import io.mpreg.api.MpregException;
+import io.mpreg.api.Payload;
+import io.mpreg.engine.memory.RecentMap;
+import io.mpreg.engine.queue.spi.client.RecordQueue;
+import io.mpreg.engine.rpc.run.OpenRequest;
+import io.mpreg.engine.rpc.run.OpenRequests;
+import io.mpreg.engine.time.Timers;
+import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+
+/**
+ * The records of one queue of requests, during one period in which this node serves it.
+ *
+ * <p><b>Threads.</b> Thread-safe. The futures complete on a thread of the store.
+ */
+final class WorkflowStore {
+
+    private static final Duration RETRY_AFTER = Duration.ofSeconds(1);
+    private static final int MAX_ORIGINS = 1_024;
+
+    final WorkflowServices services;
+    final RecordQueue records;
+
+    private final LongSupplier clock;
+
+    // Guarded by itself.
+    private final Map<Origin, Origin> origins = RecentMap.lastUsed(MAX_ORIGINS);
+
+    private volatile boolean closed;
+
+    WorkflowStore(WorkflowServices services, RecordQueue records, LongSupplier clock) {
+        this.services = services;
+        this.records = records;
+        this.clock = clock;
+    }
+
+    /** Returns the time by which requests age, in milliseconds since 1970. */
+    long now() {
+        return clock.getAsLong();
+    }
+
+    Origin origin(String owner, String functions) {
+        synchronized (origins) {
+            return origins.computeIfAbsent(new Origin(owner, functions), first -> first);
+        }
+    }
+
+    /** Stores a record, and tries only once. */
+    CompletableFuture<Long> append(Payload record) {
+        return closed
+                ? CompletableFuture.failedFuture(OpenRequests.stopping())
+                : records.append(
+                        new RecordQueue.Item(services.host().ulids().next(), Headers.NONE, record));
+    }
+
+    /**
+     * Stores a record, and tries until it succeeds or this store closes.
+     *
+     * @param refused gets the first refusal
+     */
+    CompletableFuture<Long> keep(Payload record, Consumer<MpregException> refused) {
+        return append(record)
+                .exceptionallyCompose(
+                        failure -> {
+                            CompletableFuture<Long> stored = new CompletableFuture<>();
+                            if (!closed) {
+                                refused.accept(OpenRequest.failure(failure));
+                            }
+                            appendLater(record, stored);
+                            return stored;
+                        });
+    }
+
+    private void appendLater(Payload record, CompletableFuture<Long> stored) {
+        if (closed) {
+            stored.completeExceptionally(OpenRequests.stopping());
+            return;
+        }
+        Runnable endWait = services.waiting().add(record.size());
+        later(
+                RETRY_AFTER,
+                () -> {
+                    // The store may need the memory that the record has booked.
+                    endWait.run();
+                    var unused =
+                            append(record)
+                                    .whenComplete(
+                                            (ref, failure) -> {
+                                                if (failure == null) {
+                                                    stored.complete(ref);
+                                                } else {
+                                                    appendLater(record, stored);
+                                                }
+                                            });
+                });
+    }
+
+    /** Runs a task on a worker after a delay. */
+    Timers.Timer later(Duration delay, Runnable task) {
+        return services.timers().schedule(delay, () -> onWorker(task));
+    }
+
+    /** Runs a task on a worker; while the pool refuses, it asks again. */
+    void onWorker(Runnable task) {
+        try {
+            services.workers().execute(task);
+        } catch (RejectedExecutionException e) {
+            if (closed) {
+                task.run();
+            } else {
+                later(Duration.ofMillis(10), task);
+            }
+        }
+    }
+
+    StoredCall request(long ref) {
+        return StoredCall.read(records.read(ref).payload());
+    }
+
+    FactRecord fact(long ref) {
+        return FactRecord.decode(records.read(ref).payload());
+    }
+
+    /** Removes a record that nothing needs. If that fails, the next recovery removes it. */
+    void discard(long ref) {
+        var unused = records.remove(ref);
+    }
+
+    boolean isClosed() {
+        return closed;
+    }
+
+    void close() {
+        closed = true;
+    }
+}
