@@ -62,6 +62,11 @@ import io.mpreg.api.topic.SubscriptionSpec;
 import io.mpreg.api.topic.TopicClient;
 import io.mpreg.api.transaction.DeferredOperation;
 import io.mpreg.api.transaction.TransactionClient;
+import io.mpreg.api.workflow.Compensation;
+import io.mpreg.api.workflow.EndTarget;
+import io.mpreg.api.workflow.Retry;
+import io.mpreg.api.workflow.WorkflowQuery;
+import io.mpreg.api.workflow.WorkflowState;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -493,6 +498,33 @@ class RecordedClientTest {
         log.call("explain", () -> rpc.explain(full));
         log.call("functions", () -> rpc.functions("taxes"));
         log.call("analytics", rpc::analytics);
+        RpcRequest saga =
+                RpcRequest.inOrder(
+                                Command.of("pay", "mpreg.echo", 5)
+                                        .notBefore(Instant.EPOCH)
+                                        .compensate(
+                                                Compensation.of("mpreg.merge")
+                                                        .kwarg("paid", Ref.to("pay"))),
+                                Command.of("ship", "mpreg.fail", "no")
+                                        .delay(ofMillis(1))
+                                        .retry(Retry.attempts(2).backoff(MINUTE).on("MPREG-1003")))
+                        .requestId("saga")
+                        .onEnd(EndTarget.topic("ends"));
+        log.call("submit", () -> rpc.submit(saga));
+        log.call("status", () -> rpc.status("saga"));
+        log.call("status", () -> rpc.status("none"));
+        log.call("workflows", () -> rpc.workflows(WorkflowQuery.all().limit(1)));
+        log.call(
+                "workflows",
+                () ->
+                        rpc.workflows(
+                                WorkflowQuery.all()
+                                        .state(WorkflowState.WAITING)
+                                        .onlyStuck()
+                                        .after("1_r")));
+        log.call("skip", () -> rpc.skip("saga", "pay"));
+        log.call("retry", () -> rpc.retry("saga"));
+        log.call("result", () -> rpc.result("saga"));
         recording.compare();
     }
 

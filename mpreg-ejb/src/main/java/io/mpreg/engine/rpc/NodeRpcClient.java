@@ -14,6 +14,9 @@ import io.mpreg.api.rpc.FunctionSpec;
 import io.mpreg.api.rpc.RpcPlan;
 import io.mpreg.api.rpc.RpcRequest;
 import io.mpreg.api.rpc.RpcResult;
+import io.mpreg.api.workflow.WorkflowPage;
+import io.mpreg.api.workflow.WorkflowQuery;
+import io.mpreg.api.workflow.WorkflowStatus;
 import io.mpreg.engine.gate.Action;
 import io.mpreg.engine.gate.CallRights;
 import io.mpreg.engine.gate.ClientContext;
@@ -23,6 +26,7 @@ import io.mpreg.engine.rpc.durable.KeptCalls;
 import io.mpreg.engine.rpc.provider.Providers;
 import io.mpreg.engine.rpc.run.OpenRequest;
 import io.mpreg.engine.rpc.run.OpenRequests;
+import io.mpreg.engine.rpc.spi.KnownRequest;
 import io.mpreg.engine.rpc.spi.SessionRpc;
 import io.mpreg.engine.topic.TopicName;
 import io.mpreg.engine.topic.TopicPattern;
@@ -151,16 +155,60 @@ final class NodeRpcClient implements SessionRpc {
 
     @Override
     public Optional<RpcResult> result(String requestId) {
-        Optional<RpcResult> here = durable().result(requestId, context);
-        return here.isPresent() || cluster == null
-                ? here
-                : cluster.requests().result(requestId, context);
+        return find(requestId).flatMap(KnownRequest::result);
+    }
+
+    @Override
+    public Optional<KnownRequest> find(String requestId) {
+        return submitted().find(requestId);
+    }
+
+    @Override
+    public Optional<WorkflowStatus> status(String requestId) {
+        return answer(statusAsync(requestId));
+    }
+
+    @Override
+    public CompletableFuture<Optional<WorkflowStatus>> statusAsync(String requestId) {
+        return submitted().status(requestId);
+    }
+
+    @Override
+    public WorkflowPage workflows(WorkflowQuery query) {
+        return answer(submitted().list(query));
+    }
+
+    @Override
+    public boolean retry(String requestId) {
+        return answer(retryAsync(requestId));
+    }
+
+    @Override
+    public CompletableFuture<Boolean> retryAsync(String requestId) {
+        return submitted().retry(requestId);
+    }
+
+    @Override
+    public boolean skip(String requestId, String command) {
+        return answer(skipAsync(requestId, command));
+    }
+
+    @Override
+    public CompletableFuture<Boolean> skipAsync(String requestId, String command) {
+        return submitted().skip(requestId, command);
+    }
+
+    private ClientWorkflows submitted() {
+        return new ClientWorkflows(durable().own(), cluster, context);
+    }
+
+    private <T> T answer(CompletableFuture<T> future) {
+        return cluster == null ? await(future, () -> {}) : cluster.requests().await(future);
     }
 
     @Override
     public boolean cancel(String requestId) {
-        CompletableFuture<Boolean> cancelled = cancelAsync(requestId);
-        return cluster == null ? await(cancelled, () -> {}) : cluster.requests().await(cancelled);
+        return answer(cancelAsync(requestId));
     }
 
     @Override

@@ -21,6 +21,7 @@ import io.mpreg.api.topic.SubscriptionSpec;
 import io.mpreg.api.workflow.Compensation;
 import io.mpreg.api.workflow.EndTarget;
 import io.mpreg.api.workflow.Retry;
+import io.mpreg.api.workflow.WorkflowQuery;
 import io.mpreg.client.RemoteMpregClient;
 import io.mpreg.wire.json.Json;
 import io.mpreg.wire.json.RawJson;
@@ -134,6 +135,14 @@ class EveryOptionArrivesTest {
                         function,
                         Map.of("version", "2"),
                         (to, spec) -> to.rpc().register(spec, context -> "").close()));
+    }
+
+    @TestFactory
+    Stream<DynamicTest> workflows() {
+        return each(
+                WorkflowQuery.all(),
+                Map.of("after", Optional.of("1_r")),
+                (to, query) -> to.rpc().workflows(query));
     }
 
     @TestFactory

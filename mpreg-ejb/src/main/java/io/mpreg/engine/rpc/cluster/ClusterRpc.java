@@ -30,6 +30,7 @@ public final class ClusterRpc {
     private final FunctionCatalog functions;
     private final RemoteRequests requests;
     private final ReplicatedCalls replicated;
+    private final ClusterListing listing;
 
     public ClusterRpc(
             RpcHost host,
@@ -57,6 +58,7 @@ public final class ClusterRpc {
                 new ClientContext(own.caller(), own.codec(), own.gate(), cluster.workers());
         replicated = new ReplicatedCalls(cluster, leaders, durable, answering);
         requests = new RemoteRequests(host, cluster, durable, replicated);
+        listing = new ClusterListing(cluster, replicated);
         triggers.yieldTo(functions::isProvidedElsewhere);
         open.nameNodeInIds();
         cluster.questions()
@@ -65,6 +67,10 @@ public final class ClusterRpc {
 
     public FunctionCatalog functions() {
         return functions;
+    }
+
+    public ClusterListing listing() {
+        return listing;
     }
 
     public RemoteRequests requests() {

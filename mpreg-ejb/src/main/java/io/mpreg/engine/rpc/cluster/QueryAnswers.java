@@ -6,9 +6,12 @@ import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.gate.Permissions;
 import io.mpreg.engine.rpc.durable.QueuedCalls;
 import io.mpreg.engine.rpc.run.OpenRequests;
+import io.mpreg.engine.rpc.spi.KnownRequest;
 import io.mpreg.wire.Fields;
 import io.mpreg.wire.rpc.ResultForm;
 import io.mpreg.wire.rpc.RpcForms;
+import io.mpreg.wire.rpc.WorkflowForms;
+import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
@@ -58,16 +61,38 @@ final class QueryAnswers implements Questions.Handler<RequestQuery, Fields> {
                                             .toList()));
             case RESULT ->
                     now(
-                            durable.result(id, caller)
-                                    .<Map<String, ?>>map(ResultForm::of)
-                                    .orElse(durable.has(id) ? YES : NO));
+                            durable.find(id, caller)
+                                    .<Map<String, ?>>map(KnownRequest::json)
+                                    .orElse(NO));
+            case STATUS ->
+                    durable.status(id, by)
+                            .thenCompose(
+                                    status ->
+                                            now(
+                                                    status.<Map<String, ?>>map(
+                                                                    WorkflowForms.WORKFLOW::json)
+                                                            .orElse(NO)));
+            case LIST ->
+                    now(
+                            WorkflowForms.PAGE.json(
+                                    durable.list(
+                                            WorkflowForms.QUERY.fromBytes(
+                                                    query.detail()
+                                                            .getBytes(StandardCharsets.UTF_8)),
+                                            by)));
+            case RETRY -> durable.has(id) ? decision(durable.retry(id, by)) : now(NO);
+            case SKIP -> durable.has(id) ? decision(durable.skip(id, query.detail(), by)) : now(NO);
             case STORED ->
-                    durable.repeat(id, query.digest(), caller)
+                    durable.repeat(id, query.detail(), caller)
                             .thenCompose(stored -> now(stored ? YES : NO));
             case AWAIT ->
                     durable.awaitResult(id, caller)
                             .thenCompose(result -> now(ResultForm.of(result)));
         };
+    }
+
+    private static CompletableFuture<Fields> decision(CompletableFuture<Boolean> made) {
+        return made.thenCompose(done -> now(Map.of(RequestQuery.DONE, done)));
     }
 
     private static CompletableFuture<Fields> now(Map<String, ?> answer) {

@@ -5,6 +5,7 @@ import io.mpreg.api.MpregException;
 import io.mpreg.api.rpc.CommandProgress;
 import io.mpreg.api.rpc.RpcRequest;
 import io.mpreg.api.rpc.RpcResult;
+import io.mpreg.api.workflow.WorkflowStatus;
 import io.mpreg.concurrent.Futures;
 import io.mpreg.engine.cluster.Cluster;
 import io.mpreg.engine.cluster.Questions;
@@ -16,10 +17,12 @@ import io.mpreg.engine.rpc.durable.CallDraft;
 import io.mpreg.engine.rpc.durable.KeptCalls;
 import io.mpreg.engine.rpc.run.OpenRequest;
 import io.mpreg.engine.rpc.run.RequestIdentity;
+import io.mpreg.engine.rpc.spi.KnownRequest;
 import io.mpreg.engine.rpc.spi.RpcHost;
 import io.mpreg.wire.Fields;
 import io.mpreg.wire.rpc.ResultForm;
 import io.mpreg.wire.rpc.RpcForms;
+import io.mpreg.wire.rpc.WorkflowForms;
 import io.mpreg.wire.text.LogText;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,6 +32,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /**
  * The requests that other nodes have accepted. A generated id leads to its node; for an id that a
@@ -67,13 +71,34 @@ public final class RemoteRequests {
                 .thenApply(answer -> !answer.fields().isEmpty());
     }
 
-    public Optional<RpcResult> result(String requestId, ClientContext by) {
-        if (durable.own().has(requestId)) {
-            return Optional.empty();
-        }
-        return Optional.of(await(anywhere(new RequestQuery(Kind.RESULT, requestId, by))))
-                .filter(answer -> answer.has("requestId"))
-                .map(answer -> new ResultForm(by.codec()).result(answer));
+    /** Returns the result or the state of a submitted request. It fails as {@link #cancel} does. */
+    public Optional<KnownRequest> find(String requestId, ClientContext by) {
+        return nonEmpty(await(anywhere(new RequestQuery(Kind.RESULT, requestId, by))))
+                .map(answer -> KnownRequest.read(answer, by.codec()));
+    }
+
+    /** Yields the status of a submitted request. It fails as {@link #cancel} does. */
+    public CompletableFuture<Optional<WorkflowStatus>> status(String requestId, ClientContext by) {
+        return anywhere(new RequestQuery(Kind.STATUS, requestId, by))
+                .thenApplyAsync(
+                        answer -> nonEmpty(answer).map(WorkflowForms.WORKFLOW::read),
+                        cluster.workers());
+    }
+
+    /** Ends the pauses of a submitted request. It fails as {@link #cancel} does. */
+    public CompletableFuture<Boolean> retry(String requestId, ClientContext by) {
+        return anywhere(new RequestQuery(Kind.RETRY, requestId, by))
+                .thenApply(answer -> answer.flag(RequestQuery.DONE));
+    }
+
+    /** Skips a call of a submitted request. It fails as {@link #cancel} does. */
+    public CompletableFuture<Boolean> skip(String requestId, String command, ClientContext by) {
+        return anywhere(new RequestQuery(Kind.SKIP, requestId, by.caller(), command))
+                .thenApply(answer -> answer.flag(RequestQuery.DONE));
+    }
+
+    private static Optional<Fields> nonEmpty(Fields answer) {
+        return answer.fields().isEmpty() ? Optional.empty() : Optional.of(answer);
     }
 
     /** Yields the answer of the node that has a request; an empty one if none can have it. */
@@ -92,22 +117,42 @@ public final class RemoteRequests {
                                         : CompletableFuture.completedFuture(answer));
     }
 
-    /** Asks the other nodes, and then the keeper of the replicated requests. */
+    /**
+     * Asks the other nodes and the keeper of the replicated requests. A generated id is at the node
+     * that it names or at the keeper, unless a caller has reused it, so these two come first.
+     */
     private CompletableFuture<Fields> search(RequestQuery query) {
         Set<String> unheard = new ConcurrentSkipListSet<>(cluster.standing().away());
-        return find(query.id(), query, unheard::add)
-                .thenCompose(
-                        found ->
-                                found.isPresent()
-                                        ? CompletableFuture.completedFuture(found.get().object)
-                                        : replicated.query(query))
+        List<Member> named = named(query.id());
+        Supplier<CompletableFuture<Fields>> keeper = () -> replicated.query(query);
+        Supplier<CompletableFuture<Fields>> rest = () -> answerOf(allBut(named), query, unheard);
+        CompletableFuture<Fields> found =
+                RequestIdentity.nodeOf(query.id()).isPresent()
+                        ? orElse(answerOf(named, query, unheard), () -> orElse(keeper.get(), rest))
+                        : orElse(rest.get(), keeper);
+        return found.thenApply(
+                answer -> {
+                    if (answer.fields().isEmpty()) {
+                        requireAllHeard(query.id(), unheard);
+                    }
+                    return answer;
+                });
+    }
+
+    private CompletableFuture<Fields> answerOf(
+            List<Member> members, RequestQuery query, Set<String> unheard) {
+        return first(members, query, unheard::add)
                 .thenApply(
-                        answer -> {
-                            if (answer.fields().isEmpty()) {
-                                requireAllHeard(query.id(), unheard);
-                            }
-                            return answer;
-                        });
+                        found -> found.map(Answer::object).orElseGet(() -> new Fields(Map.of())));
+    }
+
+    private static CompletableFuture<Fields> orElse(
+            CompletableFuture<Fields> asked, Supplier<CompletableFuture<Fields>> next) {
+        return asked.thenCompose(
+                answer ->
+                        answer.fields().isEmpty()
+                                ? next.get()
+                                : CompletableFuture.completedFuture(answer));
     }
 
     private static void requireAllHeard(String requestId, Set<String> unheard) {
@@ -135,7 +180,7 @@ public final class RemoteRequests {
 
     public Optional<CommandProgress> progress(String commandId, ClientContext by) {
         String requestId = commandId.substring(0, Math.max(0, commandId.lastIndexOf(':')));
-        return await(find(requestId, new RequestQuery(Kind.PROGRESS, commandId, by), node -> {}))
+        return await(atAnyNode(requestId, new RequestQuery(Kind.PROGRESS, commandId, by)))
                 .map(answer -> RpcForms.COMMAND.read(answer.object));
     }
 
@@ -175,10 +220,9 @@ public final class RemoteRequests {
     private CompletableFuture<Optional<Answer>> holder(CallDraft draft, ClientContext by) {
         return durable.own().has(draft.id())
                 ? CompletableFuture.completedFuture(Optional.empty())
-                : find(
+                : atAnyNode(
                         draft.id(),
-                        new RequestQuery(Kind.STORED, draft.id(), by.caller(), draft.digest()),
-                        node -> {});
+                        new RequestQuery(Kind.STORED, draft.id(), by.caller(), draft.digest()));
     }
 
     private CompletableFuture<RpcResult> awaitAt(Member holder, CallDraft draft, ClientContext by) {
@@ -199,23 +243,24 @@ public final class RemoteRequests {
     }
 
     /* A caller may reuse a generated id at any node, so the named node is only the first to be asked. */
-    private CompletableFuture<Optional<Answer>> find(
-            String requestId, RequestQuery query, Consumer<String> silent) {
-        List<Member> named =
-                others(
-                        RequestIdentity.nodeOf(requestId).flatMap(cluster::member).stream()
-                                .toList());
-        return first(named, query, silent)
+    private CompletableFuture<Optional<Answer>> atAnyNode(String requestId, RequestQuery query) {
+        List<Member> named = named(requestId);
+        return first(named, query, node -> {})
                 .thenCompose(
                         found ->
                                 found.isPresent()
                                         ? CompletableFuture.completedFuture(found)
-                                        : first(
-                                                others(cluster.members()).stream()
-                                                        .filter(member -> !named.contains(member))
-                                                        .toList(),
-                                                query,
-                                                silent));
+                                        : first(allBut(named), query, node -> {}));
+    }
+
+    private List<Member> named(String requestId) {
+        return others(RequestIdentity.nodeOf(requestId).flatMap(cluster::member).stream().toList());
+    }
+
+    private List<Member> allBut(List<Member> asked) {
+        return others(cluster.members()).stream()
+                .filter(member -> !asked.contains(member))
+                .toList();
     }
 
     /**

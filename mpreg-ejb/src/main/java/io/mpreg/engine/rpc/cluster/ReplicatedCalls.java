@@ -127,8 +127,14 @@ final class ReplicatedCalls implements CallStore {
 
     /** Yields the keeper's answer; an empty one if the cluster has no replicated requests. */
     CompletableFuture<Fields> query(RequestQuery query) {
+        return query(RequestQuery.REPLICATED.within(PATIENCE), query);
+    }
+
+    /** Yields that answer in the lane and the time of a question. */
+    CompletableFuture<Fields> query(
+            MemberQuestion<RequestQuery, Fields> question, RequestQuery query) {
         return leaders.isReplicated(CallQueue.REPLICATED)
-                ? ask(RequestQuery.REPLICATED.within(PATIENCE), query)
+                ? ask(question, query)
                 : CompletableFuture.completedFuture(new Fields(Map.of()));
     }
 

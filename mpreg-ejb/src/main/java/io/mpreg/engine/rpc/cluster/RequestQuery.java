@@ -15,14 +15,18 @@ import io.mpreg.wire.rpc.ResultForm;
  * The answer is a JSON object; an empty one means that the node does not have the request.
  *
  * @param id the id of the request or command
- * @param digest the digest of a durable request that is repeated; otherwise empty
+ * @param detail the digest of a durable request that is repeated, the command to skip, or the JSON
+ *     of a list's query; otherwise empty
  */
-record RequestQuery(Kind kind, String id, Caller caller, String digest) {
+record RequestQuery(Kind kind, String id, Caller caller, String detail) {
 
     private static final BodyCodec<Fields> ANSWER =
             BodyCodec.binary(
                     (object, out) -> out.sized(Json.write(object.fields())),
                     in -> Fields.of(Json.message(in.sized(), ResultForm.VALUES)));
+
+    /** The field in which the node that has a request says whether it has retried or skipped. */
+    static final String DONE = "done";
 
     /** The question to any node about its own requests. */
     static final MemberQuestion<RequestQuery, Fields> OWN = question(FrameType.CALL_QUERY);
@@ -38,7 +42,11 @@ record RequestQuery(Kind kind, String id, Caller caller, String digest) {
         ACTIVE,
         RESULT,
         STORED,
-        AWAIT
+        AWAIT,
+        STATUS,
+        LIST,
+        RETRY,
+        SKIP
     }
 
     RequestQuery(Kind kind, String id, ClientContext by) {

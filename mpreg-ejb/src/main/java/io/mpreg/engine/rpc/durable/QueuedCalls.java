@@ -11,6 +11,7 @@ import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.gate.Permissions;
 import io.mpreg.engine.queue.spi.client.RecordQueue;
 import io.mpreg.engine.rpc.run.OpenRequests;
+import io.mpreg.engine.rpc.spi.KnownRequest;
 import io.mpreg.engine.rpc.spi.RpcHost;
 import io.mpreg.engine.rpc.workflow.Workflows;
 import io.mpreg.engine.time.Timers;
@@ -174,6 +175,20 @@ public final class QueuedCalls implements CallStore {
      */
     public Optional<WorkflowInfo> info(String id, Permissions by) {
         return ifOpen(open -> open.info(id, by), Optional.empty());
+    }
+
+    /** Returns the result of a request, or its state while it is open; empty if it is unknown. */
+    public Optional<KnownRequest> find(String id, ClientContext caller) {
+        return info(id, caller.permissions())
+                .flatMap(
+                        info ->
+                                info.endedAt().isPresent()
+                                        ? result(id, caller).map(KnownRequest::ended)
+                                        : Optional.of(
+                                                new KnownRequest(
+                                                        info.state(),
+                                                        info.stuck(),
+                                                        Optional.empty())));
     }
 
     /** Yields the state of a request and its commands; empty if the request is unknown. */

@@ -4,12 +4,11 @@ import io.mpreg.api.Registration;
 import io.mpreg.api.rpc.FunctionHandler;
 import io.mpreg.api.rpc.FunctionSpec;
 import io.mpreg.api.rpc.RpcClient;
+import io.mpreg.api.workflow.WorkflowStatus;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-/**
- * The forms of RPC operations that do not wait for other nodes, for the thread that reads a
- * connection.
- */
+/** The forms of RPC operations that sessions need. Most do not wait for other nodes. */
 public interface SessionRpc extends RpcClient {
 
     /** Registers a function; other nodes can call it once {@link #announced} completes. */
@@ -22,4 +21,18 @@ public interface SessionRpc extends RpcClient {
 
     /** Cancels a request of any node. */
     CompletableFuture<Boolean> cancelAsync(String requestId);
+
+    /**
+     * Returns the result or the state of a submitted request; empty if it is unknown. It blocks.
+     */
+    Optional<KnownRequest> find(String requestId);
+
+    /** Yields what {@link #status} returns. It may read storage. */
+    CompletableFuture<Optional<WorkflowStatus>> statusAsync(String requestId);
+
+    /** Yields what {@link #retry} returns. It may read storage. */
+    CompletableFuture<Boolean> retryAsync(String requestId);
+
+    /** Yields what {@link #skip} returns. It may read storage. */
+    CompletableFuture<Boolean> skipAsync(String requestId, String command);
 }

@@ -15,6 +15,7 @@ import io.mpreg.api.rpc.Command;
 import io.mpreg.api.rpc.RpcClient;
 import io.mpreg.api.rpc.RpcRequest;
 import io.mpreg.api.rpc.RpcResult;
+import io.mpreg.engine.rpc.spi.KnownRequest;
 import io.mpreg.engine.rpc.spi.SessionRpc;
 import io.mpreg.engine.session.core.OperationRows;
 import io.mpreg.engine.session.core.PendingReply;
@@ -28,13 +29,11 @@ import io.mpreg.wire.rpc.ResultForm;
 import io.mpreg.wire.rpc.RpcForms;
 import io.mpreg.wire.rpc.WorkflowForms;
 import java.util.Collection;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import org.jspecify.annotations.Nullable;
 
 /** Operations that call, list and monitor functions. */
 public final class CallOperations {
@@ -48,14 +47,14 @@ public final class CallOperations {
         rows.addByHand("rpc.explain", CALL, WORKER, CallOperations::explain);
         rows.breaker(UNLESS_FORCED)
                 .addAsync(RpcForms.CANCEL, CANCEL, READER, SessionRpc::cancelAsync);
-        rows.add(WorkflowForms.STATUS, CALL, WORKER, RpcClient::status);
+        rows.addAsync(WorkflowForms.STATUS, CALL, WORKER, SessionRpc::statusAsync);
         rows.add(WorkflowForms.LIST, CALL, WORKER, RpcClient::workflows);
-        rows.add(WorkflowForms.RETRY, CANCEL, WORKER, RpcClient::retry);
-        rows.add(
+        rows.addAsync(WorkflowForms.RETRY, CANCEL, WORKER, SessionRpc::retryAsync);
+        rows.addAsync(
                 WorkflowForms.SKIP,
                 CANCEL,
                 WORKER,
-                (rpc, skip) -> rpc.skip(skip.requestId(), skip.command()));
+                (rpc, skip) -> rpc.skipAsync(skip.requestId(), skip.command()));
         rows.add(RpcForms.PROGRESS, CALL, WORKER, RpcClient::progress);
         rows.addByHand(RpcForms.LIST, MONITOR, WORKER, CallOperations::list);
         rows.add(RpcForms.ACTIVE, MONITOR, WORKER, (rpc, none) -> rpc.active());
@@ -127,12 +126,13 @@ public final class CallOperations {
                 rpc.submitAsync(CallReader.request(fields)), id -> new Object[] {"requestId", id});
     }
 
-    private static void result(RpcClient rpc, Fields fields, PendingReply answer) {
-        Optional<RpcResult> result = rpc.result(fields.text("requestId"));
-        Map<String, @Nullable Object> reply = new LinkedHashMap<>();
-        reply.put("found", result.isPresent());
-        result.ifPresent(known -> reply.putAll(ResultForm.withState(known)));
-        answer.ok(WireValues.fields(reply));
+    private static void result(SessionRpc rpc, Fields fields, PendingReply answer) {
+        Optional<KnownRequest> known = rpc.find(fields.text("requestId"));
+        if (known.isPresent()) {
+            answer.ok(WireValues.fields(known.get().json()));
+        } else {
+            answer.ok("found", false);
+        }
     }
 
     private static void explain(RpcClient rpc, Fields fields, PendingReply answer) {

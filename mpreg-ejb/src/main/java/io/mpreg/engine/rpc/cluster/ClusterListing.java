@@ -1,0 +1,110 @@
+package io.mpreg.engine.rpc.cluster;
+
+import io.mpreg.api.workflow.WorkflowInfo;
+import io.mpreg.api.workflow.WorkflowPage;
+import io.mpreg.api.workflow.WorkflowQuery;
+import io.mpreg.api.workflow.WorkflowState;
+import io.mpreg.engine.cluster.Cluster;
+import io.mpreg.engine.cluster.spi.Lane;
+import io.mpreg.engine.cluster.spi.MemberAnswers;
+import io.mpreg.engine.gate.ClientContext;
+import io.mpreg.engine.rpc.durable.CallQueue;
+import io.mpreg.engine.rpc.workflow.WorkflowCursor;
+import io.mpreg.wire.Fields;
+import io.mpreg.wire.rpc.WorkflowForms;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * The list of a cluster's submitted requests, merged from one page of each store: those of the
+ * nodes, and the replicated one.
+ *
+ * <p><b>Threads.</b> Thread-safe; no method blocks.
+ */
+public final class ClusterListing {
+
+    private final Cluster cluster;
+    private final ReplicatedCalls replicated;
+
+    ClusterListing(Cluster cluster, ReplicatedCalls replicated) {
+        this.cluster = cluster;
+        this.replicated = replicated;
+    }
+
+    /** Adds the requests of all other stores to this node's page. */
+    public CompletableFuture<WorkflowPage> complete(
+            WorkflowPage own, WorkflowQuery query, ClientContext by) {
+        RequestQuery question =
+                new RequestQuery(
+                        RequestQuery.Kind.LIST,
+                        "",
+                        by.caller(),
+                        new String(WorkflowForms.QUERY.toBytes(query), StandardCharsets.UTF_8));
+        // Only a current node knows all nodes, and whether there are replicated requests.
+        return cluster.standing()
+                .whenCurrent()
+                .handle((current, failure) -> failure == null)
+                .thenCompose(current -> ask(own, question, query.limit(), current));
+    }
+
+    private CompletableFuture<WorkflowPage> ask(
+            WorkflowPage own, RequestQuery question, int limit, boolean current) {
+        // A node that has stopped in order has taken its requests along too.
+        Set<String> missing = new TreeSet<>(cluster.standing().away());
+        CompletableFuture<Optional<Fields>> kept =
+                replicated
+                        .query(RequestQuery.REPLICATED.in(Lane.BULK), question)
+                        .handle(
+                                (answer, failure) ->
+                                        Optional.ofNullable(answer)
+                                                .filter(
+                                                        page ->
+                                                                current
+                                                                        || !page.fields()
+                                                                                .isEmpty()));
+        return cluster.questions()
+                .askOthers(RequestQuery.OWN.in(Lane.BULK), question)
+                .thenCombineAsync(
+                        kept,
+                        (MemberAnswers<Fields> others, Optional<Fields> shared) -> {
+                            List<WorkflowPage> pages = new ArrayList<>(List.of(own));
+                            others.stream().map(WorkflowForms.PAGE::read).forEach(pages::add);
+                            missing.addAll(others.silent());
+                            shared.map(WorkflowForms.PAGE::read)
+                                    .ifPresentOrElse(
+                                            pages::add, () -> missing.add(CallQueue.REPLICATED));
+                            return merged(pages, limit, missing);
+                        },
+                        cluster.workers());
+    }
+
+    /* Each page has the newest requests of its store behind the cursor, so none is passed over. */
+    private static WorkflowPage merged(List<WorkflowPage> pages, int limit, Set<String> missing) {
+        List<WorkflowInfo> all = new ArrayList<>();
+        Map<WorkflowState, Long> counts = new EnumMap<>(WorkflowState.class);
+        long stuck = 0;
+        boolean more = false;
+        for (WorkflowPage page : pages) {
+            all.addAll(page.workflows());
+            page.counts().forEach((state, count) -> counts.merge(state, count, Long::sum));
+            stuck += page.stuck();
+            more |= page.next().isPresent();
+        }
+        all.sort(WorkflowCursor.NEWEST_FIRST);
+        return new WorkflowPage(
+                all.subList(0, Math.min(limit, all.size())),
+                more || all.size() > limit
+                        ? Optional.of(WorkflowCursor.of(all.get(limit - 1)).text())
+                        : Optional.empty(),
+                counts,
+                stuck,
+                List.copyOf(missing));
+    }
+}

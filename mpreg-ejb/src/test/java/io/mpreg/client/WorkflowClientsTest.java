@@ -1,0 +1,187 @@
+package io.mpreg.client;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.mpreg.api.ErrorCode;
+import io.mpreg.api.MpregClient;
+import io.mpreg.api.MpregException;
+import io.mpreg.api.MpregRefusalException;
+import io.mpreg.api.Payload;
+import io.mpreg.api.codec.ApplicationCodec;
+import io.mpreg.api.codec.Codecs;
+import io.mpreg.api.queue.ConsumerSpec;
+import io.mpreg.api.queue.QueueSpec;
+import io.mpreg.api.rpc.Command;
+import io.mpreg.api.rpc.CommandOutcome;
+import io.mpreg.api.rpc.FunctionSpec;
+import io.mpreg.api.rpc.Ref;
+import io.mpreg.api.rpc.RpcClient;
+import io.mpreg.api.rpc.RpcRequest;
+import io.mpreg.api.rpc.RpcResult;
+import io.mpreg.api.topic.SubscriptionSpec;
+import io.mpreg.api.workflow.EndTarget;
+import io.mpreg.api.workflow.Retry;
+import io.mpreg.api.workflow.WorkflowQuery;
+import io.mpreg.api.workflow.WorkflowState;
+import io.mpreg.api.workflow.WorkflowStatus;
+import io.mpreg.client.connection.ClientSettings;
+import io.mpreg.config.NodeConfiguration;
+import io.mpreg.engine.node.LocalNode;
+import io.mpreg.engine.session.spi.Dialect;
+import io.mpreg.engine.time.Clock;
+import io.mpreg.engine.time.Platform;
+import io.mpreg.engine.time.ThreadTimers;
+import java.math.BigDecimal;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Workflows are the same to a client in the server and to one on a connection. */
+@Timeout(60)
+public class WorkflowClientsTest {
+
+    /** A value of the application. */
+    public record Payment(BigDecimal sum) {}
+
+    private final ExecutorService workers = Executors.newCachedThreadPool();
+    private final ThreadTimers timers = new ThreadTimers(Thread::new);
+    private LocalNode node;
+    private RemoteMpregClient remote;
+
+    @BeforeEach
+    void start(@TempDir Path folder) {
+        Map<String, String> keys = Map.of("mpreg.node.data-dir", folder.toString());
+        node =
+                LocalNode.start(
+                        NodeConfiguration.read(key -> Optional.ofNullable(keys.get(key))).node(),
+                        new Platform(Clock.system(), timers, workers, Thread::new));
+    }
+
+    @AfterEach
+    void stop() {
+        if (remote != null) {
+            remote.close();
+        }
+        node.close();
+        timers.close();
+        workers.shutdownNow();
+    }
+
+    private MpregClient client(String way) {
+        if (way.equals("SHARED")) {
+            return node.client("test", Codecs.plain());
+        }
+        remote =
+                new ProtocolClient(
+                                new Wire(node, Dialect.valueOf(way)),
+                                ClientSettings.of("test"),
+                                ClientThreads.own(),
+                                new ApplicationCodec.Unbound(Codecs.plain()))
+                        .start();
+        return remote;
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"SHARED", "JSON", "BINARY"})
+    void aFailedSagaIsUndoneAndAnnouncedAsAResult(String way) throws Exception {
+        MpregClient client = client(way);
+        RpcClient rpc = client.rpc();
+        CompletableFuture<RpcResult> end = new CompletableFuture<>();
+        client.queues().create(QueueSpec.named("ends"));
+        client.queues()
+                .<RpcResult>consume(
+                        ConsumerSpec.of("ends"), RpcResult.class, one -> end.complete(one.body()));
+        rpc.register(
+                FunctionSpec.named("ship"),
+                call -> {
+                    throw new MpregRefusalException("NoStock", "sold out");
+                });
+
+        String id =
+                rpc.submit(
+                        RpcRequest.inOrder(
+                                        Command.of(
+                                                        "pay",
+                                                        "mpreg.echo",
+                                                        Payload.json("{\"sum\":1.10}"))
+                                                .compensate("mpreg.echo", Ref.to("pay")),
+                                        Command.of("ship", "ship"))
+                                .onEnd(EndTarget.queue("ends")));
+
+        RpcResult result = end.get();
+        assertThat(result.state()).isEqualTo(WorkflowState.COMPENSATED);
+        assertThat(result.compensations().get("pay").value().orElseThrow().as(Payment.class))
+                .isEqualTo(new Payment(new BigDecimal("1.10")));
+        CommandOutcome.Error error = result.outcomes().get("ship").error().orElseThrow();
+        assertThat(error.type()).isEqualTo("NoStock");
+        assertThat(error.refusal()).isTrue();
+        assertThat(
+                        rpc.execute(RpcRequest.of(Command.of("ship", "ship")))
+                                .outcomes()
+                                .get("ship")
+                                .error())
+                .contains(error);
+        until(() -> rpc.result(id).isPresent());
+        assertThat(rpc.result(id)).contains(result);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"SHARED", "JSON", "BINARY"})
+    void aPausedCommandIsShownRetriedAndSkipped(String way) throws Exception {
+        MpregClient client = client(way);
+        RpcClient rpc = client.rpc();
+        CompletableFuture<RpcResult> end = new CompletableFuture<>();
+        client.topics()
+                .<RpcResult>subscribe(
+                        SubscriptionSpec.of("ends"),
+                        RpcResult.class,
+                        one -> end.complete(one.body()));
+        Retry daily = Retry.attempts(9).backoff(Duration.ofDays(1));
+        String id =
+                rpc.submit(
+                        RpcRequest.inOrder(
+                                        Command.of("a", "mpreg.fail", "no").retry(daily),
+                                        Command.of("b", "mpreg.echo", 1))
+                                .onEnd(EndTarget.topic("ends")));
+
+        until(() -> hasPaused(rpc, id, 1));
+        WorkflowStatus status = rpc.status(id).orElseThrow();
+        assertThat(status).isEqualTo(client("SHARED").rpc().status(id).orElseThrow());
+        assertThat(rpc.workflows(WorkflowQuery.all()).workflows()).containsExactly(status.info());
+        assertThat(rpc.result(id)).isEmpty();
+        assertThatThrownBy(() -> rpc.skip(id, "b"))
+                .isInstanceOfSatisfying(
+                        MpregException.class,
+                        e -> assertThat(e.code()).isEqualTo(ErrorCode.CONFLICT));
+
+        assertThat(rpc.retry(id)).isTrue();
+        until(() -> hasPaused(rpc, id, 2));
+        assertThat(rpc.skip(id, "a")).isTrue();
+
+        assertThat(end.get().succeeded()).isTrue();
+        assertThat(rpc.status("none")).isEmpty();
+        assertThat(rpc.retry("none")).isFalse();
+        assertThat(rpc.skip("none", "a")).isFalse();
+    }
+
+    private static boolean hasPaused(RpcClient rpc, String id, int failures) {
+        WorkflowStatus.Call call = rpc.status(id).orElseThrow().step("a").call();
+        return call.state() == WorkflowStatus.CallState.RETRYING && call.failures() == failures;
+    }
+
+    private static void until(java.util.concurrent.Callable<Boolean> condition) {
+        Awaitility.await().pollInterval(Duration.ofMillis(5)).until(condition);
+    }
+}
