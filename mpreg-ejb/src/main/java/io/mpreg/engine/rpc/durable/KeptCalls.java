@@ -115,11 +115,6 @@ public final class KeptCalls {
         own.check(draft(request, caller, Optional.empty()));
     }
 
-    /** Returns the result of a request; empty if the request is unknown or has not ended. */
-    public Optional<RpcResult> result(String requestId, ClientContext caller) {
-        return own.result(requestId, caller);
-    }
-
     /** Cancels a request; yields false if no open request has that id. */
     public CompletableFuture<Boolean> cancel(String requestId, Permissions by) {
         return own.cancel(requestId, by);

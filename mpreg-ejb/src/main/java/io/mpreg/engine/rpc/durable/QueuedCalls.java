@@ -2,6 +2,7 @@ package io.mpreg.engine.rpc.durable;
 
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
+import io.mpreg.api.MpregSystem;
 import io.mpreg.api.rpc.RpcResult;
 import io.mpreg.api.workflow.WorkflowInfo;
 import io.mpreg.api.workflow.WorkflowPage;
@@ -9,10 +10,12 @@ import io.mpreg.api.workflow.WorkflowQuery;
 import io.mpreg.api.workflow.WorkflowStatus;
 import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.gate.Permissions;
+import io.mpreg.engine.monitor.Event;
 import io.mpreg.engine.queue.spi.client.RecordQueue;
 import io.mpreg.engine.rpc.run.OpenRequests;
 import io.mpreg.engine.rpc.spi.KnownRequest;
 import io.mpreg.engine.rpc.spi.RpcHost;
+import io.mpreg.engine.rpc.workflow.StoredCall;
 import io.mpreg.engine.rpc.workflow.Workflows;
 import io.mpreg.engine.time.Timers;
 import java.time.Duration;
@@ -111,8 +114,25 @@ public final class QueuedCalls implements CallStore {
     @Override
     public CompletableFuture<String> submit(CallDraft draft) {
         return created()
-                .submit(draft.call(), draft.caller().permissions())
+                .submit(draft.call(), draft.caller().permissions(), () -> record(draft.call()))
                 .thenApply(stored -> draft.id());
+    }
+
+    private void record(StoredCall call) {
+        if (host.monitor().watches(MpregSystem.RPC)) {
+            host.monitor()
+                    .record(
+                            new Event(
+                                    call.requestId(),
+                                    call.correlationId(),
+                                    "rpc.kept",
+                                    MpregSystem.RPC,
+                                    MpregSystem.QUEUE,
+                                    null,
+                                    0,
+                                    true,
+                                    Map.of("queue", queue.name)));
+        }
     }
 
     @Override

@@ -119,7 +119,7 @@ public record StoredCall(
         return request.requestId().orElseThrow();
     }
 
-    String correlationId() {
+    public String correlationId() {
         return request.correlationId().orElse("");
     }
 }

@@ -111,8 +111,12 @@ public final class Workflows {
                                 unfinished.forEach(resident -> activations.lineUp(resident, null)));
     }
 
-    /** Stores a request, unless it is a repetition. The future completes when it is durable. */
-    public CompletableFuture<?> submit(StoredCall call, Permissions by) {
+    /**
+     * Stores a request, unless it is a repetition. The future completes when it is durable.
+     *
+     * @param kept runs when a new request is durable, before it starts
+     */
+    public CompletableFuture<?> submit(StoredCall call, Permissions by, Runnable kept) {
         LoadedCall loaded = LoadedCall.of(call, services);
         Resident resident =
                 new Resident(call, store.origin(call.caller().owner(), call.functions()));
@@ -136,6 +140,7 @@ public final class Workflows {
                                     if (failure == null) {
                                         resident.ref = ref;
                                         resident.storing = null;
+                                        kept.run();
                                         activations.lineUp(resident, loaded);
                                         stored.complete(null);
                                     } else {

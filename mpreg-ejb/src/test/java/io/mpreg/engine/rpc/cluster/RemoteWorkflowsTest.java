@@ -16,6 +16,7 @@ import io.mpreg.api.workflow.WorkflowState;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -132,6 +133,20 @@ class RemoteWorkflowsTest {
         }
 
         @Test
+        void aNodeThatIsCutOffStillListsItsOwnRequests() {
+            String own = submit("a", PAUSING);
+            String other = submit("b", PAUSING);
+            nodes.network().isolate("a");
+            pass(10_000);
+
+            WorkflowPage page = rpc("a").workflows(WorkflowQuery.all());
+            assertThat(ids(page)).containsExactly(own);
+            assertThat(page.missing()).contains("b", "c");
+            assertThatThrownBy(() -> rpc("a").status(other))
+                    .isInstanceOf(MpregUnavailableException.class);
+        }
+
+        @Test
         void anEndedRequestIsKnownWhileAnotherNodeIsAway() {
             String id =
                     submit("b", RpcRequest.of(Command.of("x", "mpreg.echo", 1)).requestId("mine"));
@@ -157,11 +172,23 @@ class RemoteWorkflowsTest {
             String id = submit("a", PAUSING);
             String keeper = rpc("a").status(id).orElseThrow().info().node();
             nodes.network().pause(keeper.equals("c") ? "b" : "c");
-            var silence = new java.util.concurrent.atomic.AtomicBoolean();
+            var silence = new AtomicBoolean();
             nodes.network().time().schedule(Duration.ofSeconds(2), () -> silence.set(true));
 
             assertThat(rpc("a").status(id)).isPresent();
             assertThat(silence).as("waited for the silent node").isFalse();
+        }
+
+        @Test
+        void theNextKeeperAnswersForTheLostOne() {
+            String id = submit("a", PAUSING);
+            String keeper = rpc("a").status(id).orElseThrow().info().node();
+            RpcClient survivor = rpc(keeper.equals("c") ? "b" : "c");
+            nodes.kill(keeper);
+
+            assertThat(survivor.status(id).orElseThrow().info().node()).isNotEqualTo(keeper);
+            assertThat(ids(survivor.workflows(WorkflowQuery.all()))).containsExactly(id);
+            assertThat(survivor.skip(id, "x")).isTrue();
         }
 
         @Test
