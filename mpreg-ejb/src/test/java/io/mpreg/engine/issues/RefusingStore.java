@@ -10,9 +10,17 @@ import java.lang.reflect.Proxy;
 /** A queue store on the heap, one of whose methods can be made to fail. */
 final class RefusingStore {
 
-    private final MemoryStore inner = new MemoryStore();
+    private final QueueStore inner;
     private String refused = "";
     private ErrorCode code = ErrorCode.STORAGE;
+
+    RefusingStore() {
+        this(new MemoryStore());
+    }
+
+    RefusingStore(QueueStore inner) {
+        this.inner = inner;
+    }
 
     QueueStore store() {
         return (QueueStore)

@@ -7,12 +7,10 @@ import io.mpreg.api.codec.Codecs;
 import io.mpreg.api.rpc.Command;
 import io.mpreg.api.rpc.RpcClient;
 import io.mpreg.api.rpc.RpcRequest;
-import io.mpreg.engine.RecordCopy;
 import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.gate.Gate;
 import io.mpreg.engine.gate.GateSettings;
-import io.mpreg.engine.memory.MemoryAccount;
 import io.mpreg.engine.memory.MemoryBudget;
 import io.mpreg.engine.monitor.Monitor;
 import io.mpreg.engine.queue.QueueEngine;
@@ -35,12 +33,11 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** A durable result that is not in memory is read from its place in the queue. */
+/** A durable result is read from its record, without a search. */
 class ResultLookupTest {
 
     private static final NodeInfo NODE = new NodeInfo("n", "c", "test");
     private static final int RESULTS = 200;
-    private static final int PAGE = 16;
 
     private final ArrayDeque<Runnable> tasks = new ArrayDeque<>();
     private final VirtualTime time = new VirtualTime();
@@ -59,12 +56,9 @@ class ResultLookupTest {
         Platform platform = new Platform(time, time, tasks::add, Thread::new);
         UnifiedRouter router = new UnifiedRouter(NODE);
         memory = new MemoryBudget(10_000_000, Runnable::run);
-        // Without a cache of messages, each one that a lookup passes is a read of the store.
-        QueueEngineSettings settings =
-                RecordCopy.of(QueueEngineSettings.defaults()).with("cacheBytes", 0L).build();
         QueueEngine queues =
                 new QueueEngine(
-                        settings,
+                        QueueEngineSettings.defaults(),
                         NODE,
                         platform,
                         ulids,
@@ -104,15 +98,13 @@ class ResultLookupTest {
 
     private void submit(int n) {
         client.submitAsync(RpcRequest.of(Command.of("a", "mpreg.echo", n)).requestId("r" + n));
+        work();
+    }
+
+    private void work() {
         for (Runnable task = tasks.poll(); task != null; task = tasks.poll()) {
             task.run();
         }
-    }
-
-    private void evictResults() {
-        MemoryAccount other = memory.account("other");
-        other.add(memory.limit());
-        other.release(memory.limit());
     }
 
     private int readsToFind(int n) {
@@ -126,32 +118,22 @@ class ResultLookupTest {
     }
 
     @Test
-    void afterARestartEachResultCostsOnePageAtMost() {
+    void eachResultCostsOneRead() {
+        assertThat(readsToFind(RESULTS - 1)).isEqualTo(1);
         restart();
         for (int n = RESULTS - 1; n >= 0; n--) {
-            assertThat(readsToFind(n)).as("result %d", n).isBetween(1, PAGE);
+            assertThat(readsToFind(n)).as("result %d", n).isEqualTo(1);
         }
-    }
-
-    @Test
-    void newResultsArePassedOnceToLearnTheirPlaces() {
-        evictResults();
-        assertThat(readsToFind(RESULTS - 1)).isBetween(1, RESULTS);
-        for (int n = 0; n < RESULTS - 1; n++) {
-            assertThat(readsToFind(n)).as("result %d", n).isBetween(1, PAGE);
-        }
-        submit(RESULTS);
-        evictResults();
-        assertThat(readsToFind(RESULTS)).isBetween(1, PAGE + 1);
     }
 
     @Test
     void theIndexIsBookedUntilItsResultsExpire() {
         restart();
         assertThat(booked()).isGreaterThan(RESULTS * 200L);
-        readsToFind(7);
         time.advance(Duration.ofDays(2));
+        work();
         assertThat(client.result("r7")).isEmpty();
         assertThat(booked()).isZero();
+        assertThat(store.messages()).isZero();
     }
 }

@@ -1,14 +1,19 @@
 package io.mpreg.engine.issues;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.Guarantee;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.MpregRequestException;
+import io.mpreg.api.MpregUnavailableException;
+import io.mpreg.api.Payload;
 import io.mpreg.api.Registration;
 import io.mpreg.api.codec.Codecs;
 import io.mpreg.api.queue.QueueBinding;
+import io.mpreg.api.queue.QueueClient;
+import io.mpreg.api.queue.QueueMessage;
 import io.mpreg.api.queue.QueueSpec;
 import io.mpreg.api.rpc.Command;
 import io.mpreg.api.rpc.CommandOutcome;
@@ -25,6 +30,8 @@ import io.mpreg.engine.queue.MemoryStore;
 import io.mpreg.engine.queue.replica.ReplicaLab;
 import io.mpreg.engine.rpc.SurvivingStore;
 import io.mpreg.engine.rpc.spi.DurableSettings;
+import io.mpreg.wire.json.Json;
+import io.mpreg.wire.rpc.ResultForm;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -36,7 +43,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** A durable request ran again and again when its result could not be stored or published. */
 class ResultThatCannotBeStoredTest {
@@ -145,8 +151,9 @@ class ResultThatCannotBeStoredTest {
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {9_000, -9_000})
-    void aResultThatCanNeverFitBecomesAnErrorAndCostsNoOtherResult(int length) {
+    @CsvSource({"9000, MPREG-1413, has run.*mpreg.queue.max-bytes", "-9000, MPREG-1003, xxx[.]{3}"})
+    void aResultThatCanNeverFitBecomesAShortErrorAndCostsNoOtherResult(
+            int length, String code, String message) {
         try (ReplicaLab lab =
                 new ReplicaLab(1, Map.of("mpreg.queue.max-bytes", "8000")).start("a")) {
             RpcClient rpc = provide(lab);
@@ -156,8 +163,8 @@ class ResultThatCannotBeStoredTest {
 
             CommandOutcome.Error error =
                     rpc.result("large").orElseThrow().outcomes().get("one").error().orElseThrow();
-            assertThat(error.code()).isEqualTo("MPREG-1413");
-            assertThat(error.message()).contains("has run", "mpreg.queue.max-bytes");
+            assertThat(error.code()).isEqualTo(code);
+            assertThat(error.message()).containsPattern(message);
             assertThat(rpc.result("r0")).isPresent();
             assertThat(runs).containsExactly("r0", "large");
         }
@@ -179,7 +186,7 @@ class ResultThatCannotBeStoredTest {
         node.rpc.submitAsync(request("early", 1));
         node.settle();
         node.rpc.submitAsync(request("late", 1));
-        store.refuse("put", trouble);
+        store.refuse("putInOrder", trouble);
         pass(node, LONG);
         assertThat(node.rpc.result("late")).isEmpty();
 
@@ -196,7 +203,7 @@ class ResultThatCannotBeStoredTest {
         provide(node.rpc);
         IntStream.range(0, 20).forEach(i -> node.rpc.submitAsync(request("r" + i, 1 << 20)));
         node.rpc.submitAsync(RpcRequest.of(Command.of("one", "later")).requestId("later"));
-        store.refuse("put", ErrorCode.STORAGE_FULL);
+        store.refuse("putInOrder", ErrorCode.STORAGE_FULL);
         node.settle();
         node.rpc.register(FunctionSpec.named("later"), call -> runs.add("later"));
         pass(node, Duration.ofSeconds(20));
@@ -275,23 +282,55 @@ class ResultThatCannotBeStoredTest {
         assertThat(node.rpc.result("r").orElseThrow().successRate()).isEqualTo(100);
     }
 
+    private static QueueClient ownQueues(CallNode node) {
+        return node.queueing.client(
+                new ClientContext(
+                        Caller.NODE,
+                        Codecs.plain(),
+                        new Gate(GateSettings.defaults()),
+                        Runnable::run));
+    }
+
     @Test
     void aChangedLimitAppliesToTheQueueThatExists() {
         SurvivingStore store = new SurvivingStore();
         CallNode before = new CallNode(store, true);
         before.rpc.submitAsync(request("r", 1));
         before.settle();
-        before.queueing
-                .client(
-                        new ClientContext(
-                                Caller.NODE,
-                                Codecs.plain(),
-                                new Gate(GateSettings.defaults()),
-                                Runnable::run))
-                .configure(QueueSpec.builder("mpreg.rpc.results").maxDepth(5).build());
+        ownQueues(before).configure(QueueSpec.builder("mpreg.rpc.calls").maxDepth(5).build());
 
         CallNode after = new CallNode(store.crash(), true);
-        assertThat(after.queues.info("mpreg.rpc.results").orElseThrow().settings().maxDepth())
-                .isEqualTo(DurableSettings.defaults().maxResults());
+        assertThat(after.queues.info("mpreg.rpc.calls").orElseThrow().settings().maxDepth())
+                .isEqualTo(DurableSettings.defaults().maxCalls());
+    }
+
+    @Test
+    void aNodeStartsWhenTheResultsOfAReleaseFindNoRoomForTheirCopies() {
+        SurvivingStore disk = new SurvivingStore();
+        CallNode before = new CallNode(disk, true);
+        before.rpc.submitAsync(
+                RpcRequest.of(Command.of("one", "mpreg.echo", 7)).requestId("model"));
+        before.rpc.submitAsync(request("waiting", 1));
+        before.settle();
+        ownQueues(before).create(QueueSpec.named("mpreg.rpc.results"));
+        Payload result =
+                Payload.json(Json.write(ResultForm.of(before.rpc.result("model").orElseThrow())));
+        ownQueues(before)
+                .send(
+                        "mpreg.rpc.results",
+                        QueueMessage.of(result).header("mpreg-request", "released"));
+        RefusingStore full = new RefusingStore(disk.crash());
+        full.refuse("putInOrder", ErrorCode.STORAGE_FULL);
+
+        CallNode node = new CallNode(full.store(), true);
+        provide(node.rpc);
+        pass(node, Duration.ofSeconds(20));
+        assertThatThrownBy(() -> node.rpc.result("released"))
+                .isInstanceOf(MpregUnavailableException.class);
+
+        full.recover();
+        pass(node, Duration.ofSeconds(20));
+        assertThat(node.rpc.result("released").orElseThrow().result("one")).hasToString("7");
+        assertThat(runs).containsExactly("waiting");
     }
 }

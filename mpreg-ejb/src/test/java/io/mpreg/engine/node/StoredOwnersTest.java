@@ -36,7 +36,7 @@ class StoredOwnersTest {
 """
 1403 queue.purge 'queue':'q'
 1403 rpc.result 'requestId':'r'
-1403 queue.browse 'queue':'mpreg.rpc.results'
+1403 queue.browse 'queue':'mpreg.rpc.calls'
 ok queue.consume 'queue':'q','consumer':'desk'
 ok queue.send 'queue':'q','payload':'new','guarantee':'BROADCAST'
 """);

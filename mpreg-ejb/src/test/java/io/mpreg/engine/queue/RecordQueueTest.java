@@ -109,7 +109,7 @@ class RecordQueueTest {
         await(records().remove(removed));
         await(records().remove(removed));
         assertThat(afterPowerLoss()).containsExactly("first", "second");
-        assertThat(records().recovered()).isEmpty();
+        assertThatThrownBy(records()::recovered).isInstanceOf(MpregException.class);
     }
 
     @Test

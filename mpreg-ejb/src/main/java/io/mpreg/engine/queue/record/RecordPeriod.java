@@ -16,6 +16,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One period of a {@link RecordTable}, which passes each operation to the store.
@@ -33,13 +34,11 @@ final class RecordPeriod implements RecordQueue {
      */
     private static final SendOrigin ORIGIN = new SendOrigin("/records", false);
 
-    private static final long[] NONE = new long[0];
-
     private final RecordTable table;
     private final RecordHost host;
     private final QueueStore store;
     private final Durability level;
-    private final AtomicReference<long[]> found;
+    private final AtomicReference<long @Nullable []> found;
     private volatile LongSupplier depth = () -> 0;
 
     RecordPeriod(RecordTable table, long[] found) {
@@ -53,7 +52,13 @@ final class RecordPeriod implements RecordQueue {
     @Override
     public long[] recovered() {
         checkLasts();
-        return found.getAndSet(NONE);
+        long[] refs = found.getAndSet(null);
+        if (refs == null) {
+            // A second user would take the table for empty.
+            table.renew();
+            throw over();
+        }
+        return refs;
     }
 
     @Override

@@ -77,8 +77,8 @@ public final class RecordTable {
         return Optional.ofNullable(period);
     }
 
-    /** Ends the period after a merge, so that the next one finds the records that have arrived. */
-    public synchronized void merged() {
+    /** Ends the period of a replicated queue, so that the next one lists the records anew. */
+    public synchronized void renew() {
         if (movable) {
             period = null;
         }

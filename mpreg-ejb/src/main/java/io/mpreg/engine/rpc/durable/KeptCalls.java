@@ -38,7 +38,7 @@ public final class KeptCalls {
         store = own;
         clock = services.host().platform().clock()::millis;
         if (services.queues().info(CallQueue.OWN).isPresent()) {
-            var unused = own.created();
+            own.resume();
         }
     }
 

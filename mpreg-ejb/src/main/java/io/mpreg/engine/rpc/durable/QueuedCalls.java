@@ -17,7 +17,9 @@ import io.mpreg.engine.rpc.spi.KnownRequest;
 import io.mpreg.engine.rpc.spi.RpcHost;
 import io.mpreg.engine.rpc.workflow.StoredCall;
 import io.mpreg.engine.rpc.workflow.Workflows;
+import io.mpreg.engine.time.Scheduler;
 import io.mpreg.engine.time.Timers;
+import java.lang.System.Logger;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -34,6 +36,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class QueuedCalls implements CallStore {
 
+    private static final Logger LOG = System.getLogger(QueuedCalls.class.getName());
+    private static final Duration RETRY_AFTER = Duration.ofSeconds(5);
+
     private final RpcHost host;
     private final CallQueue queue;
 
@@ -42,6 +47,9 @@ public final class QueuedCalls implements CallStore {
 
     private volatile @Nullable Workflows workflows;
     private volatile boolean closed;
+
+    /** The reason why stored requests could not be opened at the start; empty if there is none. */
+    private volatile String obstacle = "";
 
     public QueuedCalls(CallQueue queue) {
         this.queue = queue;
@@ -52,6 +60,31 @@ public final class QueuedCalls implements CallStore {
     Workflows created() {
         Workflows open = workflows;
         return open != null ? open : createAndOpen();
+    }
+
+    /**
+     * Opens the requests of an earlier start. A full disk only delays that, because the node has to
+     * run for its queues to be drained.
+     */
+    void resume() {
+        try {
+            var unused = created();
+        } catch (MpregException e) {
+            if (e.code() != ErrorCode.STORAGE_FULL && obstacle.isEmpty()) {
+                throw e;
+            }
+            if (workflows == null && !closed) {
+                if (obstacle.isEmpty()) {
+                    LOG.log(
+                            Logger.Level.WARNING,
+                            "the durable requests wait until their results are copied: {0}",
+                            e.getMessage());
+                }
+                obstacle = String.valueOf(e.getMessage());
+                new Scheduler(host.platform().workers(), host.platform(), () -> closed)
+                        .after(RETRY_AFTER, this::resume);
+            }
+        }
     }
 
     private synchronized Workflows createAndOpen() {
@@ -103,6 +136,14 @@ public final class QueuedCalls implements CallStore {
 
     private <T> T ifOpen(Function<Workflows, T> question, T otherwise) {
         Workflows open = workflows;
+        if (open == null && !obstacle.isEmpty()) {
+            throw MpregException.of(
+                    ErrorCode.UNAVAILABLE,
+                    "the durable requests of node '"
+                            + host.node().node()
+                            + "' wait until their results are copied: "
+                            + obstacle);
+        }
         return open == null ? otherwise : question.apply(open);
     }
 

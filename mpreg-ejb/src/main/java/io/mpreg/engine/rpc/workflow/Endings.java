@@ -8,6 +8,7 @@ import io.mpreg.api.Value;
 import io.mpreg.api.workflow.WorkflowState;
 import io.mpreg.engine.rpc.run.OpenRequest;
 import io.mpreg.engine.rpc.run.OpenRequests;
+import io.mpreg.engine.time.Timers;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -16,6 +17,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The last steps of requests: once the result is stored it is announced, and then the other records
@@ -43,8 +45,8 @@ final class Endings {
         final Resident resident;
         final Announcement announcement;
 
-        // Guarded by this.
-        boolean waits;
+        // Guarded by this. The resident's timer is of no use: each activation sets it anew.
+        Timers.@Nullable Timer timer;
         boolean abandoned;
         long failingSince;
         String obstacle = "";
@@ -225,19 +227,18 @@ final class Endings {
                             .warn(end.resident.id, "has ended, and waits because " + obstacle);
                 }
                 end.obstacle = obstacle;
-                end.waits = true;
                 long failing = Math.max(0, now - end.failingSince);
                 services.counts()
                         .mark(
                                 end.resident,
                                 Optional.of(obstacle)
                                         .filter(any -> failing >= WorkflowView.STUCK_MS));
-                end.resident.setTimer(
+                end.timer =
                         services.timers()
                                 .schedule(
                                         Duration.ofMillis(
                                                 Math.min(MAX_PAUSE_MS, failing + FIRST_PAUSE_MS)),
-                                        () -> retry(end)));
+                                        () -> retry(end));
             }
         }
         if (abandoned) {
@@ -247,9 +248,9 @@ final class Endings {
 
     private static boolean endPause(Pending end) {
         synchronized (end) {
-            boolean waited = end.waits;
-            end.waits = false;
-            end.resident.setTimer(null);
+            boolean waited = end.timer != null;
+            Timers.cancel(end.timer);
+            end.timer = null;
             return waited;
         }
     }
@@ -314,5 +315,6 @@ final class Endings {
 
     void close() {
         turns.clear();
+        pending.values().forEach(Endings::endPause);
     }
 }

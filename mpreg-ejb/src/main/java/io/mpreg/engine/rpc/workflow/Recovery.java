@@ -142,7 +142,16 @@ final class Recovery {
                         "",
                         Optional.empty(),
                         steps);
-        Payload record = new FactRecord(id, since, end, released.payload()).encode();
+        Payload whole = new FactRecord(id, since, end, released.payload()).encode();
+        Payload record =
+                whole.size() <= store.records.maxBytes()
+                        ? whole
+                        : new FactRecord(
+                                        id,
+                                        since,
+                                        end,
+                                        ResultComposer.encode(ResultComposer.withoutValues(result)))
+                                .encode();
         return store.append(record)
                 .thenAccept(ref -> results.add(id, since, end, ref, record.size()));
     }

@@ -34,6 +34,12 @@ final class Verdicts {
     /** The room in a record for the fact beside its value. */
     private static final int FACT_BYTES = 4 << 10;
 
+    /**
+     * The room for a character of a message, which JSON may escape, and for the rest of a result.
+     */
+    private static final int CHARACTER_BYTES = 12;
+
+    private static final int MIN_MESSAGE = 200;
     private static final long FIRST_PAUSE_MS = 1_000;
     private static final long MAX_PAUSE_MS = 300_000;
     private static final int MAX_DOUBLINGS = 20;
@@ -59,10 +65,20 @@ final class Verdicts {
     private final long lifetimeMs;
     private final long maxValueBytes;
 
+    /** The longest message of a failure with which those of all calls fit into the result. */
+    private final int maxMessage;
+
     Verdicts(History history, Duration lifetime, long maxRecordBytes) {
         this.history = history;
         this.lifetimeMs = lifetime.toMillis();
         this.maxValueBytes = maxRecordBytes - FACT_BYTES;
+        this.maxMessage =
+                (int)
+                        Math.min(
+                                Fact.MAX_MESSAGE,
+                                Math.max(
+                                        MIN_MESSAGE,
+                                        maxRecordBytes / CHARACTER_BYTES / history.graph.calls()));
     }
 
     /**
@@ -71,7 +87,8 @@ final class Verdicts {
      * @param doubt whether an earlier try may have had its effect
      * @param stopped whether the request starts no further command
      */
-    Verdict of(CommandPlan plan, TryEnd tried, boolean doubt, boolean stopped, long now) {
+    Verdict of(CommandPlan plan, TryEnd whole, boolean doubt, boolean stopped, long now) {
+        TryEnd tried = shortened(whole);
         CommandEnd end = tried.end();
         int call = plan.index();
         if (end instanceof CommandEnd.Succeeded success
@@ -131,6 +148,24 @@ final class Verdicts {
                         new Fact.Tries(STUCK_FAILURES, 0, "", 0, 0, Optional.empty()));
     }
 
+    private TryEnd shortened(TryEnd tried) {
+        if (!(tried.end() instanceof CommandEnd.Failed failed)
+                || failed.message().length() <= maxMessage) {
+            return tried;
+        }
+        return new TryEnd(
+                new CommandEnd.Failed(
+                        failed.code(),
+                        failed.message().substring(0, maxMessage) + "...",
+                        failed.type()),
+                tried.node(),
+                tried.attempts(),
+                tried.durationMs(),
+                tried.lost(),
+                tried.hops(),
+                tried.usage());
+    }
+
     /* Nobody needs the value of a compensation. */
     private CommandEnd withoutValue(CommandPlan plan, CommandEnd end) {
         if (!history.isCommand(plan.index())) {
@@ -147,7 +182,7 @@ final class Verdicts {
                                                 + value.size()
                                                 + " bytes, and "
                                                 + maxValueBytes
-                                                + " fit with this mpreg.journal.segment-size",
+                                                + " fit with this mpreg.journal.segment-size and mpreg.queue.max-bytes",
                                         FailureType.UNSENDABLE_VALUE))
                 .orElse(end);
     }

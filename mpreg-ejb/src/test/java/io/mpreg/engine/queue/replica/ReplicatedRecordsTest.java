@@ -110,6 +110,20 @@ class ReplicatedRecordsTest {
     }
 
     @Test
+    void aSecondUserOfAPeriodGetsANewOneWithTheWritesOfTheFirst() {
+        form(ABC);
+        RecordQueue first = records(ABC);
+        assertThat(found(first)).isEmpty();
+        append(first, "confirmed");
+        CompletableFuture<Long> underWay = first.append(item("under way"));
+
+        assertThatThrownBy(first::recovered).hasMessageContaining("try again");
+
+        assertThat(found(records(ABC))).containsExactly("confirmed", "under way");
+        assertThat(underWay).isCompleted();
+    }
+
+    @Test
     void aRecordOf16MiBReachesTheReplicas() {
         ABC.forEach(id -> lab.disks.put(id, new HeapDisk((32 << 20) - 4_352)));
         form(ABC);

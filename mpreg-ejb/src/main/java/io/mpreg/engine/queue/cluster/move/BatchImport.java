@@ -263,7 +263,7 @@ final class BatchImport {
                                 part.message.content().size(),
                                 part.copies));
         if (batch.last()) {
-            queue.records().ifPresent(RecordTable::merged);
+            queue.records().ifPresent(RecordTable::renew);
         }
     }
 

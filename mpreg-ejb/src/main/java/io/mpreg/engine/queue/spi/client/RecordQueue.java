@@ -26,8 +26,8 @@ public interface RecordQueue {
     record Item(Ulid id, Headers headers, Payload payload) {}
 
     /**
-     * Returns the references of the records that were found, oldest first. Only the first call gets
-     * them.
+     * Returns the references of the records that were found, oldest first. A second call fails with
+     * {@code MPREG-1503}, and a replicated queue then begins a new period.
      */
     long[] recovered();
 

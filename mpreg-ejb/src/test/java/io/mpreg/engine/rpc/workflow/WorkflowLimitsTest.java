@@ -1,0 +1,194 @@
+package io.mpreg.engine.rpc.workflow;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.mpreg.api.MpregClient;
+import io.mpreg.api.queue.QueueMessage;
+import io.mpreg.api.queue.QueueSpec;
+import io.mpreg.api.rpc.Command;
+import io.mpreg.api.rpc.FunctionSpec;
+import io.mpreg.api.rpc.Ref;
+import io.mpreg.api.rpc.RpcClient;
+import io.mpreg.api.rpc.RpcRequest;
+import io.mpreg.api.rpc.RpcResult;
+import io.mpreg.api.workflow.EndTarget;
+import io.mpreg.api.workflow.WorkflowState;
+import io.mpreg.engine.queue.replica.ReplicaLab;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+/** Workflows at the limits of their sizes, of the disk and of their targets. */
+class WorkflowLimitsTest {
+
+    /** The room in a record with the default size of segments. */
+    private static final Map<String, String> RECORD = Map.of("mpreg.queue.max-bytes", "33544960");
+
+    private final List<String> runs = new ArrayList<>();
+    private final CompletableFuture<Object> gate = new CompletableFuture<>();
+
+    private RpcClient provide(MpregClient client) {
+        RpcClient rpc = client.rpc();
+        rpc.register(FunctionSpec.named("work"), call -> runs.add(call.idempotencyKey()));
+        rpc.register(
+                FunctionSpec.named("gated"),
+                call -> {
+                    runs.add(call.idempotencyKey());
+                    return gate;
+                });
+        rpc.register(FunctionSpec.named("text"), call -> "x".repeat(call.arg(0, Integer.class)));
+        rpc.register(
+                FunctionSpec.named("length"), call -> call.<String>arg(0, String.class).length());
+        return rpc;
+    }
+
+    private static RpcResult run(ReplicaLab lab, RpcClient rpc, RpcRequest request) {
+        String id = lab.nodes.await(rpc.submitAsync(request));
+        lab.advance(1_000);
+        return rpc.result(id).orElseThrow(() -> new AssertionError(rpc.status(id)));
+    }
+
+    @Test
+    void aValueOf16MiBIsPassedOnAndKeptInTheResult() {
+        int length = (16 << 20) - 2;
+        try (ReplicaLab lab = new ReplicaLab(1, RECORD).start("a")) {
+            RpcClient rpc = provide(lab.running.get("a"));
+
+            RpcResult result =
+                    run(
+                            lab,
+                            rpc,
+                            RpcRequest.of(
+                                    Command.of("large", "text", length),
+                                    Command.of("inner", "text", length / 2),
+                                    Command.of("length", "length", Ref.to("inner"))));
+
+            assertThat(result.state()).isEqualTo(WorkflowState.SUCCEEDED);
+            assertThat(result.result("length").as(Integer.class)).isEqualTo(length / 2);
+            assertThat(result.result("large").payload().size()).isEqualTo(16 << 20);
+        }
+    }
+
+    @Test
+    void aCommandWhoseValueCannotBeStoredIsUndone() {
+        try (WorkflowNodes nodes = new WorkflowNodes(1, Map.of(), "a")) {
+            RpcClient rpc = provide(nodes.client("a"));
+
+            rpc.submitAsync(
+                    RpcRequest.of(Command.of("large", "text", 50_000).compensate("work"))
+                            .requestId("r"));
+            nodes.pass(1_000);
+
+            RpcResult result = rpc.result("r").orElseThrow();
+            assertThat(result.state()).isEqualTo(WorkflowState.COMPENSATED);
+            assertThatThrownBy(() -> result.result("large")).hasMessageContaining("has run");
+            assertThat(runs).containsExactly("r:large.undo");
+        }
+    }
+
+    @Test
+    void aChainOf1000CommandsIsUndoneFromItsEnd() {
+        try (ReplicaLab lab = new ReplicaLab(1, RECORD).start("a")) {
+            RpcClient rpc = provide(lab.running.get("a"));
+            Command[] chain =
+                    IntStream.range(0, 1_000)
+                            .mapToObj(
+                                    i ->
+                                            i < 999
+                                                    ? Command.of("c" + i, "work").compensate("work")
+                                                    : Command.of("last", "mpreg.fail", "no"))
+                            .toArray(Command[]::new);
+
+            RpcResult result = run(lab, rpc, RpcRequest.inOrder(chain).requestId("r"));
+
+            assertThat(result.state()).isEqualTo(WorkflowState.COMPENSATED);
+            assertThat(runs)
+                    .isEqualTo(
+                            IntStream.range(0, 2 * 999)
+                                    .mapToObj(
+                                            i ->
+                                                    i < 999
+                                                            ? "r:c" + i
+                                                            : "r:c" + (1_997 - i) + ".undo")
+                                    .toList());
+        }
+    }
+
+    @Test
+    void onAFullDiskNoCommandStartsOrRunsAgain() {
+        try (WorkflowNodes nodes = new WorkflowNodes(1, Map.of(), "a")) {
+            MpregClient client = nodes.client("a");
+            RpcClient rpc = provide(client);
+            rpc.submitAsync(
+                    RpcRequest.inOrder(Command.of("one", "gated"), Command.of("two", "work"))
+                            .requestId("r"));
+            fillDisk(nodes);
+
+            gate.complete("x".repeat(5_000));
+            nodes.pass(70_000);
+
+            assertThat(runs).containsExactly("r:one");
+            assertThat(rpc.status("r").orElseThrow().info().stuck()).isTrue();
+            assertThat(rpc.status("r").orElseThrow().reason()).contains("cannot be stored");
+            assertThatThrownBy(
+                            () ->
+                                    nodes.simulated.await(
+                                            rpc.submitAsync(
+                                                    RpcRequest.of(
+                                                            Command.of(
+                                                                    "one",
+                                                                    "work",
+                                                                    "x".repeat(5_000))))))
+                    .hasMessageContaining("full");
+
+            client.queues().delete("ballast");
+            nodes.pass(5_000);
+            assertThat(rpc.result("r").orElseThrow().succeeded()).isTrue();
+            assertThat(runs).containsExactly("r:one", "r:two");
+        }
+    }
+
+    private static void fillDisk(WorkflowNodes nodes) {
+        nodes.client("a").queues().create(QueueSpec.named("ballast"));
+        nodes.journal("a").files(10);
+        for (int i = 0; i < 100; i++) {
+            nodes.client("a").queues().sendAsync("ballast", QueueMessage.of("x".repeat(4_000)));
+            nodes.pass(20);
+        }
+    }
+
+    @Test
+    void anEndWaitsForItsFullQueueBeyondARestartAndTheLimitOfResults() {
+        try (WorkflowNodes nodes =
+                new WorkflowNodes(1, Map.of("mpreg.rpc.durable-results", "2"), "a")) {
+            RpcClient rpc = provide(nodes.client("a"));
+            nodes.client("a").queues().create(QueueSpec.builder("ends").maxDepth(1).build());
+            nodes.client("a").queues().send("ends", "blocker");
+            RpcRequest request = RpcRequest.of(Command.of("one", "work"));
+
+            rpc.submitAsync(request.requestId("r").onEnd(EndTarget.queue("ends")));
+            IntStream.range(0, 5).forEach(i -> rpc.submitAsync(request));
+            nodes.pass(70_000);
+
+            assertThat(rpc.result("r").orElseThrow().succeeded()).isTrue();
+            assertThat(rpc.status("r").orElseThrow().info().stuck()).isTrue();
+            assertThat(rpc.status("r").orElseThrow().reason()).contains("could not be sent");
+
+            nodes.kill("a");
+            nodes.start("a");
+            nodes.pass(5_000);
+            provide(nodes.client("a"));
+            nodes.client("a").queues().purge("ends");
+            nodes.pass(10_000);
+
+            assertThat(nodes.client("a").queues().browse("ends", 5))
+                    .map(end -> end.headers().get(EndTarget.REQUEST).orElseThrow())
+                    .containsExactly("r");
+            assertThat(runs).hasSize(6);
+        }
+    }
+}
