@@ -42,7 +42,8 @@ class SubpackageRulesTest {
                             "cluster cluster.move cluster.consume cluster.send cluster.directory cluster.protocol host replica definition live record stream state cursor retry dedupe capacity store spi.client spi spi.subscription"),
                     Map.entry("registry", "member voter copy state spi"),
                     Map.entry(
-                            "rpc", "cluster trigger durable workflow run await provider graph spi"),
+                            "rpc",
+                            "cluster trigger durable workflow collect run await provider graph spi"),
                     Map.entry("session", "admin cache lock queue rpc topic core spi"),
                     Map.entry("topic", "table"),
                     Map.entry("transport", "spi"));
@@ -53,7 +54,11 @@ class SubpackageRulesTest {
 
     /** Subpackages that other systems build on, each with the packages that may use it. */
     private static final Map<String, List<String>> SHARED =
-            Map.of("journal.stream", List.of("queue.store", "queue.replica", "consensus.."));
+            Map.of(
+                    "journal.stream",
+                    List.of("queue.store", "queue.replica", "consensus.."),
+                    "topic.table",
+                    List.of("rpc.collect"));
 
     @ArchTest
     static void aSubpackageIsUsedOnlyFromAbove(JavaClasses all) {

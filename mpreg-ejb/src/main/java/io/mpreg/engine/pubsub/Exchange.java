@@ -29,6 +29,7 @@ import io.mpreg.engine.pubsub.spi.PubSubSettings;
 import io.mpreg.engine.pubsub.spi.PublicationExport;
 import io.mpreg.engine.pubsub.spi.SubscriptionTerms;
 import io.mpreg.engine.pubsub.spi.SubscriptionView;
+import io.mpreg.engine.pubsub.spi.TopicCollector;
 import io.mpreg.engine.route.Router;
 import io.mpreg.engine.route.UnifiedMessage;
 import io.mpreg.engine.time.Platform;
@@ -119,7 +120,18 @@ public final class Exchange implements AutoCloseable {
         this.persistent =
                 neighbours
                         .names()
-                        .map(stored -> new PersistentNames(shared, subscriptions, stored));
+                        .map(
+                                stored ->
+                                        new PersistentNames(
+                                                shared,
+                                                subscriptions,
+                                                stored,
+                                                neighbours
+                                                        .members()
+                                                        .map(
+                                                                members ->
+                                                                        members.cluster()
+                                                                                .clock())));
         this.others = neighbours.members().map(members -> join(members, memory)).orElse(null);
         this.subscribing =
                 new Subscribing(
@@ -186,6 +198,11 @@ public final class Exchange implements AutoCloseable {
     /** Returns the publications that wait for a commit. */
     public DeferredPublications deferred() {
         return new DeferredPublications(publisher, guaranteed);
+    }
+
+    /** Returns the subscriptions of the node itself that collect on disk; empty without queues. */
+    public Optional<TopicCollector.Source> collectors() {
+        return persistent.map(PersistentNames::collectors);
     }
 
     /** Returns the counts since the start. */

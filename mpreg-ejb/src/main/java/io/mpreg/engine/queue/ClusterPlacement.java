@@ -155,8 +155,8 @@ final class ClusterPlacement implements QueuePlacement {
     }
 
     @Override
-    public boolean create(String name, QueueSubscription subscription) {
-        int copies = served.shared().settings.replication().replicas(name);
+    public boolean create(String name, QueueSubscription subscription, int least) {
+        int copies = Math.max(least, served.shared().settings.replication().replicas(name));
         return cluster.creation.create(StoredQueue.fresh(name, subscription, copies), null);
     }
 

@@ -112,7 +112,7 @@ record LonePlacement(ServedQueues served) implements QueuePlacement {
     }
 
     @Override
-    public boolean create(String name, QueueSubscription subscription) {
+    public boolean create(String name, QueueSubscription subscription, int replicas) {
         return served.own()
                 .create(
                         StoredQueue.fresh(name, subscription, 1)
@@ -122,7 +122,7 @@ record LonePlacement(ServedQueues served) implements QueuePlacement {
 
     @Override
     public LiveQueue restore(String name, QueueSubscription subscription) {
-        create(name, subscription);
+        create(name, subscription, 1);
         return Objects.requireNonNull(served.own().find(name));
     }
 

@@ -85,8 +85,8 @@ final class NodeSubscriptionQueues implements SubscriptionQueues {
     }
 
     @Override
-    public boolean create(String queue, QueueSubscription subscription) {
-        return placement.create(queue, subscription);
+    public boolean create(String queue, QueueSubscription subscription, int replicas) {
+        return placement.create(queue, subscription, replicas);
     }
 
     @Override
@@ -197,6 +197,12 @@ final class NodeSubscriptionQueues implements SubscriptionQueues {
     @Override
     public boolean isServed(String queue) {
         return placement.servedHere(queue) != null;
+    }
+
+    @Override
+    public boolean hasPartToMerge(String queue) {
+        LiveQueue own = placement.served().own().find(queue);
+        return own != null && !own.equals(placement.servedHere(queue));
     }
 
     @Override

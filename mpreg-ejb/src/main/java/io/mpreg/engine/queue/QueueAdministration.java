@@ -223,8 +223,7 @@ public final class QueueAdministration {
     }
 
     void authorizeChange(String queue, String maker) {
-        if (isOperated(queue)) {
-
+        if (isOperated(queue) || isAbandoned(queue)) {
             permissions.authorize(Action.ADMINISTER, queue);
             return;
         }
@@ -243,6 +242,22 @@ public final class QueueAdministration {
      */
     public static boolean isOperated(String queue) {
         return queue.startsWith(QueueExport.LINK_QUEUES)
-                || queue.startsWith(QueueSubscription.QUEUES);
+                || (queue.startsWith(QueueSubscription.QUEUES)
+                        && !QueueSubscription.isInternal(queue));
+    }
+
+    /**
+     * Returns whether a queue collects for a node that is away. The replicated requests have a new
+     * leader then.
+     */
+    private boolean isAbandoned(String queue) {
+        return QueueSubscription.isInternal(queue)
+                && placement
+                        .subscription(queue)
+                        .filter(
+                                name ->
+                                        !name.name().equals(QueueSubscription.OF_CLUSTER)
+                                                && !placement.isPresent(name.node()))
+                        .isPresent();
     }
 }

@@ -51,8 +51,11 @@ interface QueuePlacement extends QueueOwnership, OrderedSender.Destinations, Aut
      */
     boolean create(QueueSpec spec, @Nullable Permissions by);
 
-    /** Creates a subscription queue; returns false if it exists. */
-    boolean create(String name, QueueSubscription subscription);
+    /**
+     * Creates a subscription queue, in a cluster with at least some replicas; returns false if it
+     * exists.
+     */
+    boolean create(String name, QueueSubscription subscription, int replicas);
 
     /**
      * Returns a queue of the node's own store, which is created and introduced to the cluster if it

@@ -2,6 +2,7 @@ package io.mpreg.engine.route;
 
 import io.mpreg.api.NodeInfo;
 import io.mpreg.api.Priority;
+import io.mpreg.engine.topic.Taxonomy;
 import io.mpreg.engine.topic.TopicName;
 import io.mpreg.engine.topic.TopicPattern;
 import java.util.ArrayList;
@@ -27,9 +28,6 @@ final class RouteSelection implements Consumer<RouteSelection.Entry> {
 
     private static final int MAX_LINEAR_SEARCH = 16;
     private static final String BY_POLICY = "policy '";
-
-    /** Every call has these events, so a broad pattern must not turn them on. */
-    private static final String FUNCTION_EVENTS = "mpreg.rpc.function.";
 
     private final NodeInfo node;
     private final RouterSettings settings;
@@ -93,13 +91,13 @@ final class RouteSelection implements Consumer<RouteSelection.Entry> {
                 && query.kind() != MessageKind.RPC) {
             return "routing to functions is disabled (mpreg.router.topic-rpc)";
         }
-        if (kind == InterestKind.SUBSCRIPTION
-                && query.topic().isControl()
+        if (query.topic().isControl()
+                && (kind == InterestKind.SUBSCRIPTION || entry.interest().isOnEveryNode())
                 && !entry.pattern().value().startsWith(TopicName.CONTROL_PREFIX)) {
             return "only patterns that begin with 'mpreg' see the control plane";
         }
-        if (query.topic().value().startsWith(FUNCTION_EVENTS)
-                && !entry.pattern().value().startsWith(FUNCTION_EVENTS)) {
+        if (query.topic().value().startsWith(Taxonomy.FUNCTION_EVENTS)
+                && !entry.pattern().value().startsWith(Taxonomy.FUNCTION_EVENTS)) {
             return "only patterns that begin with 'mpreg.rpc.function' see the events of functions";
         }
         return "";

@@ -96,7 +96,10 @@ public interface Router {
      */
     CompletableFuture<Void> announced();
 
-    /** Returns whether a command on another node waits for the end of a command. */
+    /**
+     * Returns whether a stored request, or a command on another node, waits for the end of a
+     * command.
+     */
     boolean commandsAwaitedElsewhere();
 
     /** Returns whether any binding takes publications without a guarantee. */

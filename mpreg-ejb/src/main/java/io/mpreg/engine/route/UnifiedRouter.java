@@ -32,6 +32,7 @@ public final class UnifiedRouter implements Router {
 
     private static final RoutingPolicy DEFAULT =
             RoutingPolicy.of(RoutingPolicy.DEFAULT_ID, TopicPattern.of("#"));
+    private static final TopicPattern COMMAND_EVENTS = TopicPattern.of("mpreg.rpc.command.#");
 
     private final NodeInfo node;
     private final RouterSettings settings;
@@ -41,6 +42,7 @@ public final class UnifiedRouter implements Router {
     private final RouteMeters meters = new RouteMeters();
     private final RouteCache cache;
     private final AtomicInteger bindingsForAll = new AtomicInteger();
+    private final AtomicInteger storedCommandWaits = new AtomicInteger();
     private final AtomicLong routes = new AtomicLong();
     private final Explainer explainer;
     private volatile PolicyTable policies = new PolicyTable(List.of(), DEFAULT);
@@ -148,7 +150,17 @@ public final class UnifiedRouter implements Router {
     @Override
     public boolean commandsAwaitedElsewhere() {
         ClusterRouting others = cluster;
-        return others != null && others.commandsAwaitedElsewhere();
+        return storedCommandWaits.get() > 0
+                || (others != null && others.commandsAwaitedElsewhere());
+    }
+
+    private void countCommandWait(TopicPattern pattern, Interest interest, int change) {
+        if (interest.kind() == InterestKind.HANDLER
+                && interest.isOnEveryNode()
+                && pattern.value().startsWith(TopicName.CONTROL_PREFIX)
+                && pattern.overlaps(COMMAND_EVENTS)) {
+            storedCommandWaits.addAndGet(change);
+        }
     }
 
     // ---- interests, policies and estimates
@@ -158,6 +170,7 @@ public final class UnifiedRouter implements Router {
         boolean added = table.add(pattern, new Entry(pattern, interest));
         if (added) {
             interest.guaranteeForAll().ifPresent(any -> bindingsForAll.incrementAndGet());
+            countCommandWait(pattern, interest, 1);
             cache.changed(pattern);
             announce(pattern, interest, true);
         }
@@ -169,6 +182,7 @@ public final class UnifiedRouter implements Router {
         boolean removed = table.remove(pattern, new Entry(pattern, interest));
         if (removed) {
             interest.guaranteeForAll().ifPresent(any -> bindingsForAll.decrementAndGet());
+            countCommandWait(pattern, interest, -1);
             cache.changed(pattern);
             announce(pattern, interest, false);
         }

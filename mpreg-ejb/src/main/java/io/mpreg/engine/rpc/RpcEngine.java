@@ -13,23 +13,26 @@ import io.mpreg.engine.memory.MemoryBudget;
 import io.mpreg.engine.metric.MetricSink;
 import io.mpreg.engine.monitor.Activity;
 import io.mpreg.engine.monitor.Monitor;
+import io.mpreg.engine.pubsub.spi.TopicCollector;
 import io.mpreg.engine.queue.spi.client.NodeQueueClient;
 import io.mpreg.engine.route.Router;
 import io.mpreg.engine.rpc.await.EventWaitRegistry;
-import io.mpreg.engine.rpc.await.RoutedTopics;
 import io.mpreg.engine.rpc.cluster.ClusterRpc;
 import io.mpreg.engine.rpc.cluster.FederatedRpc;
+import io.mpreg.engine.rpc.collect.CollectedTopics;
+import io.mpreg.engine.rpc.collect.LiveCollectors;
+import io.mpreg.engine.rpc.durable.CallQueue;
 import io.mpreg.engine.rpc.durable.CallServices;
 import io.mpreg.engine.rpc.durable.KeptCalls;
 import io.mpreg.engine.rpc.provider.ProviderSelector;
 import io.mpreg.engine.rpc.provider.Providers;
 import io.mpreg.engine.rpc.run.OpenRequests;
+import io.mpreg.engine.rpc.spi.AwaitedTopics;
 import io.mpreg.engine.rpc.spi.CallView;
 import io.mpreg.engine.rpc.spi.ForeignCalls;
 import io.mpreg.engine.rpc.spi.RpcHost;
 import io.mpreg.engine.rpc.spi.RpcSettings;
 import io.mpreg.engine.rpc.spi.SessionRpc;
-import io.mpreg.engine.rpc.spi.TriggerTopics;
 import io.mpreg.engine.rpc.trigger.TopicTriggers;
 import io.mpreg.engine.rpc.workflow.EndSender;
 import io.mpreg.engine.rpc.workflow.WaitingResults;
@@ -140,7 +143,7 @@ public final class RpcEngine implements AutoCloseable {
         topics = new TopicTriggers(host, requests, this::durable, neighbours.topics(), own);
         new BuiltIns(host)
                 .register(new ClientFunctions(host, requests, providers, topics, own, null));
-        durable = neighbours.queues().map(clients -> keep(clients, neighbours.topics(), gate));
+        durable = neighbours.queues().map(clients -> keep(clients, neighbours, gate));
 
         cluster =
                 neighbours
@@ -154,11 +157,11 @@ public final class RpcEngine implements AutoCloseable {
     }
 
     private KeptCalls keep(
-            Function<ClientContext, NodeQueueClient> queues, TriggerTopics exchange, Gate gate) {
+            Function<ClientContext, NodeQueueClient> queues, RpcNeighbours neighbours, Gate gate) {
         SeriesSender sender =
                 new SeriesSender(
                         queues,
-                        exchange.clients(),
+                        neighbours.topics().clients(),
                         new ClientContext(own.caller(), own.codec(), gate, own.callbacks()));
         WorkflowServices services =
                 new WorkflowServices(
@@ -171,8 +174,27 @@ public final class RpcEngine implements AutoCloseable {
                         host.memory().account("rpc results"),
                         waitingResults,
                         workflows);
+        NodeQueueClient client = queues.apply(own);
+        TopicCollector.Source collectors =
+                neighbours
+                        .collectors()
+                        .orElseGet(() -> new LiveCollectors(host.router(), host.ulids()));
         return new KeptCalls(
-                new CallServices(services, queues.apply(own), queue -> new RoutedTopics(host)));
+                new CallServices(
+                        services,
+                        client,
+                        queue -> awaited(queue, client, collectors),
+                        collectors::now));
+    }
+
+    /* The events of requests have as many replicas as the requests. */
+    private AwaitedTopics awaited(
+            String queue, NodeQueueClient client, TopicCollector.Source collectors) {
+        if (queue.equals(CallQueue.OWN)) {
+            return CollectedTopics.own(collectors, host.platform());
+        }
+        int replicas = client.info(queue).orElseThrow(OpenRequests::stopping).settings().replicas();
+        return CollectedTopics.replicated(collectors, host.platform(), replicas);
     }
 
     private ClusterRpc join(RpcNeighbours.Members members, KeptCalls kept) {

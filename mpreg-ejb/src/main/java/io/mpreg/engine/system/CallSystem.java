@@ -40,7 +40,8 @@ public record CallSystem(RpcEngine engine) implements AutoCloseable {
                                 .map(
                                         members ->
                                                 new RpcNeighbours.Members(
-                                                        members, queues.leaders())));
+                                                        members, queues.leaders())),
+                        topics.exchange().collectors());
         RpcEngine engine =
                 new RpcEngine(
                         settings.rpc(),

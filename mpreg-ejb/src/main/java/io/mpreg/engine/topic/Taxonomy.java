@@ -6,6 +6,12 @@ import io.mpreg.engine.topic.TopicTemplate.Two;
 /** The templates of the topics that are reserved for the node. */
 public final class Taxonomy {
 
+    /**
+     * The prefix of the events of functions. Every call has them, so a broad pattern must not turn
+     * them on.
+     */
+    public static final String FUNCTION_EVENTS = "mpreg.rpc.function.";
+
     public static final One RPC_COMMAND_STARTED =
             TopicTemplate.one("mpreg.rpc.command.{command_id%}.started");
 

@@ -24,6 +24,7 @@ import io.mpreg.engine.queue.cluster.HeapQueueDisk;
 import io.mpreg.engine.registry.spi.RegistryStatus;
 import io.mpreg.engine.system.NodeSettings;
 import io.mpreg.engine.system.NodeStores;
+import io.mpreg.engine.time.Platform;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -52,6 +53,7 @@ public class RegistryLab implements AutoCloseable {
     private final Map<String, HeapQueueDisk> queues = new HashMap<>();
     private final Map<String, HeapDisk> replicas = new HashMap<>();
     private final Map<String, MpregClient> clients = new HashMap<>();
+    private final Map<String, Platform> platforms = new HashMap<>();
     private final Random random;
     private final Logger log = Logger.getLogger("io.mpreg");
     private final List<String> warnings = new CopyOnWriteArrayList<>();
@@ -130,6 +132,7 @@ public class RegistryLab implements AutoCloseable {
                                         replicas.computeIfAbsent(
                                                 id, key -> new HeapDisk(1 << 20)))))
                 .start(group);
+        platforms.put(id, group.platform());
         clients.put(id, nodes.client(id));
         running.add(id);
     }
@@ -178,6 +181,10 @@ public class RegistryLab implements AutoCloseable {
 
     public MpregClient client(String id) {
         return clients.get(id);
+    }
+
+    public Platform platform(String id) {
+        return platforms.get(id);
     }
 
     public QueueClient at(String id) {

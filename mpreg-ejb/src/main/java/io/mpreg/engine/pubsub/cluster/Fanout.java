@@ -120,7 +120,7 @@ final class Fanout implements Forwarder {
     private static boolean counts(RouteReceiver receiver, UnifiedMessage message) {
         return receiver instanceof Subscriber one
                 ? one.wants(message)
-                : receiver instanceof NameReceiver name && name.wants(message);
+                : receiver instanceof NameReceiver name && name.counts(message);
     }
 
     private static <T> List<T> with(List<T> list, T more) {

@@ -37,6 +37,8 @@ final class NameDirectory implements SubscriptionQueues.Watcher {
     /** Longer than a subscriber needs from its change of a definition to its attachment. */
     private static final Duration TAKEOVER_TIME = Duration.ofSeconds(30);
 
+    final InternalFormat internal;
+
     private final ExchangeContext shared;
     private final Subscriptions subscriptions;
     private final SubscriptionQueues queues;
@@ -50,7 +52,12 @@ final class NameDirectory implements SubscriptionQueues.Watcher {
 
     private final Map<String, List<NameFeed>> feeds = new ConcurrentHashMap<>();
 
-    NameDirectory(ExchangeContext shared, Subscriptions subscriptions, SubscriptionQueues queues) {
+    NameDirectory(
+            ExchangeContext shared,
+            Subscriptions subscriptions,
+            SubscriptionQueues queues,
+            InternalFormat internal) {
+        this.internal = internal;
         this.shared = shared;
         this.subscriptions = subscriptions;
         this.queues = queues;

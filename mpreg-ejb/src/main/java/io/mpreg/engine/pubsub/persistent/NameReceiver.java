@@ -10,10 +10,12 @@ import io.mpreg.api.Payload;
 import io.mpreg.api.Priority;
 import io.mpreg.api.topic.SlowConsumerPolicy;
 import io.mpreg.concurrent.Futures;
+import io.mpreg.engine.cluster.spi.ErrorCodec;
 import io.mpreg.engine.pubsub.deliver.ExchangeContext;
 import io.mpreg.engine.pubsub.deliver.ListenerAdapter;
 import io.mpreg.engine.pubsub.deliver.OtherNodes;
 import io.mpreg.engine.pubsub.deliver.StorageOutcomes;
+import io.mpreg.engine.pubsub.deliver.StorageReport;
 import io.mpreg.engine.pubsub.event.DropChunk;
 import io.mpreg.engine.pubsub.event.PendingDrops;
 import io.mpreg.engine.pubsub.event.SubscriptionOwner;
@@ -34,6 +36,7 @@ import io.mpreg.engine.topic.TopicPattern;
 import io.mpreg.wire.text.LogText;
 import java.lang.System.Logger;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
@@ -60,6 +63,7 @@ public final class NameReceiver implements RouteReceiver {
     private final SubscriptionQueues queues;
     private final NameDirectory directory;
     private final String queue;
+    private final boolean internal;
     private final PendingDrops drops;
     private volatile QueueSubscription definition;
     private volatile SubscriptionTerms terms;
@@ -74,6 +78,7 @@ public final class NameReceiver implements RouteReceiver {
         this.queues = queues;
         this.directory = directory;
         this.queue = queue;
+        this.internal = QueueSubscription.isInternal(queue);
         this.name = PersistentName.of(definition);
         this.line = new NameLine(shared, queues, queue);
         this.drops = new PendingDrops(shared.events, new DropSource(), line);
@@ -104,9 +109,15 @@ public final class NameReceiver implements RouteReceiver {
         return terms;
     }
 
+    /* As a subscription, a name of the node would displace those of other clusters under prefer-local. */
     @Override
     public InterestKind kind() {
-        return InterestKind.SUBSCRIPTION;
+        return internal ? InterestKind.HANDLER : InterestKind.SUBSCRIPTION;
+    }
+
+    @Override
+    public MpregSystem system() {
+        return MpregSystem.PUBSUB;
     }
 
     String queue() {
@@ -131,7 +142,12 @@ public final class NameReceiver implements RouteReceiver {
         return Optional.of(filter + REMARK + " '" + name.name() + "'");
     }
 
-    public boolean wants(UnifiedMessage message) {
+    /** Returns whether the receipt of a message counts this name. */
+    public boolean counts(UnifiedMessage message) {
+        return !internal && wants(message);
+    }
+
+    private boolean wants(UnifiedMessage message) {
         return terms.wants(message)
                 && (OtherNodes.travels(message.topic()) || queues.isServed(queue));
     }
@@ -144,7 +160,9 @@ public final class NameReceiver implements RouteReceiver {
         CompletableFuture<Void> sent = send(message);
         boolean guaranteed = message.guarantee() != Guarantee.FIRE_AND_FORGET;
         StorageOutcomes outcomes = guaranteed ? shared.outcomes() : null;
-        if (outcomes != null) {
+        if (outcomes != null && internal) {
+            outcomes.expect(sent.handle((stored, failure) -> report(message, failure)));
+        } else if (outcomes != null) {
             outcomes.keeping(
                     name.name(), directory.mayMiss(this) ? unlessFull(message, sent) : sent);
         } else if (guaranteed
@@ -168,7 +186,35 @@ public final class NameReceiver implements RouteReceiver {
                 });
     }
 
+    /* A receipt does not name the node's own names, and a node that stays away must not stop a topic. */
+    private StorageReport report(UnifiedMessage message, @Nullable Throwable failure) {
+        if (failure == null) {
+            return StorageReport.NOTHING;
+        }
+        MpregException why = ErrorCodec.typed(failure);
+        if (!why.details().containsKey(DroppedMessage.UNATTENDED)) {
+            return new StorageReport(
+                    List.of(
+                            new StorageReport.Outcome(
+                                    StorageReport.Place.DURABLE_NAME, name.name(), why)),
+                    false);
+        }
+        dropped(message, DropReason.NEWEST);
+        if (shared.events.warnings.allows()) {
+            LOG.log(
+                    Logger.Level.WARNING,
+                    "the stored requests of node ''{0}'' miss a message on ''{1}'', because that node is away and queue ''{2}'' is full. Start the node, or delete the queue if it is gone for good",
+                    LogText.of(definition.node()),
+                    message.topic(),
+                    queue);
+        }
+        return StorageReport.NOTHING;
+    }
+
     private CompletableFuture<Void> send(UnifiedMessage message) {
+        if (internal) {
+            return line.add(directory.internal.entry(message));
+        }
         return line.add(
                 QueuedPublication.entry(
                         message, shared.node.node(), terms.coalesceBy(), QueueSubscription.LIVE));

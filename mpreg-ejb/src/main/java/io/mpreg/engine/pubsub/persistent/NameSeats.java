@@ -29,6 +29,8 @@ final class NameSeats {
     /** Another subscriber, or the expiry, may get in between the choice and the attachment. */
     private static final int ATTEMPTS = 4;
 
+    private static final int INTERNAL_FACTOR = 10;
+
     private static final Duration RESEAT_PAUSE = Duration.ofSeconds(1);
 
     private final ExchangeContext shared;
@@ -61,6 +63,18 @@ final class NameSeats {
                 settings.bufferBytes(),
                 settings.durability() == Durability.DISK ? Durability.DISK : Durability.OS,
                 settings.dedupeWindow());
+    }
+
+    /** Returns the limits of a name of the node itself, which collects for many waits. */
+    static SubscriptionLimits internalLimits(PubSubSettings settings) {
+        SubscriptionLimits usual = limits(settings);
+        return new SubscriptionLimits(
+                (int) Math.min(Integer.MAX_VALUE, (long) INTERNAL_FACTOR * usual.messages()),
+                Math.max(usual.bytes(), INTERNAL_FACTOR * usual.bytes()),
+                usual.buffer(),
+                usual.bufferBytes(),
+                usual.durability(),
+                usual.dedupeWindow());
     }
 
     /** Returns the definition by which a queue collects for some terms. */
@@ -121,7 +135,8 @@ final class NameSeats {
                     definition(
                             request.name(),
                             request.terms(),
-                            request.tenancy() == Tenancy.IN_PROCESS));
+                            request.tenancy() == Tenancy.IN_PROCESS),
+                    1);
         } finally {
             subscriptions.releaseSlot();
         }
@@ -240,7 +255,7 @@ final class NameSeats {
                         .findFirst()
                         .orElseGet(() -> directory.further(feed.name));
         try {
-            queues.create(queue, definition(feed.name, feed.terms(), true));
+            queues.create(queue, definition(feed.name, feed.terms(), true), 1);
             feed.moveTo(queue);
         } catch (MpregException e) {
             if (e.code() == ErrorCode.UNAVAILABLE && !shared.isClosed()) {

@@ -3,6 +3,7 @@ package io.mpreg.engine.pubsub.persistent;
 import io.mpreg.api.MpregException;
 import io.mpreg.engine.pubsub.deliver.ExchangeContext;
 import io.mpreg.engine.queue.spi.client.SubscriptionQueues;
+import io.mpreg.engine.queue.spi.subscription.QueueSubscription;
 import io.mpreg.engine.queue.spi.subscription.SubscriptionLimits;
 import io.mpreg.engine.time.Deadlines;
 import io.mpreg.engine.time.Scheduler;
@@ -24,6 +25,9 @@ final class NameUpkeep {
 
     /** Also the time that the creator of a queue has for attaching to it. */
     private static final long MIN_PAUSE_MS = 1_000;
+
+    /** The least time for which the events of a node's requests wait for its return. */
+    private static final Duration INTERNAL_LIFETIME = Duration.ofDays(14);
 
     private final ExchangeContext shared;
     private final SubscriptionQueues queues;
@@ -65,17 +69,22 @@ final class NameUpkeep {
         if (!queues.isCurrent()) {
             return MIN_PAUSE_MS;
         }
+        boolean internal = QueueSubscription.isInternal(receiver.queue());
+        long allowed = internal ? Math.max(lifetime, INTERNAL_LIFETIME.toMillis()) : lifetime;
         long idle =
                 queues.gauges(receiver.queue())
                         .map(gauges -> gauges.idleMillis().orElse(0))
                         .orElse(0L);
-        if (idle >= lifetime) {
+        if (idle >= allowed) {
             queues.delete(receiver.queue());
             shared.events.controlEvents.deleted(receiver.name.name(), receiver.terms(), "");
             return MAX_PAUSE_MS;
         }
-        SubscriptionLimits limits = NameSeats.limits(shared.settings);
+        SubscriptionLimits limits =
+                internal
+                        ? NameSeats.internalLimits(shared.settings)
+                        : NameSeats.limits(shared.settings);
         queues.change(receiver.queue(), present -> present.with(limits));
-        return lifetime - idle;
+        return allowed - idle;
     }
 }

@@ -11,11 +11,13 @@ import io.mpreg.engine.pubsub.event.SubscriptionOwner;
 import io.mpreg.engine.pubsub.spi.LocalSubscription;
 import io.mpreg.engine.pubsub.spi.SubscriptionTerms;
 import io.mpreg.engine.pubsub.spi.SubscriptionView;
+import io.mpreg.engine.pubsub.spi.TopicCollector;
 import io.mpreg.engine.queue.spi.client.SubscriptionQueues;
 import io.mpreg.engine.queue.spi.subscription.QueueSubscription;
 import io.mpreg.engine.queue.spi.subscription.SubscriptionGauges;
 import io.mpreg.engine.queue.spi.subscription.Tenancy;
 import io.mpreg.engine.route.UnifiedMessage;
+import io.mpreg.engine.time.HybridClock;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.Iterator;
@@ -46,13 +48,31 @@ public final class PersistentNames implements AutoCloseable {
     private final SubscriptionQueues queues;
     private final NameDirectory directory;
     private final NameSeats seats;
+    private final InternalNames internal;
 
-    /** Registers the names of the present queues, and follows their changes. */
+    /**
+     * Registers the names of the present queues, and follows their changes.
+     *
+     * @param cluster the clock of the node's cluster; empty if it is alone
+     */
     public PersistentNames(
-            ExchangeContext shared, Subscriptions subscriptions, SubscriptionQueues queues) {
+            ExchangeContext shared,
+            Subscriptions subscriptions,
+            SubscriptionQueues queues,
+            Optional<HybridClock> cluster) {
         this.shared = shared;
         this.queues = queues;
-        this.directory = new NameDirectory(shared, subscriptions, queues);
+        this.directory =
+                new NameDirectory(
+                        shared,
+                        subscriptions,
+                        queues,
+                        new InternalFormat(
+                                shared,
+                                () ->
+                                        cluster.map(clock -> HybridClock.millis(clock.next()))
+                                                .orElseGet(shared.platform.clock()::millis)));
+        this.internal = new InternalNames(shared, queues, directory, cluster.isEmpty());
         this.seats = new NameSeats(shared, subscriptions, queues, directory);
         queues.watch(directory);
         new NameUpkeep(shared, queues, directory).round();
@@ -291,6 +311,11 @@ public final class PersistentNames implements AutoCloseable {
         return directory.of(new PersistentName(caller.owner(), durable)).stream()
                 .map(NameReceiver::queue)
                 .anyMatch(queues::isProvisional);
+    }
+
+    /** Returns the names of the node itself. */
+    public TopicCollector.Source collectors() {
+        return internal;
     }
 
     /** Returns the number of names whose queues this node serves. */

@@ -456,7 +456,7 @@ public final class Publisher {
             return group.wants(message);
         }
         if (interest instanceof NameReceiver name) {
-            return name.wants(message);
+            return name.counts(message);
         }
         return interest.kind() == InterestKind.SUBSCRIPTION
                 || !target.node().equals(shared.node.node());

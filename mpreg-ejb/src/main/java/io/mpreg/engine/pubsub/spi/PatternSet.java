@@ -1,5 +1,6 @@
 package io.mpreg.engine.pubsub.spi;
 
+import io.mpreg.engine.topic.Taxonomy;
 import io.mpreg.engine.topic.TopicName;
 import io.mpreg.engine.topic.TopicPattern;
 import java.util.Arrays;
@@ -36,6 +37,24 @@ public final class PatternSet {
                         .filter(pattern -> pattern.value().startsWith(TopicName.CONTROL_PREFIX))
                         .toArray(TopicPattern[]::new);
         this.control = named.length == 0 ? NONE : named;
+    }
+
+    /**
+     * Returns whether a subscription to one pattern gets all that a subscription to another gets.
+     */
+    public static boolean includes(TopicPattern outer, TopicPattern inner) {
+        return realm(outer.value()).equals(realm(inner.value())) && outer.covers(inner);
+    }
+
+    /**
+     * Returns the prefix that a pattern must have to see a topic; empty for the topics of
+     * applications.
+     */
+    public static String realm(String topic) {
+        if (topic.startsWith(Taxonomy.FUNCTION_EVENTS)) {
+            return Taxonomy.FUNCTION_EVENTS;
+        }
+        return topic.startsWith(TopicName.CONTROL_PREFIX) ? TopicName.CONTROL_PREFIX : "";
     }
 
     public Set<TopicPattern> patterns() {

@@ -105,6 +105,11 @@ public final class SubscriptionRules {
                                 && isBeyondLimits(messages() + 1, bytes())
                         : messages() - unguaranteed >= limits.messages()
                                 || bytes() - unguaranteedBytes >= limits.bytes();
+        if (full && QueueSubscription.isInternal(queue) && !hasConsumer()) {
+            throw MpregLimitException.refusal(
+                    "queue '" + queue + "' is full, and has no consumer",
+                    Map.of(DroppedMessage.UNATTENDED, true));
+        }
         if (full) {
             throw MpregLimitException.refusal(
                     "durable name '"

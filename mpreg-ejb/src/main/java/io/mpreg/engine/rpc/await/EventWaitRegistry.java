@@ -60,11 +60,6 @@ public final class EventWaitRegistry {
         commands.incrementAndGet();
     }
 
-    /** Counts the waits of submitted requests for commands, as they begin and end. */
-    public void countCommandWaits(int change) {
-        commands.addAndGet(change);
-    }
-
     /** Returns whether any command waits for the end of another request's command. */
     public boolean commandsAwaited() {
         return commands.get() > 0 || host.router().commandsAwaitedElsewhere();

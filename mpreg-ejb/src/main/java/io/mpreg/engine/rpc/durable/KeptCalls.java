@@ -67,7 +67,7 @@ public final class KeptCalls {
             RpcRequest request, ClientContext caller, Optional<ResultPublication> publication) {
         OpenRequests requests = services.requests();
         Duration timeout = services.host().settings().timeoutOf(requests.withinDeadline(request));
-        var unused = requests.check(request, caller);
+        boolean waits = !requests.check(request, caller).events().isEmpty();
         request.onEnd().ifPresent(target -> EndSender.authorize(target, caller));
         return new CallDraft(
                 StoredCall.of(
@@ -75,6 +75,7 @@ public final class KeptCalls {
                         requests.identify(request, caller),
                         caller,
                         clock.getAsLong(),
+                        waits ? Optional.of(services.moments().get()) : Optional.empty(),
                         publication),
                 caller,
                 timeout);

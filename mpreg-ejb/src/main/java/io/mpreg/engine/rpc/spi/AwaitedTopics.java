@@ -1,5 +1,6 @@
 package io.mpreg.engine.rpc.spi;
 
+import io.mpreg.engine.pubsub.spi.Moment;
 import io.mpreg.engine.route.UnifiedMessage;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -26,6 +27,12 @@ public interface AwaitedTopics {
         long since();
 
         /**
+         * Returns the moment of its request on the submitter's node; null if a release has stored
+         * it without.
+         */
+        @Nullable Moment moment();
+
+        /**
          * Takes a message that matches the pattern; it must not block. A message may come twice.
          *
          * @return null if it does not want the message. Otherwise a stage that completes when the
@@ -36,7 +43,9 @@ public interface AwaitedTopics {
     }
 
     /**
-     * Adds a wait. The future completes when every later publication, on any node, will reach it.
+     * Adds a wait. The future completes when every later publication, on any node, will reach it,
+     * which may take until after {@link #start}. It fails if that cannot be had now; the wait stays
+     * all the same.
      */
     CompletableFuture<?> add(Waiter waiter);
 
@@ -48,7 +57,8 @@ public interface AwaitedTopics {
 
     /**
      * Returns a future that completes when the messages that were published until now have been
-     * offered, so that no wait times out although its event came in time. It never fails.
+     * offered, so that no wait times out although its event came in time. It never fails, and stays
+     * open while they cannot be read.
      */
     CompletableFuture<?> caughtUp();
 

@@ -138,7 +138,7 @@ final class Activations {
     List<Watch> watchesOf(Resident resident, LoadedCall call, IntPredicate wanted) {
         return call.graph().events().stream()
                 .filter(event -> wanted.test(event.index()))
-                .map(event -> new Watch(this, resident, event))
+                .map(event -> new Watch(this, resident, event, call.stored().moment().orElse(null)))
                 .toList();
     }
 

@@ -8,6 +8,7 @@ import io.mpreg.api.rpc.Command;
 import io.mpreg.api.rpc.RpcRequest;
 import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.gate.ClientContext;
+import io.mpreg.engine.pubsub.spi.Moment;
 import io.mpreg.engine.rpc.run.RequestIdentity;
 import io.mpreg.wire.Fields;
 import io.mpreg.wire.Sha256;
@@ -28,6 +29,7 @@ import org.jspecify.annotations.Nullable;
  * @param request the request with its ids assigned and its arguments encoded
  * @param caller the submitter
  * @param since the time of acceptance, in milliseconds since the epoch
+ * @param moment its place among the publications of the submitter's node, if it waits for events
  * @param digest the SHA-256 of the commands, and of the target of the result
  * @param publication the publication of its single command's value
  * @param payload the encoding of the other components
@@ -36,6 +38,7 @@ public record StoredCall(
         RpcRequest request,
         Caller caller,
         long since,
+        Optional<Moment> moment,
         String digest,
         Optional<ResultPublication> publication,
         Payload payload) {
@@ -55,6 +58,7 @@ public record StoredCall(
             RequestIdentity identity,
             ClientContext by,
             long now,
+            Optional<Moment> moment,
             Optional<ResultPublication> publication) {
         Map<String, @Nullable Object> object =
                 new CallWriter(by.codec())
@@ -71,6 +75,7 @@ public record StoredCall(
                                         ? commands
                                         : Arrays.asList(commands, object.get("onEnd")))));
         object.put("since", now);
+        moment.ifPresent(at -> object.put("moment", at.toString()));
         object.put("caller", Caller.FORM.json(by.caller()));
         publication.ifPresent(to -> object.put("publish", PUBLICATION.json(to)));
         return read(Payload.json(Json.write(object)));
@@ -100,6 +105,7 @@ public record StoredCall(
                 CallReader.request(object),
                 Caller.FORM.read(object, "caller"),
                 object.whole("since"),
+                object.optionalText("moment").map(Moment::parse),
                 object.text("digest"),
                 PUBLICATION.optional().read(object, "publish"),
                 payload);

@@ -1,6 +1,6 @@
 package io.mpreg.engine.rpc.workflow;
 
-import io.mpreg.api.rpc.EventDependency;
+import io.mpreg.engine.pubsub.spi.Moment;
 import io.mpreg.engine.route.UnifiedMessage;
 import io.mpreg.engine.rpc.await.EventMatcher;
 import io.mpreg.engine.rpc.graph.EventPlan;
@@ -23,18 +23,18 @@ final class Watch implements AwaitedTopics.Waiter {
     private static final int FILTER_BYTES = 640;
 
     final int event;
-    final boolean awaitsCommand;
 
     private final Activations activations;
     private final Resident resident;
     private final String pattern;
+    private final @Nullable Moment moment;
     private final @Nullable EventMatcher filter;
 
-    Watch(Activations activations, Resident resident, EventPlan plan) {
+    Watch(Activations activations, Resident resident, EventPlan plan, @Nullable Moment moment) {
         this.activations = activations;
         this.resident = resident;
         this.event = plan.index();
-        this.awaitsCommand = plan.spec().type() == EventDependency.Type.RPC_COMMAND;
+        this.moment = moment;
         this.pattern = plan.pattern().toString();
         EventMatcher matcher = new EventMatcher(plan);
         this.filter = matcher.isSelective() ? matcher : null;
@@ -52,6 +52,11 @@ final class Watch implements AwaitedTopics.Waiter {
     @Override
     public long since() {
         return resident.since;
+    }
+
+    @Override
+    public @Nullable Moment moment() {
+        return moment;
     }
 
     @Override

@@ -62,9 +62,6 @@ final class Watches {
         } else {
             services.memory().release(watch.bytes());
         }
-        if (watch.awaitsCommand) {
-            services.waits().countCommandWaits(change);
-        }
     }
 
     /** Completes when the messages until now have been offered. */

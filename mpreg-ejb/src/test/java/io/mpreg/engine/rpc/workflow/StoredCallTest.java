@@ -41,6 +41,7 @@ class StoredCallTest {
                                 new Gate(GateSettings.defaults()),
                                 Runnable::run),
                         5,
+                        Optional.empty(),
                         Optional.of(to));
         assertThat(call.payload().text().replace('"', '\''))
                 .endsWith(

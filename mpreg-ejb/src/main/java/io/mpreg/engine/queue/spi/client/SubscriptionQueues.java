@@ -46,8 +46,12 @@ public interface SubscriptionQueues {
     /** Waits until this node knows the queues of its cluster, or may act without them. */
     void awaitDefinition(String queue);
 
-    /** Creates a queue, which all nodes then know; returns false if it exists. */
-    boolean create(String queue, QueueSubscription subscription);
+    /**
+     * Creates a queue, which all nodes then know; returns false if it exists.
+     *
+     * @param replicas the least that it gets in a cluster, whatever the configuration says
+     */
+    boolean create(String queue, QueueSubscription subscription, int replicas);
 
     /** Changes a definition, and fails with {@code NOT_FOUND} if there is none. */
     void change(String queue, UnaryOperator<QueueSubscription> change);
@@ -83,6 +87,12 @@ public interface SubscriptionQueues {
 
     /** Returns whether this node owns or leads a queue, without blocking. */
     boolean isServed(String queue);
+
+    /**
+     * Returns whether this node's store has messages of a queue that is at home elsewhere by now,
+     * without blocking.
+     */
+    boolean hasPartToMerge(String queue);
 
     /** Returns the state of a queue that this node serves, without blocking. */
     Optional<SubscriptionGauges> gauges(String queue);

@@ -33,6 +33,12 @@ public record QueueSubscription(
     /** The prefix of the names of all subscription queues. */
     public static final String QUEUES = "mpreg.durable.";
 
+    /** The owner of the names that the node itself uses, which is that of no caller. */
+    public static final String NODE = "node";
+
+    /** The one of these names that belongs to no node in particular. */
+    public static final String OF_CLUSTER = "awaited-events";
+
     /** The priority of publications. Older messages that come later get higher ones. */
     public static final int LIVE = 0;
 
@@ -50,6 +56,11 @@ public record QueueSubscription(
     /** Returns whether a queue is known to its node alone, unless it is replicated. */
     public static boolean isNodeLocal(String queue) {
         return queue.startsWith(TopicName.CONTROL_PREFIX) && !queue.startsWith(QUEUES);
+    }
+
+    /** Returns whether a queue collects for the node itself. */
+    public static boolean isInternal(String queue) {
+        return queue.startsWith(QUEUES + NODE + '.');
     }
 
     public QueueSubscription onNode(String other) {
