@@ -7,7 +7,7 @@ package io.mpreg.api.rpc;
  *
  * @param function the function's name
  * @param calls the number of finished calls
- * @param errors the number of finished calls that did not succeed
+ * @param errors the number of finished calls that did not succeed, without the refusals
  * @param inFlight the number of calls in flight
  * @param totalMs the total running time
  * @param p50Ms the median running time
@@ -15,6 +15,7 @@ package io.mpreg.api.rpc;
  * @param p99Ms the 99th percentile of the running time
  * @param averageWaitMs the mean time spent waiting for dependencies
  * @param breakdown the cost of the calls, and the phases of their time
+ * @param refusals the number of calls that the function has refused for a business reason
  * @since 0.1
  */
 public record FunctionReport(
@@ -27,7 +28,34 @@ public record FunctionReport(
         double p95Ms,
         double p99Ms,
         double averageWaitMs,
-        Breakdown breakdown) {
+        Breakdown breakdown,
+        long refusals) {
+
+    /** Creates a report without refusals. */
+    public FunctionReport(
+            String function,
+            long calls,
+            long errors,
+            int inFlight,
+            double totalMs,
+            double p50Ms,
+            double p95Ms,
+            double p99Ms,
+            double averageWaitMs,
+            Breakdown breakdown) {
+        this(
+                function,
+                calls,
+                errors,
+                inFlight,
+                totalMs,
+                p50Ms,
+                p95Ms,
+                p99Ms,
+                averageWaitMs,
+                breakdown,
+                0);
+    }
 
     /** Creates a report whose breakdown is all zero. */
     public FunctionReport(

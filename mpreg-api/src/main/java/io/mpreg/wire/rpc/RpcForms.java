@@ -126,6 +126,7 @@ public final class RpcForms {
                     Nothing.FORM,
                     Form.builder(FunctionReport.class)
                             .inline("breakdown", Form.of(FunctionReport.Breakdown.class))
+                            .omitPreset("refusals")
                             .build()
                             .list()
                             .in("functions"));

@@ -1,10 +1,12 @@
 package io.mpreg.engine.rpc;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 
 import io.mpreg.api.MpregRefusalException;
 import io.mpreg.api.Registration;
 import io.mpreg.api.rpc.Command;
+import io.mpreg.api.rpc.FunctionReport;
 import io.mpreg.api.rpc.FunctionSpec;
 import io.mpreg.api.rpc.Ref;
 import io.mpreg.api.rpc.RpcRequest;
@@ -55,14 +57,24 @@ class RefusalsTest {
     }
 
     @Test
-    void aFaultBesideARefusalStillCounts() {
-        fixture.run(
-                PAY,
-                Command.of("broken", "mpreg.fail"),
-                Command.of("next", "mpreg.echo", Ref.to("broken")));
+    void refusalsAreCountedApartFromErrors() {
+        fixture.run(PAY, Command.of("broken", "mpreg.fail"));
 
-        assertThat(faults())
-                .containsExactly("rpc.command.failed", "rpc.command.failed", "rpc.completed");
+        assertThat(fixture.client.analytics())
+                .extracting(
+                        FunctionReport::function,
+                        FunctionReport::calls,
+                        FunctionReport::errors,
+                        FunctionReport::refusals)
+                .containsExactlyInAnyOrder(
+                        tuple("pay", 1L, 0L, 1L), tuple("mpreg.fail", 1L, 1L, 0L));
+    }
+
+    @Test
+    void aFaultBesideARefusalStillCounts() {
+        fixture.run(PAY, Command.of("broken", "mpreg.fail"));
+
+        assertThat(faults()).containsExactly("rpc.command.failed", "rpc.completed");
     }
 
     @Test

@@ -282,7 +282,7 @@ final class CommandRun implements Attempt.Listener {
     private void count(FunctionMeter counts, CommandEnd end) {
         long ran = endedAt - startedAt;
         long waited = startedAt - owner.acceptedAt;
-        counts.ended(end.succeeded(), ran, waited);
+        counts.ended(end, ran, waited);
         if (end.succeeded() && !cached) {
             counts.succeeded(ran);
         }
@@ -299,7 +299,7 @@ final class CommandRun implements Attempt.Listener {
     /** Ends the command without an outcome, after an internal error of its request. */
     void abort() {
         if (STATE.getAndSet(this, State.ENDED) == State.RUNNING) {
-            Objects.requireNonNull(meter).ended(false, 0, 0);
+            Objects.requireNonNull(meter).aborted();
         }
         release();
     }

@@ -91,6 +91,11 @@ public final class DrivenRequest extends OpenRequest {
         events.requestStarted(graph.commands().size());
     }
 
+    /** Notes that a function has refused a call, before the outcomes are reported. */
+    public void refused() {
+        events.refused();
+    }
+
     /** Takes an outcome that was reported earlier. */
     public void restore(CommandPlan plan, CommandEnd end) {
         runs[plan.index()].restore(end);

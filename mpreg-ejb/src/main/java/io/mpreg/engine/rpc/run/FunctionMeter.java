@@ -1,8 +1,10 @@
 package io.mpreg.engine.rpc.run;
 
+import io.mpreg.api.rpc.CommandOutcome;
 import io.mpreg.api.rpc.FunctionReport;
 import io.mpreg.engine.metric.Metric;
 import io.mpreg.engine.metric.MetricSink;
+import io.mpreg.engine.rpc.graph.CommandEnd;
 import io.mpreg.engine.time.DurationHistogram;
 import java.util.OptionalDouble;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -23,6 +25,7 @@ final class FunctionMeter {
     private final AtomicInteger inFlight = new AtomicInteger();
     private final DurationHistogram succeeded = new DurationHistogram();
     private final DurationHistogram failed = new DurationHistogram();
+    private final DurationHistogram refused = new DurationHistogram();
     private final LongAdder nanos = new LongAdder();
     private final LongAdder waitNanos = new LongAdder();
     private final ConcurrentHistogram micros = new ConcurrentHistogram(1, HIGHEST_MICROS, DIGITS);
@@ -70,9 +73,27 @@ final class FunctionMeter {
         inFlight.decrementAndGet();
     }
 
-    void ended(boolean success, long ran, long waited) {
+    void ended(CommandEnd end, long ran, long waited) {
+        if (end.succeeded()) {
+            ended(succeeded, ran, waited);
+        } else {
+            ended(
+                    end.error().filter(CommandOutcome.Error::refusal).isPresent()
+                            ? refused
+                            : failed,
+                    ran,
+                    waited);
+        }
+    }
+
+    /** Counts a call that an internal error has ended. */
+    void aborted() {
+        ended(failed, 0, 0);
+    }
+
+    private void ended(DurationHistogram outcome, long ran, long waited) {
         inFlight.decrementAndGet();
-        (success ? succeeded : failed).record(ran);
+        outcome.record(ran);
         nanos.add(ran);
         waitNanos.add(waited);
         micros.recordValue(Math.max(1, Math.min(HIGHEST_MICROS, ran / 1000)));
@@ -80,7 +101,8 @@ final class FunctionMeter {
 
     FunctionReport report(String function) {
         long errors = failed.count();
-        long count = succeeded.count() + errors;
+        long refusals = refused.count();
+        long count = succeeded.count() + errors + refusals;
         return new FunctionReport(
                 function,
                 count,
@@ -91,7 +113,8 @@ final class FunctionMeter {
                 micros.getValueAtPercentile(95) / 1e3,
                 micros.getValueAtPercentile(99) / 1e3,
                 count == 0 ? 0 : waitNanos.sum() / 1e6 / count,
-                costs.report());
+                costs.report(),
+                refusals);
     }
 
     void export(MetricSink out, String function) {
@@ -99,5 +122,10 @@ final class FunctionMeter {
         out.value(Metric.RPC_CALLS, failed.count(), function, "failed");
         out.histogram(Metric.RPC_SECONDS, succeeded, function, "succeeded");
         out.histogram(Metric.RPC_SECONDS, failed, function, "failed");
+        // Most functions never refuse, and a histogram has many series.
+        if (refused.count() > 0) {
+            out.value(Metric.RPC_CALLS, refused.count(), function, "refused");
+            out.histogram(Metric.RPC_SECONDS, refused, function, "refused");
+        }
     }
 }

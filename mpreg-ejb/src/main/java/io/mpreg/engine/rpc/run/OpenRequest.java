@@ -5,6 +5,7 @@ import io.mpreg.api.Headers;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.rpc.Command;
 import io.mpreg.api.rpc.CommandOutcome;
+import io.mpreg.api.rpc.CommandStatus;
 import io.mpreg.api.rpc.RpcRequest;
 import io.mpreg.api.rpc.RpcResult;
 import io.mpreg.api.spi.TraceScope;
@@ -170,11 +171,28 @@ public abstract sealed class OpenRequest permits SingleCall, GraphRequest, Drive
     final void complete(RpcResult composed, long now) {
         release();
         onEnd.accept(this);
-        events.requestCompleted(now - acceptedAt, composed.successRate());
+        boolean healthy = composed.successRate() == 100 || isOnlyRefused(composed);
+        events.requestCompleted(now - acceptedAt, composed.successRate(), healthy);
         if (span != null) {
-            span.end(firstError(composed));
+            span.end(healthy ? "" : firstError(composed));
         }
         result.complete(composed);
+    }
+
+    /** Returns whether refusals for business reasons are the only failures of a request. */
+    private static boolean isOnlyRefused(RpcResult result) {
+        boolean refused = false;
+        for (CommandOutcome outcome : result.outcomes().values()) {
+            if (outcome.error().filter(CommandOutcome.Error::refusal).isPresent()) {
+                refused = true;
+            } else if (outcome.status() == CommandStatus.FAILED
+                    || outcome.status() == CommandStatus.TIMED_OUT) {
+                return false;
+            }
+        }
+        return refused
+                && result.compensations().values().stream()
+                        .allMatch(undo -> undo.status() == CommandStatus.SUCCEEDED);
     }
 
     private static String firstError(RpcResult result) {
@@ -182,7 +200,7 @@ public abstract sealed class OpenRequest permits SingleCall, GraphRequest, Drive
                 .flatMap(outcome -> outcome.error().stream())
                 .map(CommandOutcome.Error::code)
                 .findFirst()
-                .orElse(result.successRate() == 100 ? "" : ErrorCode.EXECUTION_FAILED.id());
+                .orElse(ErrorCode.EXECUTION_FAILED.id());
     }
 
     /** Ends the open commands without an outcome, and the span with an error code or none. */

@@ -2,6 +2,7 @@ package io.mpreg.engine.rpc.run;
 
 import io.mpreg.api.MpregSystem;
 import io.mpreg.api.rpc.CommandOutcome;
+import io.mpreg.api.rpc.CommandStatus;
 import io.mpreg.api.rpc.LevelResult;
 import io.mpreg.api.rpc.RpcRequest;
 import io.mpreg.engine.gate.ClientContext;
@@ -10,12 +11,9 @@ import io.mpreg.engine.monitor.Monitor;
 import io.mpreg.engine.rpc.await.EventWaitRegistry;
 import io.mpreg.engine.rpc.graph.CommandEnd;
 import io.mpreg.engine.topic.TopicName;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The lifecycle events of one request. They go to the monitor and, with progress on, to topics. An
@@ -33,11 +31,10 @@ final class RequestEvents {
     private final ProgressPublisher topics;
     private final boolean progress;
 
-    // Only the thread that ends a command or the request uses these two.
-    /** The commands whose functions have refused their calls; null if there are none. */
-    private @Nullable Set<String> refused;
-
-    private boolean faulted;
+    /**
+     * Whether a function has refused a call of the request. Used by the thread that ends commands.
+     */
+    private boolean refused;
 
     RequestEvents(
             RequestServices services,
@@ -62,12 +59,17 @@ final class RequestEvents {
         }
     }
 
-    void requestCompleted(long nanos, double successRate) {
+    /**
+     * Records the end of the request.
+     *
+     * @param healthy whether it has succeeded, or has failed by refusals alone
+     */
+    void requestCompleted(long nanos, double successRate, boolean healthy) {
         if (watched()) {
             record(
                     "rpc.completed",
                     nanos,
-                    successRate == 100 || (refused != null && !faulted),
+                    healthy,
                     successRate == 100
                             ? COMPLETE
                             : Map.of("successRate", Double.toString(successRate)));
@@ -106,7 +108,7 @@ final class RequestEvents {
             record(
                     outcome.succeeded() ? "rpc.command.completed" : "rpc.command.failed",
                     run.started() ? run.endedAt() - run.startedAt() : 0,
-                    outcome.succeeded() || isExcused(run, outcome),
+                    outcome.succeeded() || isExcused(outcome),
                     ending(run, outcome));
         }
         // Another request may wait for this command's end even if progress is off.
@@ -116,24 +118,20 @@ final class RequestEvents {
         }
     }
 
-    /**
-     * Returns whether a command has refused its call, or was skipped because of a refusal. Neither
-     * counts against health, nor does a request that has no other failures.
-     */
-    private boolean isExcused(CommandRun run, CommandEnd outcome) {
-        Set<String> known = refused;
+    /** Notes a refusal ahead of the ends of the commands that it has stopped. */
+    void refused() {
+        refused = true;
+    }
+
+    /* Neither a refusal nor a command that it has stopped counts against health. */
+    private boolean isExcused(CommandEnd outcome) {
         if (outcome.error().filter(CommandOutcome.Error::refusal).isPresent()) {
-            if (known == null) {
-                known = new HashSet<>();
-                refused = known;
-            }
-            known.add(run.plan().name());
+            refused = true;
             return true;
         }
-        boolean excused =
-                known != null && outcome.skippedBecause().filter(known::contains).isPresent();
-        faulted |= !excused;
-        return excused;
+        return refused
+                && (outcome.status() == CommandStatus.SKIPPED
+                        || outcome.status() == CommandStatus.CANCELLED);
     }
 
     void functionEnded(TopicName topic, CommandRun run, CommandEnd outcome) {

@@ -211,10 +211,24 @@ final class Calls {
                 i < call.graph().calls();
                 i = reported.nextClearBit(i + 1)) {
             if (history.outcome(i) != null) {
+                if (hasRefusal()) {
+                    request().refused();
+                }
                 forEachPlan(this::report);
                 return;
             }
         }
+    }
+
+    private boolean hasRefusal() {
+        return call.graph().commands().stream()
+                .map(plan -> history.outcome(plan.index()))
+                .anyMatch(
+                        outcome ->
+                                outcome != null
+                                        && outcome.error()
+                                                .filter(CommandOutcome.Error::refusal)
+                                                .isPresent());
     }
 
     private void report(CommandPlan plan) {

@@ -3,6 +3,7 @@ package io.mpreg.engine.rpc.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.mpreg.api.MpregRefusalException;
+import io.mpreg.api.MpregSystem;
 import io.mpreg.api.rpc.Cacheability;
 import io.mpreg.api.rpc.Command;
 import io.mpreg.api.rpc.CommandOutcome;
@@ -12,6 +13,7 @@ import io.mpreg.api.rpc.RpcContext;
 import io.mpreg.api.rpc.RpcRequest;
 import io.mpreg.api.rpc.RpcResult;
 import io.mpreg.api.workflow.Retry;
+import io.mpreg.api.workflow.WorkflowState;
 import io.mpreg.engine.cluster.FullLanes;
 import io.mpreg.engine.cluster.spi.Lane;
 import io.mpreg.wire.Fields;
@@ -63,6 +65,30 @@ class RemoteCallTest extends ClusterFixture {
 
         assertThat(nodes.await(result).outcomes().get("x").error())
                 .contains(new CommandOutcome.Error("MPREG-1003", "no", "declined", true));
+    }
+
+    @Test
+    void sagasThatARefusalStopsLeaveTheNodeHealthy() {
+        rpc("b").register(
+                        F,
+                        call -> {
+                            throw new MpregRefusalException("declined", "no");
+                        });
+        String id =
+                nodes.await(
+                        rpc("a").submitAsync(
+                                        RpcRequest.of(
+                                                Command.of("later", "mpreg.echo", 1)
+                                                        .delay(Duration.ofDays(1)),
+                                                Command.of("slow", "mpreg.sleep", 20_000),
+                                                Command.of("reserve", "mpreg.echo", 1)
+                                                        .compensate("mpreg.echo", 2),
+                                                X.follows("reserve"))));
+        pass(1_000);
+
+        assertThat(rpc("a").result(id).orElseThrow().state()).isEqualTo(WorkflowState.COMPENSATED);
+        assertThat(nodes.client("a").monitor().health().systems().get(MpregSystem.RPC).errorRate())
+                .isZero();
     }
 
     @Test
