@@ -32,6 +32,7 @@ import io.mpreg.bench.router.RouterWorkload;
 import io.mpreg.bench.rpc.CallWorkload;
 import io.mpreg.bench.rpc.GraphWorkload;
 import io.mpreg.bench.rpc.TriggerWorkload;
+import io.mpreg.bench.saga.SagasWorkload;
 import io.mpreg.bench.scenario.ScenariosWorkload;
 import io.mpreg.bench.scenario.UpgradeWorkload;
 import io.mpreg.bench.server.StartMode;
@@ -42,6 +43,7 @@ import io.mpreg.bench.topics.TopicsWorkload;
 import io.mpreg.bench.transactions.CostWorkload;
 import io.mpreg.bench.transactions.OutboxKillWorkload;
 import io.mpreg.bench.transactions.RollbackWorkload;
+import io.mpreg.bench.workflow.WorkflowWorkload;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -101,6 +103,11 @@ public final class Workloads {
                     WorkloadSpec.of("rpc-graph", root -> new GraphWorkload())
                             .beside("level-by-level")
                             .takes("rounds runs seed"),
+                    WorkloadSpec.of("workflow", WorkflowWorkload::new)
+                            .on("liberty", StartMode.BRIEF)
+                            .beside("temporal")
+                            .takes("rounds seconds warm-up parts callers waiting restarts heap")
+                            .takes("results port mpreg.*"),
                     WorkloadSpec.of("federation", FederationWorkload::new)
                             .on("liberty", StartMode.BRIEF)
                             .beside("nats rabbitmq")
@@ -170,6 +177,9 @@ public final class Workloads {
                             .on("mixed", StartMode.BRIEF)
                             .takes("restarts rounds faults sleep seed rate link")
                             .takes("nodes ear port mpreg.*"),
+                    WorkloadSpec.of("sagas", SagasWorkload::new)
+                            .on("mixed", StartMode.BRIEF)
+                            .takes("sagas rounds faults replicated seed nodes ear port mpreg.*"),
                     WorkloadSpec.of("scenarios", ScenariosWorkload::new)
                             .on("mixed", StartMode.BRIEF)
                             .takes("only nodes ear port mpreg.*"),

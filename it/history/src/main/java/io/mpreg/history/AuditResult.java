@@ -3,7 +3,7 @@ package io.mpreg.history;
 import java.util.List;
 
 /**
- * The result of the check of a lock, a counter or a schedule.
+ * The result of the check of a lock, a counter, a schedule or sagas.
  *
  * @param succeeded the operations that are known to have taken effect
  * @param uncertain the operations without an answer, which may have taken effect

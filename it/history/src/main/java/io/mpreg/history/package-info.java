@@ -3,7 +3,8 @@
  * fault rig use them. Start at {@link io.mpreg.history.DeliveryAudit} for messages, at {@link
  * io.mpreg.history.StreamAudit} for offsets, at {@link io.mpreg.history.LockAudit} and {@link
  * io.mpreg.history.CounterAudit} for locks and counters, at {@link io.mpreg.history.ScheduleAudit}
- * for schedules, and at {@link io.mpreg.history.Linearizability} for other objects.
+ * for schedules, at {@link io.mpreg.history.SagaAudit} for sagas, and at {@link
+ * io.mpreg.history.Linearizability} for other objects.
  */
 @NullMarked
 package io.mpreg.history;

@@ -47,6 +47,7 @@ public final class Rig implements Closeable {
 
     private final Servers servers;
     private final RigPlan plan;
+    private final List<Path> wars;
     private final ProxyNetwork network = new ProxyNetwork();
     private final List<RigNode> nodes = new ArrayList<>();
     private final List<ProxyNetwork.Proxy> proxies = new ArrayList<>();
@@ -56,6 +57,12 @@ public final class Rig implements Closeable {
 
     /** Installs the servers with empty data folders, and starts none. */
     public Rig(Path root, RigPlan plan) throws IOException {
+        this(root, plan, List.of());
+    }
+
+    /** Installs the servers, each with these applications beside MPREG. */
+    public Rig(Path root, RigPlan plan, List<Path> wars) throws IOException {
+        this.wars = List.copyOf(wars);
         this.servers = new Servers(root);
         // An open breaker would keep the load away from a node for a minute after each fault.
         this.plan = plan.withDefault("mpreg.transport.breaker", "false");
@@ -119,8 +126,7 @@ public final class Rig implements Closeable {
     }
 
     private RigNode install(NodeSpec spec) throws IOException {
-        servers.install(
-                spec, new ServerSetup(Optional.empty(), List.of(), ServerSetup.Profile.LEAN));
+        servers.install(spec, new ServerSetup(Optional.empty(), wars, ServerSetup.Profile.LEAN));
         if (plan.build().isPresent()) {
             servers.deploy(spec, plan.build().get());
         }

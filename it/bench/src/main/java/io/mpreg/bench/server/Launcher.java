@@ -1,6 +1,7 @@
 package io.mpreg.bench.server;
 
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
 
 /** The start procedure of one application server. */
@@ -11,6 +12,9 @@ interface Launcher {
 
     /** Puts a build of MPREG into an installed server that does not run. */
     void deploy(NodeSpec spec, Build build) throws IOException;
+
+    /** Returns the folder of the applications, in which the running server notices changes. */
+    Path applications(NodeSpec spec);
 
     /** Returns the URL of the server's readiness check. */
     String readiness(NodeSpec spec);

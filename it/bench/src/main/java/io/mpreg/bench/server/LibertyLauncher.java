@@ -57,6 +57,11 @@ final class LibertyLauncher implements Launcher {
     }
 
     @Override
+    public Path applications(NodeSpec spec) {
+        return server(spec).resolve("apps");
+    }
+
+    @Override
     public String readiness(NodeSpec spec) {
         return spec.http() + "/health/ready";
     }

@@ -6,6 +6,7 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -125,6 +126,14 @@ public final class Servers {
     /** Replaces MPREG in an installed server that does not run. */
     public void deploy(NodeSpec spec, Build build) throws IOException {
         Launcher.of(spec.product(), tree).deploy(spec, build);
+    }
+
+    /** Replaces a web application in one step. A running server redeploys it within seconds. */
+    public void replaceApplication(NodeSpec spec, Path war) throws IOException {
+        Path copy = spec.folder().resolve(war.getFileName());
+        Folders.replace(war, copy);
+        Path folder = Launcher.of(spec.product(), tree).applications(spec);
+        Files.move(copy, folder.resolve(war.getFileName()), StandardCopyOption.ATOMIC_MOVE);
     }
 
     /** Empties the data folder of a server that does not run. */

@@ -52,6 +52,11 @@ final class WildFlyLauncher implements Launcher {
     }
 
     @Override
+    public Path applications(NodeSpec spec) {
+        return spec.folder().resolve("standalone/deployments");
+    }
+
+    @Override
     public String readiness(NodeSpec spec) {
         int port = spec.port() - STANDARD_PORT + MANAGEMENT_PORT;
         return "http://127.0.0.1:" + port + "/health/ready";

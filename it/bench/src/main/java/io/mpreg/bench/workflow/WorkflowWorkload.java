@@ -1,0 +1,171 @@
+package io.mpreg.bench.workflow;
+
+import io.mpreg.bench.Options;
+import io.mpreg.bench.UsageException;
+import io.mpreg.bench.Workload;
+import io.mpreg.bench.peer.PeerFacts;
+import io.mpreg.bench.peer.PeerLibrary;
+import io.mpreg.bench.peer.TemporalServer;
+import io.mpreg.bench.report.Lines;
+import io.mpreg.bench.server.Application;
+import io.mpreg.bench.server.ClusterSpecs;
+import io.mpreg.bench.server.NodeSpec;
+import io.mpreg.bench.server.Product;
+import io.mpreg.bench.server.RunningNode;
+import io.mpreg.bench.server.Servers;
+import io.mpreg.client.MpregClients;
+import io.mpreg.client.RemoteMpregClient;
+import io.mpreg.client.RemoteOptions;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Sagas a second on one node and on three, beside Temporal and three durable sends in a row; the
+ * heap and the start of a node with waiting requests; and the lookup of a result.
+ */
+public final class WorkflowWorkload implements Workload {
+
+    private static final int PORT = 9520;
+    private static final String TEMPORAL = "temporal";
+
+    private final Path root;
+    private final Servers servers;
+
+    /** A measurement with a client at each node. */
+    private interface Part {
+        void measure(List<RemoteMpregClient> clients) throws Exception;
+    }
+
+    public WorkflowWorkload(Path root) {
+        this.root = root;
+        servers = new Servers(root);
+    }
+
+    @Override
+    public void measure(Options options, Lines lines) throws Exception {
+        List<String> parts = options.choices("parts", "single", "replicated", "waiting", "results");
+        String on = options.choice("on", "liberty", "wildfly");
+        int results = options.number("results", options.quick() ? 2_000 : 100_000);
+        int rounds = options.number("rounds", options.quick() ? 2 : 5);
+        if (results < 1 || rounds < 1) {
+            throw new UsageException("--set results and --set rounds take 1 or more");
+        }
+        if (parts.contains("single")) {
+            run(
+                    List.of(single(options, Map.of())),
+                    clients -> besideTemporal(new RatePart(clients, on), options, lines));
+        }
+        if (parts.contains("replicated")) {
+            run(
+                    ClusterSpecs.of(
+                            servers,
+                            "workflow",
+                            on,
+                            3,
+                            options.number("port", PORT),
+                            configuration(options, Map.of("mpreg.queue.replicas", "mpreg.rpc.#=3")),
+                            Set.of(Application.MPREG)),
+                    clients -> new RatePart(clients, on).measure(options, lines));
+        }
+        if (parts.contains("waiting")) {
+            new WaitingPart(servers, single(options, Map.of()), options).measure(lines);
+        }
+        if (parts.contains("results")) {
+            String count = Integer.toString(results);
+            Map<String, String> room =
+                    Map.of("mpreg.rpc.durable-results", count, "mpreg.rpc.durable-calls", count);
+            run(
+                    List.of(single(options, room)),
+                    clients -> new ResultsPart(clients.get(0), results).measure(rounds, on, lines));
+        }
+    }
+
+    private NodeSpec single(Options options, Map<String, String> defaults) throws IOException {
+        Path folder = servers.folder("workflow");
+        return new NodeSpec(
+                Product.of(options.choice("on", "liberty", "wildfly")),
+                "workflow",
+                "a",
+                Servers.freePort(options.number("port", PORT)),
+                folder,
+                folder.resolve("data"),
+                configuration(options, defaults),
+                Set.of(Application.MPREG));
+    }
+
+    private static Map<String, String> configuration(
+            Options options, Map<String, String> defaults) {
+        Map<String, String> all = new HashMap<>(defaults);
+        all.putAll(options.settings());
+        all.keySet().removeIf(key -> !key.startsWith("mpreg."));
+        return all;
+    }
+
+    private void run(List<NodeSpec> specs, Part part) throws Exception {
+        List<RunningNode> nodes = servers.startCluster(specs);
+        List<RemoteMpregClient> clients = new ArrayList<>();
+        try {
+            for (NodeSpec spec : specs) {
+                clients.add(MpregClients.connect(RemoteOptions.to(spec.webSocket())));
+            }
+            part.measure(clients);
+        } finally {
+            clients.forEach(RemoteMpregClient::close);
+            nodes.forEach(servers::kill);
+            for (RunningNode node : nodes) {
+                servers.stop(node);
+                servers.wipe(node.spec());
+            }
+        }
+    }
+
+    private void besideTemporal(RatePart part, Options options, Lines lines) throws Exception {
+        Optional<ClassLoader> sdk =
+                options.measures(TEMPORAL) ? temporalSdk(lines) : Optional.empty();
+        if (sdk.isEmpty()) {
+            part.measure(options, lines);
+            return;
+        }
+        Path binary = TemporalServer.binary().orElseThrow();
+        // gRPC finds its transport by this loader.
+        Thread.currentThread().setContextClassLoader(sdk.get());
+        try (TemporalServer server = TemporalServer.start(binary, servers.fresh(TEMPORAL));
+                SagaPeer peer =
+                        sdk.get()
+                                .loadClass(adapters() + ".TemporalSagas")
+                                .asSubclass(SagaPeer.class)
+                                .getConstructor(String.class)
+                                .newInstance(server.address())) {
+            part.add(
+                    TEMPORAL,
+                    peer,
+                    new PeerFacts(
+                            TemporalServer.version(binary),
+                            "forced; the development server with SQLite",
+                            true));
+            part.measure(options, lines);
+        }
+    }
+
+    private static String adapters() {
+        return SagaPeer.class.getPackageName() + "." + TEMPORAL;
+    }
+
+    private Optional<ClassLoader> temporalSdk(Lines lines) throws Exception {
+        if (TemporalServer.binary().isEmpty()) {
+            lines.skipped(TEMPORAL, "not installed");
+            return Optional.empty();
+        }
+        Optional<ClassLoader> sdk = new PeerLibrary(root, TEMPORAL).load(adapters());
+        if (sdk.isEmpty()) {
+            lines.skipped(TEMPORAL, "Maven cannot fetch its SDK");
+        }
+        return sdk;
+    }
+}
