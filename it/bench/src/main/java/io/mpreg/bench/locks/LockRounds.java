@@ -17,6 +17,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.IntFunction;
 
 /**
@@ -26,6 +27,11 @@ import java.util.function.IntFunction;
 final class LockRounds implements AutoCloseable {
     private static final double NANOS_PER_SECOND = 1e9;
     private static final int ADDS_TARGET = 20_000;
+
+    /** Longer than a request takes, so that holders would meet if the lock let them. */
+    private static final long HOLD_NANOS = 5_000_000;
+
+    private static final double EXCLUSION_SECONDS = 0.3;
 
     /** A use, whose name is that of its metric. A lock counts once for its grant and release. */
     private enum Use {
@@ -55,8 +61,19 @@ final class LockRounds implements AutoCloseable {
         threads = Executors.newFixedThreadPool(callers);
     }
 
-    /** Gives each subject the same time under load, and forgets the figures. */
+    /**
+     * Checks that each subject's lock excludes, gives each the same time under load, and forgets
+     * the figures.
+     */
     void warmUp(double seconds) throws Exception {
+        for (LockSubject subject : subjects) {
+            lock(
+                    subject,
+                    Math.min(callers, 2 * LockSubject.NODES),
+                    1,
+                    EXCLUSION_SECONDS,
+                    exclusive(subject));
+        }
         round(seconds / Use.values().length / 2);
         round(seconds / Use.values().length / 2);
         rates.clear();
@@ -77,19 +94,16 @@ final class LockRounds implements AutoCloseable {
 
     private double measure(Use use, LockSubject subject, double seconds) throws Exception {
         return switch (use) {
-            case SEQUENTIAL_LOCKS -> lock(subject, 1, 1, seconds);
-            case LOCKS -> lock(subject, callers, callers, seconds);
-            case CONTENDED_LOCKS -> lock(subject, callers, 1, seconds);
+            case SEQUENTIAL_LOCKS -> lock(subject, 1, 1, seconds, () -> {});
+            case LOCKS -> lock(subject, callers, callers, seconds, () -> {});
+            case CONTENDED_LOCKS -> lock(subject, callers, 1, seconds, () -> {});
             case ADDS -> add(subject.counter().orElseThrow(), seconds);
         };
     }
 
-    private double lock(LockSubject subject, int holders, int locks, double seconds)
+    private double lock(LockSubject subject, int holders, int locks, double seconds, Runnable work)
             throws Exception {
-        List<Runnable> guards = new ArrayList<>();
-        for (int i = 0; i < locks; i++) {
-            guards.add(exclusive(subject));
-        }
+
         long began = System.nanoTime();
         long end = began + (long) (seconds * NANOS_PER_SECOND);
         List<Callable<Integer>> loops = new ArrayList<>();
@@ -101,7 +115,7 @@ final class LockRounds implements AutoCloseable {
                         int grants = 0;
                         do {
                             int client = (caller + grants++) % LockSubject.NODES;
-                            subject.locking().hold(client, name, guards.get(caller % locks));
+                            subject.locking().hold(client, name, work);
                         } while (System.nanoTime() - end < 0);
                         return grants;
                     });
@@ -117,7 +131,9 @@ final class LockRounds implements AutoCloseable {
     private static Runnable exclusive(LockSubject subject) {
         AtomicInteger inside = new AtomicInteger();
         return () -> {
-            if (inside.incrementAndGet() != 1 || inside.decrementAndGet() != 0) {
+            boolean alone = inside.incrementAndGet() == 1;
+            LockSupport.parkNanos(HOLD_NANOS);
+            if (inside.decrementAndGet() != 0 || !alone) {
                 throw new IllegalStateException("a lock of " + subject.name() + " has two holders");
             }
         };

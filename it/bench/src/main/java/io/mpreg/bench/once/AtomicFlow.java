@@ -53,8 +53,10 @@ final class AtomicFlow implements OnceFlow {
             return false;
         }
         var sum = sums.pick(caller.random());
+        long began = System.nanoTime();
         var call = sum.audit().adding(1);
         call.returned(ask(probe, sum.name(), "INCREMENT", Map.of(), call).whole("newValue"));
+        sums.succeeded(sum, began);
         return true;
     }
 
@@ -104,6 +106,11 @@ final class AtomicFlow implements OnceFlow {
             }
             throw e;
         }
+    }
+
+    @Override
+    public List<String> stalledSince(long nanoTime) {
+        return sums.stalledSince(nanoTime);
     }
 
     @Override

@@ -2,12 +2,14 @@ package io.mpreg.bench.once;
 
 import io.mpreg.history.AuditResult;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * The names that a flow has used, each with its audit. Two are in use: a lasting one meets every
@@ -22,6 +24,10 @@ final class AuditedNames<A> {
     private final String prefix;
     private final Supplier<A> audits;
     private final List<Named<A>> all = new ArrayList<>();
+
+    /** The time at which the last successful operation on each name began. */
+    private final Map<String, Long> successes = new HashMap<>();
+
     private Named<A> lasting;
     private Named<A> young;
 
@@ -53,6 +59,18 @@ final class AuditedNames<A> {
     synchronized void replaceBoth() {
         lasting = add();
         young = add();
+    }
+
+    /** Records the success of an operation that began at a time. */
+    synchronized void succeeded(Named<A> named, long beganNanos) {
+        successes.merge(named.name, beganNanos, (one, other) -> one - other > 0 ? one : other);
+    }
+
+    /** Returns the names in use on which no operation that began after a time has succeeded. */
+    synchronized List<String> stalledSince(long nanoTime) {
+        return Stream.of(lasting.name, young.name)
+                .filter(name -> successes.getOrDefault(name, nanoTime) - nanoTime <= 0)
+                .toList();
     }
 
     synchronized List<Named<A>> all() {

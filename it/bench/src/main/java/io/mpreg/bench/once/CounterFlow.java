@@ -27,6 +27,7 @@ final class CounterFlow implements OnceFlow {
         NodeProbe probe = caller.probe();
         var counter = counters.pick(caller.random());
         boolean adding = caller.random().nextInt(4) > 0;
+        long began = System.nanoTime();
         var call = adding ? counter.audit().adding(1) : counter.audit().reading();
         try {
             call.returned(
@@ -34,6 +35,9 @@ final class CounterFlow implements OnceFlow {
                                     adding ? "counter.add" : "counter.get",
                                     Map.of("counter", counter.name()))
                             .whole("value"));
+            if (adding) {
+                counters.succeeded(counter, began);
+            }
             return adding;
         } catch (RequestRefused e) {
             if (e.isWithoutEffect()) {
@@ -41,6 +45,11 @@ final class CounterFlow implements OnceFlow {
             }
             throw e;
         }
+    }
+
+    @Override
+    public List<String> stalledSince(long nanoTime) {
+        return counters.stalledSince(nanoTime);
     }
 
     @Override

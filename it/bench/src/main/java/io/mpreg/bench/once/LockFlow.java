@@ -88,6 +88,7 @@ final class LockFlow implements OnceFlow {
                 return false;
             }
             recordGrant(attempt, lock.get());
+            locks.succeeded(named, began);
             lock.get().onLost(attempt::ended);
             TimeUnit.MILLISECONDS.sleep(drawHold(caller.random()));
             return true;
@@ -138,6 +139,7 @@ final class LockFlow implements OnceFlow {
                 return false;
             }
             attempt.granted(grant.whole("fence"));
+            locks.succeeded(named, began);
             lease = Map.of("lease", grant.text("lease"));
             for (long left = drawHold(random); left >= 0; left -= RENEWAL_MS) {
                 TimeUnit.MILLISECONDS.sleep(Math.min(left, RENEWAL_MS));
@@ -177,6 +179,11 @@ final class LockFlow implements OnceFlow {
     @Override
     public void recovered() {
         locks.all().forEach(lock -> lock.audit().recovered());
+    }
+
+    @Override
+    public List<String> stalledSince(long nanoTime) {
+        return locks.stalledSince(nanoTime);
     }
 
     @Override

@@ -20,6 +20,14 @@ interface OnceFlow extends AutoCloseable {
     /** Tells that a fault is about to begin. */
     default void disturbed() {}
 
+    /**
+     * Returns the locks, counters or keys without a success since a time. A caller alone cannot
+     * tell, because it may succeed on another name.
+     */
+    default List<String> stalledSince(long nanoTime) {
+        return List.of();
+    }
+
     /** Tells that the cluster is whole, and that all callers have succeeded since. */
     default void recovered() {}
 

@@ -14,10 +14,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * Callers of locks, counters and atomic cache operations, and consumers of schedules, at every node
- * of a rig. After each fault every one of them has to succeed again.
+ * of a rig. After each fault every one of them has to succeed again, and so has every name in use.
  *
  * <p><b>Threads.</b> The thread that drives the rig drives the load.
  */
@@ -112,7 +113,10 @@ public final class OnceLoad implements AutoCloseable {
     }
 
     private List<String> stalled(long since) {
-        return callers.stream().flatMap(caller -> caller.stalledSince(since).stream()).toList();
+        return Stream.concat(
+                        callers.stream().flatMap(caller -> caller.stalledSince(since).stream()),
+                        flows.stream().flatMap(flow -> flow.stalledSince(since).stream()))
+                .toList();
     }
 
     /** Waits for the last messages of the schedules, and ends the callers. */
