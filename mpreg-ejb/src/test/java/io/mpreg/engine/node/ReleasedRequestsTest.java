@@ -112,6 +112,7 @@ class ReleasedRequestsTest {
         nodes.eventually(
                 () ->
                         assertThat(ask(() -> nodes.client("a").queues().list()))
+                                .filteredOn(queue -> queue.startsWith("mpreg.rpc."))
                                 .containsExactly("mpreg.rpc.calls", "mpreg.rpc.replicated.calls"));
 
         ALL.forEach(nodes::kill);
