@@ -137,6 +137,7 @@ public final class Administration implements AutoCloseable {
                                     "recovered",
                                     "replaced",
                                     "messageId",
+                                    "requestId",
                                     "offset",
                                     "fence",
                                     "value",

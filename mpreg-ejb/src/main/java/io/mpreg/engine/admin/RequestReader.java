@@ -9,6 +9,7 @@ import io.mpreg.wire.Fields;
 import io.mpreg.wire.json.Json;
 import io.mpreg.wire.json.JsonException;
 import io.mpreg.wire.json.RawPaths;
+import io.mpreg.wire.rpc.CallWriter;
 import io.mpreg.wire.text.LogText;
 import io.mpreg.wire.text.MalformedTextException;
 import io.mpreg.wire.text.SavedText;
@@ -33,7 +34,9 @@ final class RequestReader {
      */
     private static final String IN_QUERY = "-";
 
-    private static final RawPaths PAYLOAD = RawPaths.of("payload");
+    private static final RawPaths VALUES =
+            CallWriter.ARGUMENTS.and(
+                    "payload", "commands.after.default", "commands.after.condition");
 
     private final OpenApi api;
     private final int maxBody;
@@ -154,7 +157,7 @@ final class RequestReader {
                         "the body has more than " + maxBody + " bytes (mpreg.transport.max-frame)",
                         Map.of("limit", maxBody));
             }
-            Object tree = bytes.length == 0 ? Map.of() : Json.parse(utf8(bytes), PAYLOAD);
+            Object tree = bytes.length == 0 ? Map.of() : Json.parse(utf8(bytes), VALUES);
             if (!(tree instanceof Map<?, ?>)) {
                 throw MpregRequestException.field("body", "it must be a JSON object");
             }

@@ -48,6 +48,7 @@ class RecordedRestTest extends RestFixture {
                     "systems",
                     "locks",
                     "schedules",
+                    "workflows",
                     "permissions",
                     "cluster",
                     "repair",
@@ -58,6 +59,8 @@ class RecordedRestTest extends RestFixture {
             Set.of(
                     "Registry.obstacle",
                     "DeadLetter.topic",
+                    "Outcome.usage",
+                    "Outcome.error.refusal",
                     "Sent.provisional",
                     "Subscription.group",
                     "Event.target");

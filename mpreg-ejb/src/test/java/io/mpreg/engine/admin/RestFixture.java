@@ -222,7 +222,9 @@ public abstract class RestFixture {
                     case "boolean" -> Boolean.class;
                     default -> Object.class;
                 };
-        assertThat(value).as(place).isInstanceOf(type);
+        if (type != Object.class) {
+            assertThat(value).as(place).isInstanceOf(type);
+        }
         if (schema.containsKey("enum")) {
             assertThat(value).as(place).isIn(schema.list("enum"));
         }

@@ -132,14 +132,9 @@ final class CallResource {
 
     private static Row row(Inquiry in, CallView call) {
         String owner = call.caller().owner();
-        Predicate<String> mayCancel =
-                function ->
-                        in.mayAsOwner(
-                                Action.CANCEL,
-                                function,
-                                owner,
-                                in.permissions().allows(Action.CALL, function));
-        boolean cancellable = call.state().equals(RUNNING) && called(call).allMatch(mayCancel);
+        boolean cancellable =
+                call.state().equals(RUNNING)
+                        && called(call).allMatch(function -> mayCancel(in, owner, function));
         return new Row()
                 .with("id", call.id())
                 .with("correlationId", call.correlationId())
@@ -157,6 +152,12 @@ final class CallResource {
                                 .filter(step -> step.progress().status().isPresent())
                                 .count())
                 .with("may", cancellable ? List.of(Action.CANCEL.word()) : List.of());
+    }
+
+    /** Returns whether the caller may cancel an owner's call of a function. */
+    static boolean mayCancel(Inquiry in, String owner, String function) {
+        return in.mayAsOwner(
+                Action.CANCEL, function, owner, in.permissions().allows(Action.CALL, function));
     }
 
     private static Optional<Row> ownGraph(Inquiry in) {

@@ -116,6 +116,14 @@ public final class Routes {
         add("GET /calls/{id}", calls::graph);
         add("DELETE /calls/{id}", CallResource::cancel);
 
+        add("GET /workflows", WorkflowResource::list);
+        add("POST /workflows", WorkflowResource::submit);
+        add("GET /workflows/{workflow}", WorkflowResource::get);
+        add("GET /workflows/{workflow}/result", WorkflowResource::result);
+        add("POST /workflows/{workflow}/retry", WorkflowResource::retry);
+        add("POST /workflows/{workflow}/skip", WorkflowResource::skip);
+        add("POST /workflows/{workflow}/cancel", WorkflowResource::cancel);
+
         RegionResource regions = new RegionResource(steps, history);
         add("GET /regions", regions::list);
         add("GET /regions/{region}", RegionResource::settings);

@@ -55,7 +55,7 @@ public record RestResponse(int status, Map<String, String> headers, Payload body
             return special.intValue();
         }
         return switch (error.code()) {
-            case BAD_REQUEST, CONVERSION -> 400;
+            case BAD_REQUEST, BAD_GRAPH, CONVERSION -> 400;
             case NOT_AUTHENTICATED -> 401;
             case FORBIDDEN -> 403;
             case NOT_FOUND -> 404;

@@ -8,6 +8,7 @@ import io.mpreg.api.federation.FederationPlan;
 import io.mpreg.api.monitor.HealthReport;
 import io.mpreg.api.route.Explanation;
 import io.mpreg.api.stream.StreamInfo;
+import io.mpreg.api.workflow.WorkflowStatus;
 import io.mpreg.engine.admin.Administration;
 import io.mpreg.engine.admin.inquiry.Curves;
 import io.mpreg.engine.registry.spi.RegistryStatus;
@@ -29,6 +30,7 @@ import io.mpreg.wire.queue.QueueForms;
 import io.mpreg.wire.queue.StreamForms;
 import io.mpreg.wire.replica.ReplicaForms;
 import io.mpreg.wire.route.RouteForms;
+import io.mpreg.wire.rpc.WorkflowForms;
 import io.mpreg.wire.schedule.ScheduleForms;
 import io.mpreg.wire.transaction.TransactionForms;
 import java.io.IOException;
@@ -89,6 +91,10 @@ class OpenApiFormsTest {
                 arguments("Addition", without(CounterForms.ADD.request().names(), "counter")),
                 arguments("ScheduleDefinition", without(ScheduleForms.SPEC.names(), "schedule")),
                 arguments("Schedule", with(ScheduleForms.INFO, "bytes", "may")),
+                arguments("Workflow", WorkflowForms.INFO.names()),
+                arguments("WorkflowGraph", with(WorkflowForms.WORKFLOW, "may")),
+                arguments("Step", Form.of(WorkflowStatus.Step.class).names()),
+                arguments("StepCall", Form.of(WorkflowStatus.Call.class).names()),
                 arguments("Registry", ClusterForms.REGISTRY.reply().names()),
                 arguments("RegistryNode", Form.of(RegistryStatus.Node.class).names()),
                 arguments("Forgotten", ClusterForms.FORGET.reply().names()),

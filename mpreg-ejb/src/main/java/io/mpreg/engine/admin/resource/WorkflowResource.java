@@ -1,0 +1,138 @@
+package io.mpreg.engine.admin.resource;
+
+import io.mpreg.api.ErrorCode;
+import io.mpreg.api.MpregException;
+import io.mpreg.api.MpregRequestException;
+import io.mpreg.api.rpc.RpcClient;
+import io.mpreg.api.rpc.RpcRequest;
+import io.mpreg.api.workflow.WorkflowPage;
+import io.mpreg.api.workflow.WorkflowState;
+import io.mpreg.api.workflow.WorkflowStatus;
+import io.mpreg.engine.admin.inquiry.Inquiry;
+import io.mpreg.engine.admin.inquiry.Paging;
+import io.mpreg.engine.admin.inquiry.Row;
+import io.mpreg.engine.gate.Action;
+import io.mpreg.wire.json.Json;
+import io.mpreg.wire.json.RawJson;
+import io.mpreg.wire.rpc.CallReader;
+import io.mpreg.wire.rpc.ResultForm;
+import io.mpreg.wire.rpc.RpcForms;
+import io.mpreg.wire.rpc.WorkflowForms;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+
+/** Submitted requests, with their steps and their results. */
+final class WorkflowResource {
+    private static final String ID = "workflow";
+    private static final String COMPENSATING = "compensating";
+
+    private WorkflowResource() {}
+
+    static Row list(Inquiry in) {
+        Row query = fields(in).with("limit", (long) Paging.limit(in, Paging.SIZE));
+        query.computeIfPresent("state", (name, state) -> state.toString().toUpperCase(Locale.ROOT));
+        WorkflowPage page = in.about(query).perform(WorkflowForms.LIST, rpc(in)::workflows);
+        Row counts = new Row();
+        for (WorkflowState state : WorkflowState.values()) {
+            counts.with(state.name(), page.counts().getOrDefault(state, 0L));
+        }
+        return new Row()
+                .with("items", page.workflows().stream().map(WorkflowForms.INFO::json).toList())
+                .with("cursor", page.next())
+                .with("counts", counts)
+                .with("stuck", page.stuck())
+                .with("unanswered", page.missing());
+    }
+
+    static Row get(Inquiry in) {
+        WorkflowStatus status = status(in);
+        // A status has the user's name, and permissions compare the stored name of an owner.
+        String user = status.info().owner();
+        String owner = user.equals(in.caller().principal()) ? in.caller().owner() : user;
+        boolean steerable =
+                !status.state().isFinal()
+                        && status.steps().stream()
+                                .map(step -> step.call().function())
+                                .distinct()
+                                .allMatch(function -> CallResource.mayCancel(in, owner, function));
+        return Row.of(WorkflowForms.WORKFLOW.json(status))
+                .with("may", steerable ? List.of(Action.CANCEL.word()) : List.of());
+    }
+
+    static Row result(Inquiry in) {
+        return in.perform("rpc.result", any -> rpc(in).result(in.text(ID)))
+                .map(result -> Row.of(ResultForm.withState(result)))
+                .orElseThrow(() -> conflict(in, status(in), "it has no result yet; ask again"));
+    }
+
+    static Row submit(Inquiry in) {
+        Row request = fields(in);
+        // The reader of a call takes the commands as text, as they come in a frame.
+        request.computeIfPresent("commands", (name, tree) -> new RawJson(Json.write(tree)));
+        return in.about(request)
+                .perform(
+                        "rpc.submit",
+                        fields -> {
+                            RpcRequest call = CallReader.request(fields);
+                            String id = in.await(rpc(in).submitAsync(call).toCompletableFuture());
+                            return new Row().with("requestId", id);
+                        });
+    }
+
+    static Row retry(Inquiry in) {
+        if (!byId(in).perform(WorkflowForms.RETRY, rpc(in)::retry)) {
+            throw conflict(in, status(in), "none of its calls waits for a next try");
+        }
+        return new Row().with("retried", true);
+    }
+
+    /* A skip has two meanings, and the workflow may turn while an operator reads the question. */
+    static Row skip(Inquiry in) {
+        if (in.given().has(COMPENSATING)) {
+            WorkflowStatus status = status(in);
+            if (in.given().flag(COMPENSATING) != (status.state() == WorkflowState.COMPENSATING)) {
+                throw conflict(in, status, "nothing was skipped; look at it again");
+            }
+        }
+        if (!byId(in).perform(
+                        WorkflowForms.SKIP,
+                        skip -> rpc(in).skip(skip.requestId(), skip.command()))) {
+            throw conflict(in, status(in), "nothing is left to skip");
+        }
+        return new Row().with("skipped", true);
+    }
+
+    static Row cancel(Inquiry in) {
+        if (!byId(in).perform(RpcForms.CANCEL, rpc(in)::cancel)) {
+            throw conflict(in, status(in), "nothing is left to cancel");
+        }
+        return new Row().with("cancelled", true);
+    }
+
+    private static WorkflowStatus status(Inquiry in) {
+        return byId(in).perform(WorkflowForms.STATUS, rpc(in)::status)
+                .orElseThrow(() -> MpregRequestException.notFound(ID, in.text(ID)));
+    }
+
+    private static MpregException conflict(Inquiry in, WorkflowStatus status, String consequence) {
+        return MpregException.of(
+                ErrorCode.CONFLICT,
+                "workflow '" + in.text(ID) + "' is " + status.state() + ": " + consequence,
+                Map.of("state", status.state().name()));
+    }
+
+    private static Inquiry byId(Inquiry in) {
+        return in.about(fields(in).with("requestId", in.text(ID)));
+    }
+
+    private static Row fields(Inquiry in) {
+        Row copy = new Row();
+        copy.putAll(Row.of(in.given().fields()));
+        return copy;
+    }
+
+    private static RpcClient rpc(Inquiry in) {
+        return in.client().rpc();
+    }
+}
