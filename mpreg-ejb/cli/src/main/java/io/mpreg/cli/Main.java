@@ -27,6 +27,7 @@ import io.mpreg.cli.coordination.ScheduleCommands;
 import io.mpreg.cli.terminal.CommandFailure;
 import io.mpreg.cli.terminal.PositionText;
 import io.mpreg.cli.terminal.Terminal;
+import io.mpreg.cli.workflow.WorkflowCommands;
 import io.mpreg.wire.DurationText;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
@@ -160,6 +161,7 @@ public final class Main {
         new DeadLetterCommands(connector).all().forEach(queue::addSubcommand);
         new TopicCommands(connector).all().forEach(root::addSubcommand);
         root.addSubcommand(new CallCommand(connector))
+                .addSubcommand(new WorkflowCommands(connector))
                 .addSubcommand(queue)
                 .addSubcommand(new CacheCommands(connector))
                 .addSubcommand(new LockCommands(connector))

@@ -7,6 +7,7 @@ import io.mpreg.cli.terminal.Row;
 import io.mpreg.client.RemoteOptions;
 import io.mpreg.wire.json.Json;
 import io.mpreg.wire.json.JsonException;
+import io.mpreg.wire.json.RawPaths;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URLEncoder;
@@ -89,6 +90,11 @@ public final class RestClient {
         return send("GET", withQuery(path, query), Row.of());
     }
 
+    /** Gets a reply whose values at these places stay text, so that they keep their digits. */
+    public Row get(String path, RawPaths raw) {
+        return send("GET", path, Row.of(), raw);
+    }
+
     /** Reads pages up to a number of items, and returns them as one page. */
     public Row list(String path, Row query, int limit) {
         List<Map<?, ?>> items = new ArrayList<>();
@@ -107,6 +113,10 @@ public final class RestClient {
 
     /** Sends a request; the headers are names and values in turn. */
     public Row send(String method, String path, Row body, String... headers) {
+        return send(method, path, body, RawPaths.of(), headers);
+    }
+
+    private Row send(String method, String path, Row body, RawPaths raw, String... headers) {
         HttpRequest.Builder request =
                 HttpRequest.newBuilder(URI.create(root + "/api/v1/" + path))
                         .timeout(options.timeout());
@@ -122,7 +132,7 @@ public final class RestClient {
                     .method(method, HttpRequest.BodyPublishers.ofString(body.json()));
         }
         try {
-            return reply(http.send(request.build(), HttpResponse.BodyHandlers.ofByteArray()));
+            return reply(http.send(request.build(), HttpResponse.BodyHandlers.ofByteArray()), raw);
         } catch (IOException e) {
             throw CommandFailure.unreachable(
                     root
@@ -134,8 +144,8 @@ public final class RestClient {
         }
     }
 
-    private Row reply(HttpResponse<byte[]> response) {
-        Row reply = parsed(response.body());
+    private Row reply(HttpResponse<byte[]> response, RawPaths raw) {
+        Row reply = parsed(response.body(), raw);
         int status = response.statusCode();
         if (status / 100 == 2 && !reply.fields().isEmpty()) {
             return reply;
@@ -153,9 +163,9 @@ public final class RestClient {
         };
     }
 
-    private static Row parsed(byte[] body) {
+    private static Row parsed(byte[] body, RawPaths raw) {
         try {
-            return Json.parse(body) instanceof Map<?, ?> fields ? new Row(fields) : Row.of();
+            return Json.message(body, raw) instanceof Map<?, ?> fields ? new Row(fields) : Row.of();
         } catch (JsonException e) {
             return Row.of();
         }

@@ -209,6 +209,22 @@ public class ToolsIT {
     }
 
     @Test
+    void aWorkflowIsSubmittedAndGoesOnWithoutASkippedStep() {
+        String commands =
+                "{'commands':[{'name':'a','function':'mpreg.echo','args':[0],'delayMs':3600000},"
+                        + "{'name':'b','function':'mpreg.echo','args':[1.50],'follows':['a']}]}";
+        mpreg(0, "workflow submit --id cli/1 " + commands.replace('\'', '"'));
+        assertThat(mpreg(0, "workflow ls")).contains("cli/1");
+        assertThat(mpreg(1, "workflow result cli/1")).contains("MPREG-1409");
+        await().atMost(Duration.ofMinutes(1))
+                .until(() -> mpreg(0, "workflow show cli/1").matches("(?s).*\na +waiting.*"));
+        mpreg(0, "workflow skip cli/1 a -y");
+        await().atMost(Duration.ofMinutes(1))
+                .until(() -> mpreg(0, "workflow show cli/1").startsWith("cli/1: succeeded"));
+        assertThat(mpreg(0, "workflow result cli/1")).containsPattern("b +succeeded +1.50");
+    }
+
+    @Test
     void theSessionsOfAUserAreEnded() {
         RemoteOptions options =
                 RemoteOptions.to(Node.webSocket())

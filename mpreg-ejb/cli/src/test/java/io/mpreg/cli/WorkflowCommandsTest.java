@@ -1,0 +1,145 @@
+package io.mpreg.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class WorkflowCommandsTest extends ScriptedNode {
+    private static final String INFO =
+            "'requestId':'order-17','state':'COMPENSATING','stuck':true,'owner':'ann','node':'web1',"
+                    + "'functions':['stock.reserve','parcels.ship'],'submittedAt':'2020-01-15T12:00:00Z'";
+    private static final String RESULT =
+            "{'requestId':'r','state':'COMPENSATED','results':{'a':[1.50,12345678901234567890]},'outcomes':{"
+                    + "'a':{'status':'SUCCEEDED'},'b':{'status':'SUCCEEDED','value':{'id':7}},"
+                    + "'c':{'status':'FAILED','error':{'code':'MPREG-1003','message':'no'}},"
+                    + "'d':{'status':'SKIPPED','skippedBecause':'c'}},"
+                    + "'compensations':{'b':{'status':'SUCCEEDED','value':null}}}";
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "workflow ls --state done",
+                "workflow ls --limit 0",
+                "workflow skip order-17",
+                "workflow submit",
+                "workflow submit [1]",
+                "workflow submit saga.json",
+                "workflow submit {broken",
+                "workflow cancel order-17"
+            })
+    void wrongUseSendsNothing(String line) {
+        assertThat(run(line.split(" ")).exit()).isEqualTo(2);
+        assertThat(requests).isEmpty();
+    }
+
+    @Test
+    void theListSaysWhatIsStuckAndWhatIsMissing() {
+        replies.add(
+                "{'items':[{"
+                        + INFO
+                        + "}],'counts':{'WAITING':100000,'RUNNING':0,'COMPENSATING':1},'stuck':1,'unanswered':['web2']}");
+
+        Result list = run("workflow", "list", "--stuck", "--state", "compensating");
+
+        assertThat(requests.get(0)).contains("/workflows?state=COMPENSATING&stuck=true&limit=100 ");
+        assertThat(list.out())
+                .containsPattern(
+                        "order-17 +compensating, stuck .* ann +web1 +stock.reserve, parcels");
+        assertThat(list.err())
+                .contains(
+                        "no answer from web2", "In all: 100000 waiting, 1 compensating; 1 stuck.");
+    }
+
+    @Test
+    void stepsStandBelowThoseThatTheyFollowAndErrorsAreWhole() {
+        environment.put("COLUMNS", "80");
+        String error = "MPREG-1003: " + "down ".repeat(30);
+        replies.add(
+                "{"
+                        + INFO
+                        + ",'correlationId':'c-1','reason':'ship has failed','steps':["
+                        + "{'name':'ship','level':1,'dependsOn':['reserve'],'awaits':['paid.17'],"
+                        + "'call':{'function':'parcels.ship','state':'TIMED_OUT','failures':1}},"
+                        + "{'name':'reserve','level':0,'call':{'function':'stock.reserve','state':'SUCCEEDED','failures':0},"
+                        + "'compensation':{'function':'stock.release','state':'RETRYING','failures':5,'stuck':true,"
+                        + "'error':'"
+                        + error
+                        + "\\u001b[2J'}}]}");
+
+        assertThat(run("workflow", "show", "order-17").out().lines().skip(2))
+                .containsExactly(
+                        "ship has failed",
+                        "",
+                        "STEP     STATE            FUNCTION       FAILURES  NEXT TRY  AFTER",
+                        "reserve  succeeded        stock.reserve         0  -",
+                        "  undo   retrying, stuck  stock.release         5  -",
+                        "ship     timed out        parcels.ship          1  -         event paid.17, res…",
+                        "",
+                        "undo reserve: " + error + "\\u001b[2J");
+    }
+
+    @Test
+    void aResultKeepsItsDigits() {
+        replies.addAll(List.of(RESULT, RESULT));
+
+        assertThat(run("workflow", "result", "r", "--json").out())
+                .isEqualTo(RESULT.replace('\'', '"'));
+        assertThat(run("workflow", "result", "r").out().lines())
+                .containsExactly(
+                        "r: compensated",
+                        "",
+                        "STEP    STATE      VALUE OR ERROR",
+                        "a       succeeded  [1.50,12345678901234567890]",
+                        "b       succeeded  {\"id\":7}",
+                        "  undo  succeeded  null",
+                        "c       failed     MPREG-1003: no",
+                        "d       skipped    because of c");
+    }
+
+    @Test
+    void aRequestIsSubmittedAsItIsWritten() {
+        replies.add("{'requestId':'r'}");
+        String commands = "\"commands\":[{\"name\":\"a\",\"function\":\"f\",\"args\":[1.50]}]";
+        input = "\n{" + commands + "}\n";
+
+        assertThat(run("workflow", "submit", "-", "--id", "r").out()).isEqualTo("r");
+        assertThat(requests.get(0))
+                .startsWith("POST /mpreg/api/v1/workflows {" + commands + ",\"requestId\":\"r\"}");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"WAITING, counts as succeeded, false", "COMPENSATING, gives up undoing a, true"})
+    void aSkipSaysWhatItMeansAndHoldsTheNodeToThat(
+            String state, String meaning, boolean compensating) {
+        String found = "{'state':'" + state + "'}";
+        replies.addAll(List.of(found, found, "{'skipped':true}"));
+
+        input = "y";
+        Result declined = run("workflow", "skip", "eu/17", "a");
+        assertThat(declined.exit()).isEqualTo(1);
+        assertThat(declined.err()).contains(meaning);
+        input = "a";
+        assertThat(run("workflow", "skip", "eu/17", "a").exit()).isZero();
+
+        assertThat(requests)
+                .hasSize(3)
+                .last()
+                .asString()
+                .contains(
+                        "/workflows/-/skip?workflow=eu%2F17 {\"command\":\"a\",\"compensating\":"
+                                + compensating);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"workflow retry r, retry", "workflow cancel r -y, cancel"})
+    void aWorkflowIsRetriedAndCancelled(String line, String verb) {
+        replies.add("{'done':true}");
+
+        assertThat(run(line.split(" ")).exit()).isZero();
+        assertThat(requests.get(0)).startsWith("POST /mpreg/api/v1/workflows/r/" + verb + " ");
+    }
+}
