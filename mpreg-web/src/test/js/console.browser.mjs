@@ -25,6 +25,18 @@ const see = (text, within = page) => within.getByText(text).filter({ visible: tr
 const press = (name, within = page) => within.getByRole("button", { name, exact: true }).first().click();
 const row = (text) => page.getByRole("row").filter({ hasText: text });
 
+async function photograph(name) {
+  for (const [width, colorScheme] of [
+    [390, "dark"],
+    [WIDE.width, "light"],
+  ]) {
+    await page.setViewportSize({ ...WIDE, width });
+    await page.emulateMedia({ colorScheme });
+    await page.screenshot({ path: `${pictures}/${name}-${width}.png`, fullPage: true, caret: "initial" });
+    assert.equal(await page.evaluate(() => document.documentElement.scrollWidth), width);
+  }
+}
+
 /* Runs in the page: a small shop with dead letters, a stream, a graph that keeps running, a cache, and nightly work. */
 async function fillNode(markup) {
   const { connect, ticket } = await import("/mpreg/mpreg.js");
@@ -65,6 +77,23 @@ async function fillNode(markup) {
 }
 await page.evaluate(fillNode, MARKUP);
 
+/* Runs in the page: a saga that waits for an event, and a graph of 1,000 commands that waits for a time. */
+async function submitWorkflows() {
+  const { connect, inOrder, ref, ticket } = await import("/mpreg/mpreg.js");
+  const shop = await connect(undefined, { ticket, client: "shop" });
+  const undo = { function: "mpreg.echo", args: ["undone"] };
+  const saga = inOrder(
+    { name: "reserve", function: "mpreg.echo", args: [1], compensate: undo },
+    { name: "charge", function: "mpreg.echo", args: [ref.event("payments.17", { timeoutMs: 3_600_000 })], compensate: undo },
+    { name: "ship", function: "mpreg.echo", args: [3], delayMs: 86_400_000 },
+  );
+  await shop.submit(saga, { requestId: "eu/order-17" });
+  const parts = Array.from({ length: 999 }, (_, index) => ({ name: `part-${index}`, function: "mpreg.echo", args: [ref.to("start")] }));
+  await shop.submit([{ name: "start", function: "mpreg.echo", args: [0], delayMs: 86_400_000 }, ...parts], { requestId: "import" });
+  shop.close();
+}
+await page.evaluate(submitWorkflows);
+
 after(() => browser.close());
 afterEach(async () => {
   assert.deepEqual(faults.splice(0), []);
@@ -78,6 +107,9 @@ for (const [name, address, expected] of [
   ["topics", "topics/orders.eu.placed", "orders.*.placed"],
   ["calls", "calls", "checkout-1"],
   ["call", "calls/checkout-1", "running · 40 %"],
+  ["workflows", "workflows", "eu/order-17"],
+  ["workflow", "workflows/eu%2Forder-17", "waits for payments.17"],
+  ["large-workflow", "workflows/import", /7 of 1\s000 commands/],
   ["cache", "cache", "orders"],
   ["region", "cache/orders", "Without a majority"],
   ["entry", "cache/orders?key=order%2F1", "cached on web1"],
@@ -96,15 +128,7 @@ for (const [name, address, expected] of [
     await see(expected);
     await page.locator("[aria-busy=true]").first().waitFor({ state: "detached" });
     assert.deepEqual(await page.getByText(/MPREG-\d|undefined|NaN|\[object/).allTextContents(), []);
-    for (const [width, colorScheme] of [
-      [390, "dark"],
-      [WIDE.width, "light"],
-    ]) {
-      await page.setViewportSize({ ...WIDE, width });
-      await page.emulateMedia({ colorScheme });
-      await page.screenshot({ path: `${pictures}/${name}-${width}.png`, fullPage: true, caret: "initial" });
-      assert.equal(await page.evaluate(() => document.documentElement.scrollWidth), width);
-    }
+    await photograph(name);
   });
 }
 
@@ -132,6 +156,9 @@ test("a viewer sees figures and no actions", async () => {
   assert.equal(await viewer.getByRole("button", { name: "…" }).count(), 0);
   await viewer.goto(`${origin}/mpreg/#/locks`);
   await see("eu/import", viewer);
+  assert.equal(await viewer.getByRole("button", { name: "…" }).count(), 0);
+  await viewer.goto(`${origin}/mpreg/#/workflows/eu%2Forder-17`);
+  await see("waits for payments.17", viewer);
   assert.equal(await viewer.getByRole("button", { name: "…" }).count(), 0);
   await viewer.close();
 });
@@ -280,6 +307,66 @@ test("a revoked lock is lost and passes to its waiter, and a counter keeps its d
   });
   await see("imports");
   await see("No lock is held");
+});
+
+test("a workflow is found by its id, goes on without a skipped step, and is undone when it is cancelled", async () => {
+  await visit("overview");
+  await page.keyboard.type("gw");
+  await see("import");
+  await page.keyboard.type("/eu/order-17\n");
+  await page.getByRole("link", { name: "eu/order-17" }).click();
+  await press("Skip…", row("payments.17"));
+  await see("counts as succeeded with the value null", dialog);
+  await dialog.getByRole("textbox").fill("charge");
+  await press("Skip");
+  await see("waiting", row("ship"));
+  await press("Cancel the workflow…");
+  await press("Cancel the workflow");
+  await see(/^undone$/);
+  await page.getByRole("link", { name: "Result as JSON" }).click();
+  await see('"state":"CANCELLED"');
+});
+
+test("a compensation that keeps failing is listed as stuck, retried, and given up", async () => {
+  await visit("workflows");
+  await page.evaluate(async (markup) => {
+    const { connect, inOrder, MpregRefusal, ticket } = await import("/mpreg/mpreg.js");
+    const bank = await connect(undefined, { ticket, client: "bank" });
+    await bank.register("cards.refund", () => Promise.reject(new Error(markup)));
+    await bank.register("parcels.ship", () => Promise.reject(new MpregRefusal("NoAddress", markup)));
+    const saga = inOrder(
+      { name: "reserve", function: "mpreg.echo", args: [1], compensate: { function: "mpreg.echo", args: [1] } },
+      { name: "charge", function: "mpreg.echo", args: [2], compensate: { function: "cards.refund" } },
+      { name: "ship", function: "parcels.ship" },
+    );
+    const workflow = bank.workflow(await bank.submit(saga, { requestId: "order-18" }));
+    while (!(await workflow.status()).stuck) await workflow.retry();
+  }, MARKUP);
+  await press("stuck 1");
+  await row("import").waitFor({ state: "detached" });
+  await page.getByRole("link", { name: "order-18" }).click();
+  await see("Stuck at undoing charge");
+  await see(MARKUP, row("cards.refund"));
+  await photograph("stuck-workflow");
+  await press("Retry now…");
+  await see("next try of cards.refund", dialog);
+  await press("Retry now");
+  await press("Skip…", row("cards.refund"));
+  await see("Gives up undoing charge", dialog);
+  await dialog.getByRole("textbox").fill("charge");
+  await press("Skip");
+  await see(/^undone$/);
+  await see("failed", page.locator(".bar"));
+});
+
+test("the drawing of a large workflow moves to the chosen step", async () => {
+  await visit("workflows/import");
+  await press("Next");
+  await see("page 2");
+  await page.getByLabel("Filter steps").fill("part-777");
+  await row("part-777").getByRole("button").press("Enter");
+  await see("around part-777");
+  await see(/^part-777$/, page.locator(".graph .selected"));
 });
 
 test("a published message appears live", async () => {

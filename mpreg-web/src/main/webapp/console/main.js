@@ -15,6 +15,7 @@ import { Queue } from "./views/queue.js";
 import { Queues } from "./views/queues.js";
 import { Schedule, Schedules } from "./views/schedules.js";
 import { Topics } from "./views/topics.js";
+import { Workflow, Workflows } from "./views/workflows.js";
 
 /* A page with a key is in the menu, and opens by `g` and that key. `Item` is its view for one name. */
 const PAGES = [
@@ -22,6 +23,7 @@ const PAGES = [
   { page: "queues", title: "Queues", key: "q", View: Queues, Item: Queue },
   { page: "topics", title: "Topics", key: "t", View: Topics },
   { page: "calls", title: "Calls", key: "r", View: Calls, Item: Call },
+  { page: "workflows", title: "Workflows", key: "w", View: Workflows, Item: Workflow },
   { page: "cache", title: "Cache", key: "c", View: Cache, Item: Region },
   { page: "schedules", title: "Schedules", key: "h", View: Schedules, Item: Schedule },
   { page: "locks", title: "Locks", key: "l", View: Locks },

@@ -6,8 +6,8 @@ import { href } from "../route.js";
 
 const TONES = {
   good: /^(HEALTHY|SUCCEEDED|CLOSED|UP|CURRENT)$/,
-  warn: /^(DEGRADED|WARNING|HALF_OPEN|JOINING|RUNNING|BEHIND|STOPPING)$/,
-  bad: /^(CRITICAL|SILENT|FAILED|TIMED_OUT|OPEN|DOWN|AWAY)$/,
+  warn: /^(DEGRADED|WARNING|HALF_OPEN|JOINING|RUNNING|RETRYING|COMPENSATING|BEHIND|STOPPING)$/,
+  bad: /^(CRITICAL|SILENT|FAILED|TIMED_OUT|OPEN|DOWN|AWAY|STUCK)$/,
 };
 
 export const tone = (constant) => Object.keys(TONES).find((name) => TONES[name].test(constant));

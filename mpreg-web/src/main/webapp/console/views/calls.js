@@ -3,8 +3,8 @@ import { path, request } from "../api.js";
 import { count, duration, list, number, time, words } from "../format.js";
 import { html } from "../preact.js";
 import { href } from "../route.js";
+import { CommandGraph } from "../ui/command-graph.js";
 import { confirmed } from "../ui/dialog.js";
-import { BOX, Graph } from "../ui/figures.js";
 import { code, idLink, Resource, state } from "../ui/parts.js";
 import { derived, List, numeric, prose, Table, text } from "../ui/table.js";
 
@@ -43,29 +43,12 @@ function caption(command) {
   return `${words(command.state)} · ${command.state === "RUNNING" && command.percent ? `${number(command.percent)} %` : duration(command.durationMs)}`;
 }
 
-/* One column for each level, centred vertically. */
-function graph(commands) {
-  const boxes = new Map();
-  for (const [level, column] of Map.groupBy(commands, (command) => command.level)) {
-    column.forEach((command, row) => {
-      const centre = { x: level * (BOX.width + 60), y: (row - column.length / 2) * (BOX.height + 18) };
-      boxes.set(command.name, { ...centre, name: command.name, status: command.state, lines: [command.function, caption(command)] });
-    });
-  }
-  const edge = (from, to) => {
-    const [start, end] = [from.x + BOX.width / 2, to.x - BOX.width / 2];
-    return {
-      from,
-      to,
-      broken: from.status !== "SUCCEEDED",
-      shape: `M${start},${from.y} C${start + 40},${from.y} ${end - 40},${to.y} ${end},${to.y}`,
-    };
-  };
-  const edges = commands.flatMap(({ name, dependsOn }) =>
-    dependsOn.filter((other) => boxes.has(other)).map((other) => edge(boxes.get(other), boxes.get(name))),
-  );
-  return html`<${Graph} label="Commands and their dependencies" boxes=${[...boxes.values()]} edges=${edges} />`;
-}
+const asBox = (command) => ({
+  ...command,
+  done: command.state === "SUCCEEDED",
+  status: command.state,
+  lines: [command.function, caption(command)],
+});
 
 export const Calls = () => html`<h1>Calls</h1>
   <${List} title="Running and recent" from="calls" query=${{ finished: true }} limit=${10} columns=${CALLS} />
@@ -78,7 +61,7 @@ export function Call({ name }) {
       ${call.state === "RUNNING" && call.may.includes("cancel") && confirmed("Cancel the call", `Cancels ${count(call.total - call.done, "unfinished command")}.`, () => request("DELETE", address))}
       <span class="note">${call.application} on ${call.node} · ${time(call.startedAt)} · ${duration(call.durationMs)}</span>
     </p>
-    ${graph(call.commands)}
+    <${CommandGraph} commands=${call.commands.map(asBox)} />
     <h2>Commands</h2><${Table} columns=${COMMANDS} rows=${call.commands} />`;
   return html`<h1>Call ${code(name)}</h1><${Resource} from=${address} everyMs=${500}>${view}<//>`;
 }

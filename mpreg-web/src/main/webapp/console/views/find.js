@@ -1,4 +1,4 @@
-// The results of the search field: queues, functions, regions, schedules, locks, counters and events with that name or id.
+// The results of the search field: workflows, queues, functions, regions, schedules, locks, counters and events with that name or id.
 import { html } from "../preact.js";
 import { href } from "../route.js";
 import { List } from "../ui/table.js";
@@ -8,9 +8,11 @@ import { EVENT_COLUMNS } from "./events.js";
 import { COUNTER_COLUMNS, LOCK_COLUMNS } from "./locks.js";
 import { QUEUE_COLUMNS } from "./queues.js";
 import { SCHEDULE_COLUMNS } from "./schedules.js";
+import { FoundWorkflow } from "./workflows.js";
 
 export const Find = ({ name }) => html`<h1>Results for “${name}”</h1>
   <a href=${href("topics", name)}>Open it as a topic or pattern</a>
+  <${FoundWorkflow} name=${name} />
   <${List} title="Queues" from="queues" query=${{ filter: name }} columns=${QUEUE_COLUMNS} />
   <${List} title="Functions" from="functions" query=${{ filter: name }} columns=${FUNCTION_COLUMNS} />
   <${List} title="Regions" from="regions" query=${{ filter: name }} columns=${REGION_COLUMNS} />

@@ -10,12 +10,15 @@ import { Nodes } from "./cluster.js";
 const SHOWN = 20;
 const SINCE = / \(since \S+\)$/;
 
-const remedy = ({ alert, subjectKind, subject }) =>
-  ({
+function remedy({ alert, subjectKind, subject }) {
+  if (alert === "workflow_stuck") return href("workflows", "", { stuck: true });
+  const pages = {
     queue: href("queues", subject),
     transactions: href("clients"),
     system: href("events", "", { system: subject, failed: alert === "error_rate" }),
-  })[subjectKind] ?? href("cluster");
+  };
+  return pages[subjectKind] ?? href("cluster");
+}
 
 function Problems() {
   const { data, error, stale } = useResource(`alerts?sort=severity&limit=${SHOWN}`);

@@ -1,0 +1,199 @@
+// Submitted requests by state, and one of them with its graph and its steps.
+import { path, request, useResource, withQuery } from "../api.js";
+import { count, duration, list, number, shortened, time, words } from "../format.js";
+import { html, useState } from "../preact.js";
+import { go, href, setQuery } from "../route.js";
+import { CommandGraph } from "../ui/command-graph.js";
+import { confirmed } from "../ui/dialog.js";
+import { button, code, link, Notice, onSubmit, Resource, state, tone } from "../ui/parts.js";
+import { actions, derived, List, numeric, prose, Table, text } from "../ui/table.js";
+
+const STATES = ["WAITING", "RUNNING", "COMPENSATING", "SUCCEEDED", "FAILED", "COMPENSATED", "CANCELLED"];
+const STEPS_PER_PAGE = 25;
+const NAMES_SHOWN = 3;
+const ERROR_LENGTH = 400;
+
+const some = (names) =>
+  list(names.slice(0, NAMES_SHOWN)) + (names.length > NAMES_SHOWN ? ` and ${number(names.length - NAMES_SHOWN)} more` : "");
+const condition = (item) => html`${state(item.state)}${item.stuck && html` · <b class="bad">stuck</b>`}`;
+const age = ({ submittedAt, endedAt }) => duration(Math.max(0, (endedAt ? Date.parse(endedAt) : Date.now()) - Date.parse(submittedAt)));
+
+const WORKFLOWS = [
+  text("Workflow", "requestId", (id) => link("workflows", id)),
+  derived("State", condition),
+  text("Functions", "functions", (names) => html`<span title=${list(names)}>${list(names)}</span>`),
+  text("User", "owner"),
+  text("Node", "node"),
+  text("Submitted", "submittedAt", time),
+  derived("Duration", age, "number"),
+];
+
+function tabs({ counts, stuck }, query) {
+  const tab = (label, amount, wanted, style) =>
+    html`<button aria-pressed=${(query.state ?? "") === wanted.state && !!query.stuck === wanted.stuck} onClick=${() => setQuery(wanted)}>
+      ${label} <b class=${amount ? style : "note"}>${number(amount)}</b>
+    </button>`;
+  const all = Object.values(counts).reduce((sum, amount) => sum + amount, 0);
+  return html`<p class="bar" role="group" aria-label="States">
+    ${tab("all", all, { state: "", stuck: false })}${tab("stuck", stuck, { state: "", stuck: true }, "bad")}
+    ${STATES.map((name) => tab(words(name), counts[name] ?? 0, { state: name, stuck: false }))}
+  </p>`;
+}
+
+export const Workflows = ({ query }) => html`<h1>Workflows</h1>
+  <form class="bar" onSubmit=${onSubmit(({ id }) => go("workflows", id))}>
+    <input type="search" name="id" required aria-label="Request id" placeholder="Request id" /><button>Open</button>
+  </form>
+  <${List} from="workflows" ordered query=${{ state: query.state, stuck: query.stuck }} columns=${WORKFLOWS}
+    notice=${(page) => tabs(page, query)} empty=${query.stuck ? "No workflow is stuck" : "No workflows"} />`;
+
+/** The workflow with this id as a table, or nothing. */
+export function FoundWorkflow({ name }) {
+  const { data } = useResource(path`workflows/${name}`, 8000);
+  return data && html`<h2>Workflow</h2><${Table} columns=${WORKFLOWS} rows=${[data]} />`;
+}
+
+const calls = ({ call, compensation }) => (compensation ? [call, compensation] : [call]);
+const isUndoing = ({ compensation }) => compensation && compensation.state !== "PENDING";
+
+/* The tests for the step that an operator looks for, most urgent first. */
+const URGENCY = [
+  (call) => call.stuck,
+  (call) => call.state === "RETRYING",
+  (call) => call.state === "RUNNING",
+  (call) => call.state === "FAILED" || call.state === "TIMED_OUT",
+  (call) => call.state === "WAITING",
+];
+const mostUrgent = (steps) => URGENCY.map((test) => steps.find((step) => calls(step).some(test))).find(Boolean) ?? steps[0];
+
+const progress = (call) =>
+  (call.stuck ? "stuck" : words(call.state)) +
+  (call.failures > (call.state === "FAILED" ? 1 : 0) ? ` · ${count(call.failures, "failure")}` : "");
+
+function caption({ call, awaits }) {
+  if (call.state !== "WAITING") return progress(call);
+  if (awaits.length > 0) return `waits for ${list(awaits)}`;
+  return call.dueAt ? `until ${time(call.dueAt)}` : progress(call);
+}
+
+function asCommand(step) {
+  const undo = isUndoing(step) && step.compensation;
+  const latest = undo || step.call;
+  const isUndone = undo?.state === "SUCCEEDED";
+  const undoing = isUndone ? "undone" : undo ? `undo ${progress(undo)}` : step.compensation && "can be undone";
+  return {
+    ...step,
+    done: step.call.state === "SUCCEEDED",
+    notable: calls(step).some((call) => URGENCY.slice(0, -1).some((test) => test(call))),
+    status: latest.stuck ? "STUCK" : !isUndone && latest.state,
+    faint: isUndone || /^(PENDING|SKIPPED|CANCELLED)$/.test(latest.state),
+    lines: [step.call.function, caption(step), undoing].filter(Boolean),
+  };
+}
+
+function skip(workflow, { name }, call) {
+  const compensating = workflow.state === "COMPENSATING";
+  const meaning = compensating
+    ? `Gives up undoing ${name}: ${call.function} is not tried again, and whatever ${name} has done stays until you undo it by hand. The other compensations go on, and the workflow ends as failed.`
+    : `Goes on without ${name}: ${call.function} is not called, the step counts as succeeded with the value null, and it is never undone. An earlier try may have had its effect.`;
+  return confirmed(
+    "Skip",
+    meaning,
+    () => request("POST", path`workflows/${workflow.requestId}/skip`, { command: name, compensating }),
+    name,
+  );
+}
+
+function stepColumns(workflow, focus, select) {
+  const name = ({ step, isUndo }) =>
+    isUndo
+      ? html`<span class="note">↳ undo</span>`
+      : html`<button class="name" title=${step.name} aria-pressed=${step.name === focus} onClick=${() => select(step.name)}>${step.name}</button>`;
+  // A compensation that waits for its turn is not due yet.
+  const maySkip = (row) => workflow.may.includes("cancel") && (row.state === "RETRYING" || (row.state === "WAITING" && !row.isUndo));
+  return [
+    derived("Step", name),
+    derived("State", condition),
+    text("Function", "function", code),
+    derived("After", ({ step, isUndo }) => !isUndo && some([...step.awaits, ...step.dependsOn]), "words"),
+    numeric("Failures", "failures", (failures) => number(failures || undefined)),
+    text("Next try", "dueAt", time),
+    prose(
+      "Latest error",
+      "error",
+      (error, row) =>
+        error && html`<span class=${row.state === "SUCCEEDED" ? "note" : ""} title=${error}>${shortened(error, ERROR_LENGTH)}</span>`,
+    ),
+    actions((row) => maySkip(row) && skip(workflow, row.step, row)),
+  ];
+}
+
+/* The page follows the step in focus until the user turns it, and again once the user has `chosen` another step. */
+function Steps({ workflow, focus, chosen, select }) {
+  const [wanted, setWanted] = useState("");
+  const [turned, turn] = useState({});
+  const searched = (step) => [step.name, ...calls(step).flatMap((call) => [call.function, words(call.state), progress(call), call.error])];
+  const steps = workflow.steps.filter((step) => !wanted || list(searched(step)).toLowerCase().includes(wanted));
+  const pageOf = (index) => Math.floor(Math.max(0, index) / STEPS_PER_PAGE);
+  const last = pageOf(steps.length - 1);
+  const view = `${chosen} ${wanted}`;
+  const page = Math.min(last, turned[view] ?? pageOf(steps.findIndex(({ name }) => name === focus)));
+  const rows = steps
+    .slice(page * STEPS_PER_PAGE, (page + 1) * STEPS_PER_PAGE)
+    .flatMap((step) => calls(step).map((call) => ({ ...call, step, isUndo: call !== step.call })));
+  const onInput = ({ target }) => setWanted(target.value.trim().toLowerCase());
+  return html`<section aria-label="Steps">
+    <h2>Steps</h2>
+    ${workflow.steps.length > STEPS_PER_PAGE && html`<p class="bar"><input type="search" aria-label="Filter steps" placeholder="Part of a name, state or error" onInput=${onInput} /></p>`}
+    <${Table} columns=${stepColumns(workflow, focus, select)} rows=${rows} empty="Nothing matches the filter" />
+    ${
+      last > 0 &&
+      html`<p class="bar">
+      ${page > 0 && button("Previous", () => turn({ [view]: page - 1 }))}${page < last && button("Next", () => turn({ [view]: page + 1 }))}
+      <span class="note">page ${page + 1} · ${number(steps.length)} in all</span>
+    </p>`
+    }
+  </section>`;
+}
+
+function controls({ requestId, state, steps }) {
+  const post = (verb) => () => request("POST", path`workflows/${requestId}/${verb}`);
+  const retrying = steps.flatMap(calls).filter((call) => call.state === "RETRYING");
+  const undone = steps.some((step) => step.compensation)
+    ? "Running steps with a compensation may end. Then each step that has succeeded is undone, if it has a compensation."
+    : "The steps that have succeeded are not undone.";
+  return [
+    retrying.length > 0 &&
+      confirmed(
+        "Retry now",
+        `Ends the pause before the next try of ${some([...new Set(retrying.map((call) => call.function))])}.`,
+        post("retry"),
+      ),
+    state !== "COMPENSATING" && confirmed("Cancel the workflow", `No further step starts. ${undone}`, post("cancel")),
+  ];
+}
+
+export function Workflow({ name, query }) {
+  const select = (step) => setQuery({ step });
+  const view = (workflow) => {
+    const { steps, stuck, reason, endedAt } = workflow;
+    const commands = steps.map(asCommand);
+    const focus = commands.find((command) => command.name === query.step) ?? mostUrgent(commands);
+    const held = steps.filter((step) => calls(step).some((call) => call.stuck));
+    const heldUp = held.map((step) => (step.call.stuck ? step.name : `undoing ${step.name}`));
+    return html`
+      <div>
+        ${stuck && html`<${Notice}>Stuck${held.length > 0 && ` at ${some(heldUp)}`}. It keeps trying: mend the cause${held.length > 0 && ", or skip the step"}.<//>`}
+        ${reason && html`<${Notice} level=${tone(workflow.state) === "bad" ? "bad" : "warn"}>${shortened(reason, ERROR_LENGTH)}<//>`}
+      </div>
+      <p class="bar">
+        <span>${condition(workflow)}</span><a href=${href("events", workflow.correlationId)}>Timeline</a>
+        ${endedAt && html`<a href=${withQuery("api/v1/workflows/-/result", { workflow: name })}>Result as JSON</a>`}
+        ${workflow.may.includes("cancel") && controls(workflow)}
+        <span class="note">${workflow.owner && `${workflow.owner} `}on ${workflow.node} · ${time(workflow.submittedAt)} · ${age(workflow)}</span>
+      </p>
+      <${CommandGraph} commands=${commands} focus=${focus} onSelect=${select} />
+      <${Steps} workflow=${workflow} focus=${focus?.name} chosen=${query.step} select=${select} />`;
+  };
+  return html`<h1>Workflow ${code(name)}</h1><${Resource} from=${path`workflows/${name}`} everyMs=${1000}>${view}<//>`;
+}
