@@ -83,6 +83,12 @@ groups:
         keep_firing_for: 2m
         labels: {severity: warning}
         annotations: {summary: "More than 5% of the calls of {{ $labels.function }} fail"}
+      - alert: MpregWorkflowsStuck
+        expr: sum by (job) (mpreg_rpc_workflows_stuck) > 0
+        for: 5m
+        keep_firing_for: 2m
+        labels: {severity: warning}
+        annotations: {summary: "{{ $value }} workflows wait for an operator; see /mpreg/api/v1/workflows?stuck=true"}
       - alert: MpregSchedulesFail
         expr: max by (job) (mpreg_schedules_failing) > 0
         for: 2m
