@@ -1,28 +1,28 @@
 package io.mpreg.engine.rpc;
 
-import io.mpreg.api.rpc.Command;
-import java.util.concurrent.CompletableFuture;
-import java.time.Duration;
-import io.mpreg.api.rpc.FunctionHandler;
-import java.util.LinkedHashMap;
-import java.util.concurrent.atomic.AtomicBoolean;
-import io.mpreg.api.rpc.RpcResult;
-import io.mpreg.api.workflow.Retry;
-import io.mpreg.api.rpc.Ref;
-import java.util.Map;
-import io.mpreg.api.workflow.EndTarget;
-import io.mpreg.api.workflow.WorkflowState;
-import java.io.IOException;
-import java.util.ArrayList;
-import io.mpreg.engine.rpc.spi.SessionRpc;
-import io.mpreg.api.rpc.FunctionSpec;
-import java.util.List;
-import io.mpreg.api.ErrorCode;
-import io.mpreg.api.rpc.CommandStatus;
-import io.mpreg.api.rpc.RpcRequest;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.mpreg.api.ErrorCode;
+import io.mpreg.api.rpc.Command;
+import io.mpreg.api.rpc.CommandStatus;
+import io.mpreg.api.rpc.FunctionHandler;
+import io.mpreg.api.rpc.FunctionSpec;
+import io.mpreg.api.rpc.Ref;
+import io.mpreg.api.rpc.RpcRequest;
+import io.mpreg.api.rpc.RpcResult;
+import io.mpreg.api.workflow.EndTarget;
+import io.mpreg.api.workflow.Retry;
+import io.mpreg.api.workflow.WorkflowState;
+import io.mpreg.engine.rpc.spi.SessionRpc;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 
 /** The rules of sagas, one case each, on a node that crashes and restarts. */
@@ -39,11 +39,19 @@ class SagaRulesTest {
     private void provideAll() {
         functions.putIfAbsent("do", call -> "did " + call.command());
         functions.putIfAbsent("undo", call -> call.args().isEmpty() ? null : call.args().get(0));
-        functions.putIfAbsent("fail", call -> { throw new IOException("no"); });
-        functions.forEach((name, handler) -> fixture.client.register(FunctionSpec.named(name), call -> {
-            ran.add(call.command());
-            return handler.invoke(call);
-        }));
+        functions.putIfAbsent(
+                "fail",
+                call -> {
+                    throw new IOException("no");
+                });
+        functions.forEach(
+                (name, handler) ->
+                        fixture.client.register(
+                                FunctionSpec.named(name),
+                                call -> {
+                                    ran.add(call.command());
+                                    return handler.invoke(call);
+                                }));
     }
 
     private static Command step(String name, String function) {
@@ -52,7 +60,8 @@ class SagaRulesTest {
 
     private void submit(RpcRequest request) {
         provideAll();
-        CompletableFuture<String> id = fixture.client.submitAsync(request.requestId("r")).toCompletableFuture();
+        CompletableFuture<String> id =
+                fixture.client.submitAsync(request.requestId("r")).toCompletableFuture();
         fixture.drain();
         assertThat(id).isCompletedWithValue("r");
     }
@@ -81,15 +90,23 @@ class SagaRulesTest {
 
     @Test
     void aFailureUndoesTheSucceededCommandsDependantsFirst() {
-        submit(RpcRequest.inOrder(step("a", "do"), Command.of("plain", "do"), step("b", "do"), step("c", "fail"), step("d", "do")));
+        submit(
+                RpcRequest.inOrder(
+                        step("a", "do"),
+                        Command.of("plain", "do"),
+                        step("b", "do"),
+                        step("c", "fail"),
+                        step("d", "do")));
 
         assertThat(ran).containsExactly("a", "plain", "b", "c", "b.undo", "a.undo");
         RpcResult result = result();
         assertThat(result.state()).isEqualTo(WorkflowState.COMPENSATED);
         assertThat(result.succeeded()).isFalse();
         assertThat(result.compensations()).containsOnlyKeys("a", "b");
-        assertThat(result.compensations().get("b").value().orElseThrow().as(String.class)).isEqualTo("did b");
-        assertThat(result.outcomes().get("c").error().orElseThrow().type()).isEqualTo("java.io.IOException");
+        assertThat(result.compensations().get("b").value().orElseThrow().as(String.class))
+                .isEqualTo("did b");
+        assertThat(result.outcomes().get("c").error().orElseThrow().type())
+                .isEqualTo("java.io.IOException");
         assertThat(result.outcomes().get("d").skippedBecause()).contains("c");
     }
 
@@ -108,7 +125,10 @@ class SagaRulesTest {
 
     @Test
     void attemptsAndPausesSurviveACrash() {
-        submit(RpcRequest.of(Command.of("a", "fail").retry(Retry.attempts(3).backoff(Duration.ofSeconds(10)))));
+        submit(
+                RpcRequest.of(
+                        Command.of("a", "fail")
+                                .retry(Retry.attempts(3).backoff(Duration.ofSeconds(10)))));
         crash();
         pass(9);
         assertThat(ran).hasSize(1);
@@ -125,7 +145,9 @@ class SagaRulesTest {
 
     @Test
     void aDelayOfDaysSurvivesACrash() {
-        submit(RpcRequest.inOrder(Command.of("a", "do"), Command.of("b", "do").delay(Duration.ofDays(20))));
+        submit(
+                RpcRequest.inOrder(
+                        Command.of("a", "do"), Command.of("b", "do").delay(Duration.ofDays(20))));
         fixture.advance(Duration.ofDays(5));
         crash();
         fixture.advance(Duration.ofDays(15).minusSeconds(1));
@@ -182,7 +204,11 @@ class SagaRulesTest {
     void aCommandThatTimesOutIsUndoneOnceItHasAnswered() {
         CompletableFuture<String> charge = new CompletableFuture<>();
         provide("slow", call -> charge);
-        submit(RpcRequest.inOrder(step("a", "do"), step("b", "slow").timeout(Duration.ofSeconds(1)), step("c", "do")));
+        submit(
+                RpcRequest.inOrder(
+                        step("a", "do"),
+                        step("b", "slow").timeout(Duration.ofSeconds(1)),
+                        step("c", "do")));
         pass(5);
         assertThat(ran).doesNotContain("a.undo", "b.undo");
 
@@ -197,8 +223,19 @@ class SagaRulesTest {
     @Test
     void aCompensationIsRepeatedAndNeedsAnOperatorFromItsFifthFailure() {
         AtomicBoolean broken = new AtomicBoolean(true);
-        provide("refund", call -> { if (broken.get()) { throw new IOException("bank is down"); } return true; });
-        submit(RpcRequest.of(Command.of("a", "do").compensate("refund"), step("other", "do"), Command.of("b", "fail", Ref.to("a"), Ref.to("other"))));
+        provide(
+                "refund",
+                call -> {
+                    if (broken.get()) {
+                        throw new IOException("bank is down");
+                    }
+                    return true;
+                });
+        submit(
+                RpcRequest.of(
+                        Command.of("a", "do").compensate("refund"),
+                        step("other", "do"),
+                        Command.of("b", "fail", Ref.to("a"), Ref.to("other"))));
         pass(14);
         assertThat(fixture.rpc.stuckRequests()).isEmpty();
         assertThat(ran).as("it is independent").containsOnlyOnce("other.undo");
@@ -226,12 +263,15 @@ class SagaRulesTest {
         fixture.advance(Duration.ofDays(1));
 
         assertThat(result().state()).isEqualTo(WorkflowState.COMPENSATED);
-        assertThat(result().outcomes().get("b").error().orElseThrow().code()).isEqualTo(ErrorCode.UNKNOWN_FUNCTION.id());
+        assertThat(result().outcomes().get("b").error().orElseThrow().code())
+                .isEqualTo(ErrorCode.UNKNOWN_FUNCTION.id());
     }
 
     @Test
     void aDeadlineEndsTheWaitsAndUndoes() {
-        submit(RpcRequest.inOrder(step("a", "do"), Command.of("b", "do").delay(Duration.ofDays(1))).deadline(fixture.time.instant().plusSeconds(5)));
+        submit(
+                RpcRequest.inOrder(step("a", "do"), Command.of("b", "do").delay(Duration.ofDays(1)))
+                        .deadline(fixture.time.instant().plusSeconds(5)));
 
         pass(5);
 
@@ -241,7 +281,12 @@ class SagaRulesTest {
 
     @Test
     void withoutCompensationsAFailureLeavesOtherCommandsAlone() {
-        submit(RpcRequest.of(Command.of("a", "fail"), Command.of("b", "do").delay(Duration.ofSeconds(1))).intermediate(true).summary(true));
+        submit(
+                RpcRequest.of(
+                                Command.of("a", "fail"),
+                                Command.of("b", "do").delay(Duration.ofSeconds(1)))
+                        .intermediate(true)
+                        .summary(true));
         pass(1);
 
         assertThat(result().state()).isEqualTo(WorkflowState.FAILED);
@@ -252,19 +297,41 @@ class SagaRulesTest {
 
     @Test
     void compensationsAndTargetsAreRefusedByTheirField() {
-        assertRefused(RpcRequest.of(Command.of("a", "do").compensate("undo", Ref.to("b")), Command.of("b", "do", Ref.to("a"))), "may have no value");
-        assertRefused(RpcRequest.of(Command.of("a", "do").compensate("undo", Ref.to("x"))), "no command has that name");
-        assertRefused(RpcRequest.of(Command.of("a", "do").compensate("undo", Ref.event("x"))), "cannot wait for an event");
+        assertRefused(
+                RpcRequest.of(
+                        Command.of("a", "do").compensate("undo", Ref.to("b")),
+                        Command.of("b", "do", Ref.to("a"))),
+                "may have no value");
+        assertRefused(
+                RpcRequest.of(Command.of("a", "do").compensate("undo", Ref.to("x"))),
+                "no command has that name");
+        assertRefused(
+                RpcRequest.of(Command.of("a", "do").compensate("undo", Ref.event("x"))),
+                "cannot wait for an event");
         assertRefused(RpcRequest.of(Command.of("a", "do").compensate("")), "compensate.function");
         assertRefused(RpcRequest.of(Command.of("a", "do").follows("x")), "it follows 'x'");
-        assertRefused(RpcRequest.of(Command.of("a", "do").retry(Retry.attempts(0))), "retry.attempts");
+        assertRefused(
+                RpcRequest.of(Command.of("a", "do").retry(Retry.attempts(0))), "retry.attempts");
         assertRefused(RpcRequest.of(Command.of("a", "do")).onEnd(EndTarget.topic("a.*")), "onEnd");
-        assertRefused(RpcRequest.of(Command.of("a", "do")).onEnd(EndTarget.queue("mpreg.rpc.calls")), "mpreg.");
-        assertThatThrownBy(() -> fixture.client.execute(RpcRequest.of(step("a", "do")))).hasMessageContaining("compensate").hasMessageContaining("use submit");
-        assertThatThrownBy(() -> fixture.client.execute(RpcRequest.of(Command.of("a", "do")).onEnd(EndTarget.queue("q")))).hasMessageContaining("onEnd");
+        assertRefused(
+                RpcRequest.of(Command.of("a", "do")).onEnd(EndTarget.queue("mpreg.rpc.calls")),
+                "mpreg.");
+        assertThatThrownBy(() -> fixture.client.execute(RpcRequest.of(step("a", "do"))))
+                .hasMessageContaining("compensate")
+                .hasMessageContaining("use submit");
+        assertThatThrownBy(
+                        () ->
+                                fixture.client.execute(
+                                        RpcRequest.of(Command.of("a", "do"))
+                                                .onEnd(EndTarget.queue("q"))))
+                .hasMessageContaining("onEnd");
     }
 
     private void assertRefused(RpcRequest request, String text) {
-        assertThat(fixture.client.submitAsync(request).toCompletableFuture()).isCompletedExceptionally().failsWithin(Duration.ZERO).withThrowableThat().withMessageContaining(text);
+        assertThat(fixture.client.submitAsync(request).toCompletableFuture())
+                .isCompletedExceptionally()
+                .failsWithin(Duration.ZERO)
+                .withThrowableThat()
+                .withMessageContaining(text);
     }
 }

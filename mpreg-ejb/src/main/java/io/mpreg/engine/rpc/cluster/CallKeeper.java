@@ -115,7 +115,8 @@ final class CallKeeper {
             term.set(new Term(led.get(), new QueuedCalls(queue), new AtomicBoolean()));
         }
         Term now = term.get();
-        if (now != null && !now.opened.get()) {
+        // Only a current node knows whether a released version has left a queue of results.
+        if (now != null && !now.opened.get() && cluster.standing().isCurrent()) {
             now.calls.open();
             now.opened.set(true);
             endPastTerm();

@@ -9,7 +9,7 @@ import io.mpreg.engine.cluster.spi.Lane;
 import io.mpreg.engine.cluster.spi.MemberAnswers;
 import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.rpc.durable.CallQueue;
-import io.mpreg.engine.rpc.workflow.WorkflowCursor;
+import io.mpreg.engine.rpc.history.WorkflowCursor;
 import io.mpreg.wire.Fields;
 import io.mpreg.wire.rpc.WorkflowForms;
 import java.nio.charset.StandardCharsets;

@@ -3,7 +3,7 @@ package io.mpreg.engine.rpc.durable;
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.engine.gate.ClientContext;
-import io.mpreg.engine.rpc.workflow.StoredCall;
+import io.mpreg.engine.rpc.history.StoredCall;
 import java.time.Duration;
 import java.util.Map;
 

@@ -281,7 +281,7 @@ final class CommandRun implements Attempt.Listener {
 
     private void count(FunctionMeter counts, CommandEnd end) {
         long ran = endedAt - startedAt;
-        long waited = startedAt - owner.acceptedAt;
+        long waited = startedAt - owner.submittedAt();
         counts.ended(end, ran, waited);
         if (end.succeeded() && !cached) {
             counts.succeeded(ran);

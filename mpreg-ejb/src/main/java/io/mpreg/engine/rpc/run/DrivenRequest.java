@@ -11,6 +11,7 @@ import io.mpreg.engine.rpc.graph.CommandEnd;
 import io.mpreg.engine.rpc.graph.CommandPlan;
 import io.mpreg.engine.rpc.graph.Graph;
 import io.mpreg.engine.rpc.provider.Provider;
+import io.mpreg.engine.rpc.spi.RpcSettings;
 import io.mpreg.engine.time.Timers;
 import java.time.Duration;
 import java.util.List;
@@ -32,6 +33,7 @@ public final class DrivenRequest extends OpenRequest {
     private final SerialExecutor<Runnable> serial;
     private final BiConsumer<CommandPlan, TryEnd> listener;
     private final LevelLog levels;
+    private final long submittedAt;
 
     // Indexed by call.
     private final CommandRun[] runs;
@@ -45,11 +47,13 @@ public final class DrivenRequest extends OpenRequest {
             ClientContext caller,
             RpcRequest request,
             Graph graph,
+            Duration age,
             SerialExecutor<Runnable> serial,
             BiConsumer<CommandPlan, TryEnd> listener,
             Consumer<OpenRequest> onEnd) {
         super(services, caller, request, onEnd);
         this.graph = graph;
+        this.submittedAt = acceptedAt - RpcSettings.bounded(age).toNanos();
         this.serial = serial;
         this.listener = listener;
         this.levels =
@@ -209,6 +213,11 @@ public final class DrivenRequest extends OpenRequest {
     @Override
     boolean isSubmitted() {
         return true;
+    }
+
+    @Override
+    long submittedAt() {
+        return submittedAt;
     }
 
     @Override

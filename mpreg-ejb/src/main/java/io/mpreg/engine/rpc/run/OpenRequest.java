@@ -120,6 +120,11 @@ public abstract sealed class OpenRequest permits SingleCall, GraphRequest, Drive
         return commands();
     }
 
+    /** Returns the time from which its commands have waited, on the monotonic clock. */
+    long submittedAt() {
+        return acceptedAt;
+    }
+
     /** Returns whether the request is in storage, and outlives this object. */
     boolean isSubmitted() {
         return false;

@@ -135,11 +135,13 @@ public final class OpenRequests {
     /**
      * Opens a submitted request for its workflow, which has its own limits.
      *
+     * @param age the time since its submission
      * @param listener gets the end of each try, on the serial executor
      */
     public DrivenRequest drive(
             RpcRequest request,
             Graph graph,
+            Duration age,
             ClientContext caller,
             SerialExecutor<Runnable> serial,
             BiConsumer<CommandPlan, TryEnd> listener) {
@@ -149,6 +151,7 @@ public final class OpenRequests {
                         caller,
                         request,
                         graph,
+                        age,
                         serial,
                         listener,
                         left -> open.remove(left.identity.requestId(), left));

@@ -1,6 +1,8 @@
 package io.mpreg.engine.rpc.workflow;
 
 import io.mpreg.concurrent.SerialExecutor;
+import io.mpreg.engine.rpc.history.History;
+import io.mpreg.engine.rpc.history.Waits;
 import io.mpreg.engine.rpc.run.OpenRequests;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;

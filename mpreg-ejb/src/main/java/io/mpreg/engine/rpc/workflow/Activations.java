@@ -1,6 +1,8 @@
 package io.mpreg.engine.rpc.workflow;
 
 import io.mpreg.api.MpregException;
+import io.mpreg.engine.rpc.history.History;
+import io.mpreg.engine.rpc.history.Waits;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;

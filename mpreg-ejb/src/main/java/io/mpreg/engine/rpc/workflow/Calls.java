@@ -12,9 +12,13 @@ import io.mpreg.engine.rpc.graph.CommandPlan;
 import io.mpreg.engine.rpc.graph.FailureType;
 import io.mpreg.engine.rpc.graph.LazyJson;
 import io.mpreg.engine.rpc.graph.Template;
+import io.mpreg.engine.rpc.history.Fact;
+import io.mpreg.engine.rpc.history.History;
+import io.mpreg.engine.rpc.history.Waits;
 import io.mpreg.engine.rpc.run.DrivenRequest;
 import io.mpreg.engine.rpc.run.RequestMemory;
 import io.mpreg.engine.rpc.run.TryEnd;
+import java.time.Duration;
 import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
@@ -31,6 +35,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Calls {
 
+    private final WorkflowStore store;
     private final WorkflowServices services;
     private final Resident resident;
     private final LoadedCall call;
@@ -46,14 +51,15 @@ final class Calls {
     private @Nullable DrivenRequest request;
 
     Calls(
-            WorkflowServices services,
+            WorkflowStore store,
             Resident resident,
             LoadedCall call,
             History history,
             Waits waits,
             SerialExecutor<Runnable> serial,
             BiConsumer<CommandPlan, TryEnd> listener) {
-        this.services = services;
+        this.store = store;
+        this.services = store.services;
         this.resident = resident;
         this.call = call;
         this.history = history;
@@ -71,7 +77,13 @@ final class Calls {
         }
         DrivenRequest opened =
                 services.requests()
-                        .drive(call.request(), call.graph(), call.caller(), serial, this::ended);
+                        .drive(
+                                call.request(),
+                                call.graph(),
+                                Duration.ofMillis(Math.max(0, store.now() - resident.since)),
+                                call.caller(),
+                                serial,
+                                this::ended);
         request = opened;
         if (!resident.begun) {
             resident.begun = true;

@@ -10,6 +10,7 @@ import io.mpreg.engine.event.SeriesSender;
 import io.mpreg.engine.gate.Action;
 import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.gate.Gate;
+import io.mpreg.engine.rpc.history.StoredCall;
 import io.mpreg.engine.rpc.spi.RpcHost;
 import io.mpreg.engine.time.MessageSeries;
 import io.mpreg.engine.topic.TopicName;

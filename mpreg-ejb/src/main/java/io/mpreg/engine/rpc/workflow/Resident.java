@@ -3,6 +3,8 @@ package io.mpreg.engine.rpc.workflow;
 import io.mpreg.api.Payload;
 import io.mpreg.api.workflow.WorkflowState;
 import io.mpreg.engine.gate.UserLimits;
+import io.mpreg.engine.rpc.history.Origin;
+import io.mpreg.engine.rpc.history.StoredCall;
 import io.mpreg.engine.time.Timers;
 import java.util.Arrays;
 import java.util.HexFormat;

@@ -2,6 +2,10 @@ package io.mpreg.engine.rpc.workflow;
 
 import io.mpreg.api.MpregException;
 import io.mpreg.api.workflow.WorkflowState;
+import io.mpreg.engine.rpc.history.Fact;
+import io.mpreg.engine.rpc.history.FactRecord;
+import io.mpreg.engine.rpc.history.Origin;
+import io.mpreg.engine.rpc.history.Waits;
 import io.mpreg.engine.rpc.spi.DurableSettings;
 import io.mpreg.engine.time.Timers;
 import java.time.Duration;

@@ -15,6 +15,10 @@ import io.mpreg.engine.route.UnifiedMessage;
 import io.mpreg.engine.rpc.graph.CommandEnd;
 import io.mpreg.engine.rpc.graph.CommandPlan;
 import io.mpreg.engine.rpc.graph.Graph;
+import io.mpreg.engine.rpc.history.Fact;
+import io.mpreg.engine.rpc.history.History;
+import io.mpreg.engine.rpc.history.Verdicts;
+import io.mpreg.engine.rpc.history.Waits;
 import io.mpreg.engine.rpc.run.TryEnd;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -77,14 +81,7 @@ final class Workflow {
                         history, store.services.settings().lifetime(), store.records.maxBytes());
         this.writer = new FactWriter(store, resident, history, activation.serial);
         this.calls =
-                new Calls(
-                        store.services,
-                        resident,
-                        call,
-                        history,
-                        waits,
-                        activation.serial,
-                        this::tryEnded);
+                new Calls(store, resident, call, history, waits, activation.serial, this::tryEnded);
         this.arrivals = new Arrivals(history, waits, writer, all.watches);
         this.view = new WorkflowView(resident, history, waits, this::isBusy);
     }

@@ -3,6 +3,7 @@ package io.mpreg.engine.rpc.workflow;
 import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.memory.MemoryAccount;
 import io.mpreg.engine.rpc.await.EventWaitRegistry;
+import io.mpreg.engine.rpc.history.ResultPublication;
 import io.mpreg.engine.rpc.run.OpenRequests;
 import io.mpreg.engine.rpc.spi.DurableSettings;
 import io.mpreg.engine.rpc.spi.RpcHost;

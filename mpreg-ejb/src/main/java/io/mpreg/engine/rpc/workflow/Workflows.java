@@ -15,6 +15,11 @@ import io.mpreg.engine.gate.CallRights;
 import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.gate.Permissions;
 import io.mpreg.engine.queue.spi.client.RecordQueue;
+import io.mpreg.engine.rpc.history.Fact;
+import io.mpreg.engine.rpc.history.FactRecord;
+import io.mpreg.engine.rpc.history.StoredCall;
+import io.mpreg.engine.rpc.history.WorkflowCursor;
+import io.mpreg.engine.rpc.history.WorkflowListing;
 import io.mpreg.engine.rpc.run.OpenRequest;
 import io.mpreg.engine.rpc.run.OpenRequests;
 import io.mpreg.engine.rpc.spi.AwaitedTopics;
@@ -57,7 +62,7 @@ public final class Workflows {
     private final Endings endings;
     private final Activations activations;
     private final Object submissions = new Object();
-    private @Nullable Recovery recovery;
+    private @Nullable StoreRecovery recovery;
 
     /**
      * Creates the requests of a store, which do nothing until {@link #open}.
@@ -80,7 +85,7 @@ public final class Workflows {
 
     /** Reads the store and resumes its requests; it blocks. After a failure it may be repeated. */
     public void open(ReleasedResults released) {
-        Recovery reading = recovery == null ? new Recovery(store, results) : recovery;
+        StoreRecovery reading = recovery == null ? new StoreRecovery(store, results) : recovery;
         recovery = reading;
         Collection<Resident> found = reading.read();
         released.drainTo(reading::adopt);

@@ -6,37 +6,40 @@ import io.mpreg.api.Payload;
 import io.mpreg.api.queue.WaitingMessage;
 import io.mpreg.api.rpc.RpcResult;
 import io.mpreg.api.workflow.WorkflowStatus;
+import io.mpreg.engine.rpc.history.Fact;
+import io.mpreg.engine.rpc.history.FactRecord;
+import io.mpreg.engine.rpc.history.StoredCall;
 import io.mpreg.wire.text.LogText;
 import java.lang.System.Logger;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 
 /**
  * The reading of a store at the beginning of a period: its results, and its open requests with
  * their facts. Not thread-safe.
  */
-final class Recovery {
+final class StoreRecovery {
 
-    private static final Logger LOG = System.getLogger(Recovery.class.getName());
+    private static final Logger LOG = System.getLogger(StoreRecovery.class.getName());
 
     private final WorkflowStore store;
     private final ResultIndex results;
     private final Map<String, Resident> requests = new LinkedHashMap<>();
 
-    /** The ids of requests that wait for a later period, because another has their id. */
-    private final Set<String> shadowed = new HashSet<>();
+    /** The later requests under an id that is taken. */
+    private final List<Resident> doubles = new ArrayList<>();
 
     private final long[] refs;
     private int next;
 
-    Recovery(WorkflowStore store, ResultIndex results) {
+    StoreRecovery(WorkflowStore store, ResultIndex results) {
         this.store = store;
         this.results = results;
         this.refs = store.records.recovered();
@@ -56,6 +59,8 @@ final class Recovery {
                 add(record, ref);
             }
         }
+        doubles.forEach(this::settle);
+        doubles.clear();
         return requests.values();
     }
 
@@ -73,28 +78,37 @@ final class Recovery {
         Resident resident =
                 new Resident(call, store.origin(call.caller().owner(), call.functions()));
         resident.ref = ref;
-        Resident first = requests.putIfAbsent(resident.id, resident);
-        if (first != null && first.digest == resident.digest) {
-            // A submission was repeated after a write with an unknown result.
-            store.discard(ref);
-        } else if (first != null) {
-            shadowed.add(resident.id);
-            store.services
-                    .counts()
-                    .warn(
-                            resident.id,
-                            "exists twice after a merge of clusters; the second runs after the next restart or election at which the first has ended");
+        if (requests.putIfAbsent(resident.id, resident) != null) {
+            doubles.add(resident);
         }
     }
 
+    /* A repeated submission that has done nothing goes. One that has may have something to undo. */
+    private void settle(Resident later) {
+        Resident first = Objects.requireNonNull(requests.get(later.id));
+        if (first.digest == later.digest && later.facts.length == 0) {
+            store.discard(later.ref);
+        } else {
+            store.services
+                    .counts()
+                    .warn(
+                            later.id,
+                            "exists twice after a merge of clusters; the second goes on after the next restart or election at which the first has ended");
+        }
+    }
+
+    private Optional<Resident> requestOf(FactRecord record) {
+        return Stream.concat(Stream.ofNullable(requests.get(record.requestId())), doubles.stream())
+                .filter(one -> one.since == record.since() && one.id.equals(record.requestId()))
+                .findFirst();
+    }
+
     private void add(FactRecord record, long ref, int size) {
-        Resident resident = requests.get(record.requestId());
         if (record.fact() instanceof Fact.End end) {
             results.add(record.requestId(), record.since(), end, ref, size);
-        } else if (resident != null && resident.since == record.since()) {
-            resident.addFact(ref);
-        } else if (!shadowed.contains(record.requestId())) {
-            store.discard(ref);
+        } else {
+            requestOf(record)
+                    .ifPresentOrElse(resident -> resident.addFact(ref), () -> store.discard(ref));
         }
     }
 

@@ -1,4 +1,4 @@
-package io.mpreg.engine.rpc.workflow;
+package io.mpreg.engine.rpc.history;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

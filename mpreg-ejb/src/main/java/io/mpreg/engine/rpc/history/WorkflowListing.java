@@ -1,4 +1,4 @@
-package io.mpreg.engine.rpc.workflow;
+package io.mpreg.engine.rpc.history;
 
 import io.mpreg.api.workflow.WorkflowInfo;
 import io.mpreg.api.workflow.WorkflowPage;
@@ -15,7 +15,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** One page of a store's requests, collected in one pass. Not thread-safe. */
-final class WorkflowListing {
+public final class WorkflowListing {
 
     private final WorkflowQuery query;
     private final Permissions reader;
@@ -26,13 +26,13 @@ final class WorkflowListing {
     private long stuck;
     private boolean more;
 
-    WorkflowListing(WorkflowQuery query, Permissions reader) {
+    public WorkflowListing(WorkflowQuery query, Permissions reader) {
         this.query = query;
         this.reader = reader;
         this.after = query.after().map(WorkflowCursor::parse).orElse(null);
     }
 
-    void add(
+    public void add(
             WorkflowCursor place,
             Origin origin,
             WorkflowState state,
@@ -54,7 +54,7 @@ final class WorkflowListing {
         }
     }
 
-    WorkflowPage page() {
+    public WorkflowPage page() {
         return new WorkflowPage(
                 page.values().stream().map(Supplier::get).toList(),
                 more ? Optional.of(page.lastKey().text()) : Optional.empty(),

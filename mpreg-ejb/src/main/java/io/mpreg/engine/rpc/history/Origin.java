@@ -1,4 +1,4 @@
-package io.mpreg.engine.rpc.workflow;
+package io.mpreg.engine.rpc.history;
 
 import io.mpreg.engine.gate.CallRights;
 import io.mpreg.engine.gate.Permissions;
@@ -10,22 +10,22 @@ import java.util.List;
  * @param owner the stored name of the submitter
  * @param functions the names, with blanks between them; empty if they were too many to record
  */
-record Origin(String owner, String functions) {
+public record Origin(String owner, String functions) {
 
-    List<String> names() {
+    public List<String> names() {
         return functions.isEmpty() ? List.of() : List.of(functions.split(" "));
     }
 
     /** Returns the name of the user, or else of the application. */
-    String user() {
+    public String user() {
         return owner.substring(owner.indexOf(' ') + 1);
     }
 
-    void authorizeReading(String requestId, Permissions reader) {
+    public void authorizeReading(String requestId, Permissions reader) {
         CallRights.authorizeResult(reader, requestId, owner, names());
     }
 
-    boolean isSeenBy(Permissions reader) {
+    public boolean isSeenBy(Permissions reader) {
         return CallRights.seesResult(reader, owner, names());
     }
 }

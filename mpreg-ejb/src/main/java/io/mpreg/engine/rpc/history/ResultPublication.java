@@ -1,4 +1,4 @@
-package io.mpreg.engine.rpc.workflow;
+package io.mpreg.engine.rpc.history;
 
 import io.mpreg.api.Guarantee;
 import io.mpreg.api.Headers;

@@ -1,4 +1,4 @@
-package io.mpreg.engine.rpc.workflow;
+package io.mpreg.engine.rpc.history;
 
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.rpc.CommandOutcome;
@@ -16,7 +16,7 @@ import java.util.Optional;
  * <p>A {@code call} is the index of a command or compensation, and times are in milliseconds since
  * 1970.
  */
-sealed interface Fact {
+public sealed interface Fact {
 
     /** The longest message of an error that is stored. */
     int MAX_MESSAGE = 8_192;
@@ -39,7 +39,7 @@ sealed interface Fact {
             implements Fact {
 
         /** Creates the end of a call whose function has not answered. */
-        static Outcome of(int call, long at, CommandEnd end, Tries tries) {
+        public static Outcome of(int call, long at, CommandEnd end, Tries tries) {
             return new Outcome(
                     call,
                     at,
@@ -51,7 +51,7 @@ sealed interface Fact {
                     tries);
         }
 
-        boolean succeeded() {
+        public boolean succeeded() {
             return status == CommandStatus.SUCCEEDED;
         }
     }
@@ -70,7 +70,7 @@ sealed interface Fact {
             double durationMs,
             int hops,
             Optional<CommandOutcome.Usage> usage) {
-        static final Tries NONE = new Tries(0, 0, "", 0, 0, Optional.empty());
+        public static final Tries NONE = new Tries(0, 0, "", 0, 0, Optional.empty());
     }
 
     /**
@@ -110,7 +110,7 @@ sealed interface Fact {
             List<Integer> interrupted)
             implements Fact {
 
-        boolean isCancellation() {
+        public boolean isCancellation() {
             return command.isEmpty() && error.code().equals(ErrorCode.CANCELLED.id());
         }
     }

@@ -1,4 +1,4 @@
-package io.mpreg.engine.rpc.workflow;
+package io.mpreg.engine.rpc.history;
 
 import io.mpreg.api.Payload;
 import io.mpreg.api.workflow.WorkflowState;
@@ -20,22 +20,22 @@ import org.jspecify.annotations.Nullable;
  * The state of one request that follows from its facts. It decides nothing and knows no clock, so
  * the same facts give the same state on any node. Not thread-safe.
  */
-final class History {
+public final class History {
 
     /** The reference of a fact that has no record. */
-    static final long UNSTORED = 0;
+    public static final long UNSTORED = 0;
 
     /** The heap for values; the others are read when they are needed. */
     private static final int CACHED_BYTES = 64 << 10;
 
     /** A value in a record, and perhaps on the heap. */
-    record StoredValue(long ref, int size, @Nullable Payload cached) {}
+    public record StoredValue(long ref, int size, @Nullable Payload cached) {}
 
     /** A message for an event. */
-    record Arrived(Fact.Arrival fact, StoredValue value) {}
+    public record Arrived(Fact.Arrival fact, StoredValue value) {}
 
-    final Graph graph;
-    final long since;
+    public final Graph graph;
+    public final long since;
     private final LongFunction<Payload> reader;
 
     // Indexed by call.
@@ -57,7 +57,7 @@ final class History {
      *
      * @param reader reads the value of a record
      */
-    History(Graph graph, long since, LongFunction<Payload> reader) {
+    public History(Graph graph, long since, LongFunction<Payload> reader) {
         this.graph = graph;
         this.since = since;
         this.reader = reader;
@@ -74,7 +74,7 @@ final class History {
      *
      * @return the record that the fact replaces; {@link #UNSTORED} for none
      */
-    long add(Fact fact, long ref, Payload value) {
+    public long add(Fact fact, long ref, Payload value) {
         if (fact instanceof Fact.Pause pause) {
             long replaced = pauseRefs[pause.call()];
             pauses[pause.call()] = pause;
@@ -139,7 +139,7 @@ final class History {
     }
 
     /** Returns the outcome of a command that a stop has kept from its answer. */
-    Fact.Outcome stopped(int call, Fact.Stop decision, long at) {
+    public Fact.Outcome stopped(int call, Fact.Stop decision, long at) {
         if (decision.command().isEmpty()) {
             return new Fact.Outcome(
                     call,
@@ -165,65 +165,65 @@ final class History {
                 tries(call));
     }
 
-    boolean isCommand(int call) {
+    public boolean isCommand(int call) {
         return call < graph.commands().size();
     }
 
-    Fact.@Nullable Outcome outcome(int call) {
+    public Fact.@Nullable Outcome outcome(int call) {
         return outcomes[call];
     }
 
     /** Returns the value of a call that has succeeded. */
-    StoredValue value(int call) {
+    public StoredValue value(int call) {
         return Objects.requireNonNull(values[call]);
     }
 
-    Payload read(StoredValue value) {
+    public Payload read(StoredValue value) {
         return value.cached != null ? value.cached : reader.apply(value.ref);
     }
 
-    Fact.@Nullable Pause pause(int call) {
+    public Fact.@Nullable Pause pause(int call) {
         return pauses[call];
     }
 
-    Fact.Tries tries(int call) {
+    public Fact.Tries tries(int call) {
         Fact.Pause pause = pauses[call];
         return pause == null ? Fact.Tries.NONE : pause.tries();
     }
 
-    List<Arrived> arrivals(int event) {
+    public List<Arrived> arrivals(int event) {
         return arrivals.getOrDefault(event, List.of());
     }
 
-    boolean hasArrived(int event, String messageId) {
+    public boolean hasArrived(int event, String messageId) {
         return arrivals(event).stream().anyMatch(one -> one.fact.messageId().equals(messageId));
     }
 
-    Fact.@Nullable WaitEnd waitEnd(int event) {
+    public Fact.@Nullable WaitEnd waitEnd(int event) {
         return waitEnds.get(event);
     }
 
-    Fact.@Nullable Stop stop() {
+    public Fact.@Nullable Stop stop() {
         return stop;
     }
 
     /** Returns the first stored outcome of a command that is no success. */
-    Fact.@Nullable Outcome firstFailure() {
+    public Fact.@Nullable Outcome firstFailure() {
         return firstFailure;
     }
 
     /** Returns the number of commands without an outcome. */
-    int openCommands() {
+    public int openCommands() {
         return open;
     }
 
     /** Returns the latest time at which a command may have become ready. */
-    long latest() {
+    public long latest() {
         return latest;
     }
 
     /** Returns whether a command has had an effect that is still to be undone. */
-    boolean needsUndoing(int command) {
+    public boolean needsUndoing(int command) {
         CommandPlan undo = graph.compensations().get(command);
         Fact.Outcome outcome = outcomes[command];
         return stop != null
@@ -234,7 +234,7 @@ final class History {
     }
 
     /** Returns the compensations whose turn it is: all dependants have ended, and are undone. */
-    List<CommandPlan> dueCompensations() {
+    public List<CommandPlan> dueCompensations() {
         if (stop == null || !graph.isSaga()) {
             return List.of();
         }
@@ -257,16 +257,16 @@ final class History {
     }
 
     /** Returns whether a saga has failed and not yet stopped. */
-    boolean mustStop() {
+    public boolean mustStop() {
         return stop == null && firstFailure != null && graph.isSaga();
     }
 
-    boolean isComplete() {
+    public boolean isComplete() {
         return open == 0 && !mustStop() && dueCompensations().isEmpty();
     }
 
     /** Returns the state of a complete request. */
-    WorkflowState finalState() {
+    public WorkflowState finalState() {
         if (stop == null) {
             return firstFailure == null ? WorkflowState.SUCCEEDED : WorkflowState.FAILED;
         }

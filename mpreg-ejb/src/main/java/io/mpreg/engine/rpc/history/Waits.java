@@ -1,4 +1,4 @@
-package io.mpreg.engine.rpc.workflow;
+package io.mpreg.engine.rpc.history;
 
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.Payload;
@@ -19,20 +19,20 @@ import java.util.Optional;
  * The rules of a request's waits for events and times, applied to its history. A wait for an event
  * begins with the submission. Not thread-safe.
  */
-final class Waits {
+public final class Waits {
 
     /** The time of something that is not due yet. */
-    static final long NEVER = Long.MAX_VALUE;
+    public static final long NEVER = Long.MAX_VALUE;
 
     private final History history;
     private final Optional<Duration> requestTimeout;
 
-    Waits(History history, RpcRequest request) {
+    public Waits(History history, RpcRequest request) {
         this.history = history;
         this.requestTimeout = request.timeout();
     }
 
-    static long after(long time, Duration pause) {
+    public static long after(long time, Duration pause) {
         return time + RpcSettings.bounded(pause).toMillis();
     }
 
@@ -41,11 +41,11 @@ final class Waits {
     }
 
     /** Returns whether so many messages of this size complete an event. */
-    static boolean isFull(EventPlan event, int count, long bytes) {
+    public static boolean isFull(EventPlan event, int count, long bytes) {
         return event.isBatch() ? event.isFullBatch(count, bytes) : count > 0;
     }
 
-    long bytes(int event) {
+    public long bytes(int event) {
         return history.arrivals(event).stream().mapToLong(one -> one.value().size()).sum();
     }
 
@@ -60,7 +60,7 @@ final class Waits {
     }
 
     /** Returns whether a wait has not ended, and a command still needs it. */
-    boolean isOpen(int event) {
+    public boolean isOpen(int event) {
         return history.stop() == null
                 && closedAt(event) == NEVER
                 && history.graph.commands().stream()
@@ -71,7 +71,7 @@ final class Waits {
     }
 
     /** Returns the time at which an open wait ends by itself. */
-    long expiry(int event) {
+    public long expiry(int event) {
         return isCollecting(event)
                 ? after(history.arrivals(event).get(0).fact().at(), plan(event).spec().batchTime())
                 : after(history.since, timeout(event));
@@ -92,7 +92,7 @@ final class Waits {
     }
 
     /** Returns the end of a command for which an event will never have a value. */
-    Optional<CommandEnd> failure(CommandPlan command) {
+    public Optional<CommandEnd> failure(CommandPlan command) {
         for (int event : command.events()) {
             Fact.WaitEnd end = history.waitEnd(event);
             if (end != null && end.error().isPresent()) {
@@ -108,7 +108,7 @@ final class Waits {
     }
 
     /** Returns the value of an event whose wait has ended without a failure. */
-    Payload value(int event) {
+    public Payload value(int event) {
         if (!hasMessages(event)) {
             return plan(event).fallback().orElseThrow();
         }
@@ -122,7 +122,7 @@ final class Waits {
     }
 
     /** Returns whether all commands have succeeded that a command follows. */
-    boolean isReached(CommandPlan command) {
+    public boolean isReached(CommandPlan command) {
         for (int other : command.dependencies()) {
             Fact.Outcome outcome = history.outcome(other);
             if (outcome == null || !outcome.succeeded()) {
@@ -133,7 +133,7 @@ final class Waits {
     }
 
     /** Returns the earliest time of a command's first try; {@link #NEVER} while it is unknown. */
-    long startAt(CommandPlan command) {
+    public long startAt(CommandPlan command) {
         if (!isReached(command)) {
             return NEVER;
         }
@@ -159,7 +159,7 @@ final class Waits {
     }
 
     /** Returns whether a command waits for a time at all; otherwise no clock can hold it back. */
-    boolean isTimed(CommandPlan command) {
+    public boolean isTimed(CommandPlan command) {
         return !command.command().delay().isZero()
                 || command.command().notBefore().isPresent()
                 || command.events().stream()
@@ -167,7 +167,7 @@ final class Waits {
     }
 
     /** Converts any instant, even one beyond the range of milliseconds. */
-    static long millis(Instant time) {
+    public static long millis(Instant time) {
         if (time.isBefore(Instant.EPOCH)) {
             return 0;
         }

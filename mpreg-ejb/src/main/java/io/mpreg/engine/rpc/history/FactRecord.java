@@ -1,4 +1,4 @@
-package io.mpreg.engine.rpc.workflow;
+package io.mpreg.engine.rpc.history;
 
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param since the time of the request's submission, which tells it from an earlier one of its id
  * @param value the value; JSON null if the fact has none
  */
-record FactRecord(String requestId, long since, Fact fact, Payload value) {
+public record FactRecord(String requestId, long since, Fact fact, Payload value) {
 
     /** The content type of the records. A request is plain JSON, as in the released versions. */
     private static final String CONTENT_TYPE = "application/vnd.mpreg.fact.1";
@@ -51,11 +51,11 @@ record FactRecord(String requestId, long since, Fact fact, Payload value) {
                     new Kind<>("stop", Fact.Stop.class, Form.of(Fact.Stop.class)),
                     new Kind<>("end", Fact.End.class, Form.of(Fact.End.class)));
 
-    static boolean isFact(Payload stored) {
+    public static boolean isFact(Payload stored) {
         return stored.contentType().equals(CONTENT_TYPE);
     }
 
-    Payload encode() {
+    public Payload encode() {
         Map<String, @Nullable Object> object = new LinkedHashMap<>();
         object.put("requestId", requestId);
         object.put("since", since);
@@ -75,7 +75,7 @@ record FactRecord(String requestId, long since, Fact fact, Payload value) {
                         .array());
     }
 
-    static FactRecord decode(Payload stored) {
+    public static FactRecord decode(Payload stored) {
         byte[] bytes = stored.bytes();
         int end = Integer.BYTES + ByteBuffer.wrap(bytes).getInt();
         Fields object = Fields.of(Json.message(Arrays.copyOfRange(bytes, Integer.BYTES, end)));

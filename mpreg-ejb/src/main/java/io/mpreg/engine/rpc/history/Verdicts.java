@@ -1,4 +1,4 @@
-package io.mpreg.engine.rpc.workflow;
+package io.mpreg.engine.rpc.history;
 
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.Payload;
@@ -26,10 +26,10 @@ import java.util.Set;
  * <p>A command with a compensation never fails while it is in doubt. It stops its request instead,
  * and is asked until it answers.
  */
-final class Verdicts {
+public final class Verdicts {
 
     /** The number of failures from which a compensation needs an operator. */
-    static final int STUCK_FAILURES = 5;
+    public static final int STUCK_FAILURES = 5;
 
     /** The room in a record for the fact beside its value. */
     private static final int FACT_BYTES = 4 << 10;
@@ -55,7 +55,7 @@ final class Verdicts {
      *
      * @param stopsRequest whether the pause is that of a command which has failed in doubt
      */
-    record Verdict(Fact fact, Payload value, boolean stopsRequest) {
+    public record Verdict(Fact fact, Payload value, boolean stopsRequest) {
         Verdict(Fact fact) {
             this(fact, Payload.NULL, false);
         }
@@ -68,7 +68,7 @@ final class Verdicts {
     /** The longest message of a failure with which those of all calls fit into the result. */
     private final int maxMessage;
 
-    Verdicts(History history, Duration lifetime, long maxRecordBytes) {
+    public Verdicts(History history, Duration lifetime, long maxRecordBytes) {
         this.history = history;
         this.lifetimeMs = lifetime.toMillis();
         this.maxValueBytes = maxRecordBytes - FACT_BYTES;
@@ -87,7 +87,7 @@ final class Verdicts {
      * @param doubt whether an earlier try may have had its effect
      * @param stopped whether the request starts no further command
      */
-    Verdict of(CommandPlan plan, TryEnd whole, boolean doubt, boolean stopped, long now) {
+    public Verdict of(CommandPlan plan, TryEnd whole, boolean doubt, boolean stopped, long now) {
         TryEnd tried = shortened(whole);
         CommandEnd end = tried.end();
         int call = plan.index();
@@ -135,7 +135,7 @@ final class Verdicts {
     }
 
     /** Judges a call whose arguments cannot be made, which no further try will change. */
-    Fact unresolvable(CommandPlan plan, CommandEnd end, long now) {
+    public Fact unresolvable(CommandPlan plan, CommandEnd end, long now) {
         int call = plan.index();
         return history.isCommand(call)
                 ? Fact.Outcome.of(call, now, end, history.tries(call))

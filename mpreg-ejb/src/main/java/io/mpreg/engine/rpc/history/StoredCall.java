@@ -1,4 +1,4 @@
-package io.mpreg.engine.rpc.workflow;
+package io.mpreg.engine.rpc.history;
 
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.Guarantee;
@@ -112,7 +112,7 @@ public record StoredCall(
     }
 
     /** Returns the names of its functions, with blanks between them; empty if they are too long. */
-    String functions() {
+    public String functions() {
         String all =
                 request.commands().stream()
                         .map(Command::function)
