@@ -323,8 +323,9 @@ test("a workflow is found by its id, goes on without a skipped step, and is undo
   await press("Cancel the workflow…");
   await press("Cancel the workflow");
   await see(/^undone$/);
-  await page.getByRole("link", { name: "Result as JSON" }).click();
-  await see('"state":"CANCELLED"');
+  // Following the link would end the connections of this page.
+  const result = await page.getByRole("link", { name: "Result as JSON" }).evaluate(async ({ href }) => (await fetch(href)).json());
+  assert.equal(result.state, "CANCELLED");
 });
 
 test("a compensation that keeps failing is listed as stuck, retried, and given up", async () => {
