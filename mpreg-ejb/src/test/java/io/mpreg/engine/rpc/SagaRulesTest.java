@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.mpreg.api.ErrorCode;
+import io.mpreg.api.Guarantee;
 import io.mpreg.api.rpc.Command;
 import io.mpreg.api.rpc.CommandStatus;
 import io.mpreg.api.rpc.FunctionHandler;
@@ -333,5 +334,20 @@ class SagaRulesTest {
                 .failsWithin(Duration.ZERO)
                 .withThrowableThat()
                 .withMessageContaining(text);
+    }
+
+    @Test
+    void aRequestWithoutCommandsSucceeds() {
+        CompletableFuture<RpcResult> result =
+                fixture.client
+                        .executeAsync(
+                                RpcRequest.of()
+                                        .summary(true)
+                                        .intermediate(true)
+                                        .delivery(Guarantee.AT_LEAST_ONCE))
+                        .toCompletableFuture();
+        fixture.drain();
+
+        assertThat(result).isCompletedWithValueMatching(RpcResult::succeeded);
     }
 }

@@ -78,7 +78,9 @@ public final class Verdicts {
                                 Fact.MAX_MESSAGE,
                                 Math.max(
                                         MIN_MESSAGE,
-                                        maxRecordBytes / CHARACTER_BYTES / history.graph.calls()));
+                                        maxRecordBytes
+                                                / CHARACTER_BYTES
+                                                / Math.max(1, history.graph.calls())));
     }
 
     /**

@@ -1,9 +1,12 @@
 package io.mpreg.engine.rpc.workflow;
 
+import io.mpreg.api.MpregException;
 import io.mpreg.concurrent.SerialExecutor;
 import io.mpreg.engine.rpc.history.History;
 import io.mpreg.engine.rpc.history.Waits;
 import io.mpreg.engine.rpc.run.OpenRequests;
+import io.mpreg.wire.text.LogText;
+import java.lang.System.Logger;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -14,6 +17,8 @@ import org.jspecify.annotations.Nullable;
  * <p><b>Threads.</b> {@link #post} and {@link #expect} are thread-safe; all else runs in its tasks.
  */
 final class Activation implements SerialExecutor.Handler<Runnable> {
+
+    private static final Logger LOG = System.getLogger(Activation.class.getName());
 
     private static final long RETRY_AFTER_MS = 5_000;
     private static final int TASKS_PER_TURN = 256;
@@ -132,6 +137,12 @@ final class Activation implements SerialExecutor.Handler<Runnable> {
             // The facts are whole, so the next turn decides anew.
             wakeAt = store.now() + RETRY_AFTER_MS;
             if (!store.isClosed() && store.records.isCurrent()) {
+                if (!resident.stuck && !(e instanceof MpregException)) {
+                    LOG.log(
+                            Logger.Level.ERROR,
+                            "request " + LogText.of(resident.id) + " has met an internal error",
+                            LogText.of(e));
+                }
                 store.services
                         .counts()
                         .mark(resident, Optional.of("it cannot be read or advanced: " + e));

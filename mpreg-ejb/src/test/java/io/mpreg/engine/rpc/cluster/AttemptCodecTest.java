@@ -115,7 +115,7 @@ class AttemptCodecTest {
         byte[] query =
                 json(
                         "{'kind':'STORED','id':'r','caller':{'application':'a','principal':'u',"
-                                + "'roles':['o'],'origin':'REMOTE'},'digest':'d'}");
+                                + "'roles':['o'],'origin':'REMOTE'},'detail':'d'}");
         byte[] frame = bytes("%02x".formatted(query.length) + HexFormat.of().formatHex(query));
         BodyCodec<RequestQuery> codec = RequestQuery.OWN.request();
         assertThat(codec.write(codec.read(frame))).isEqualTo(frame);
