@@ -15,6 +15,7 @@ import io.mpreg.api.rpc.RpcResult;
 import io.mpreg.api.workflow.EndTarget;
 import io.mpreg.api.workflow.Retry;
 import io.mpreg.api.workflow.WorkflowState;
+import io.mpreg.api.workflow.WorkflowStatus;
 import io.mpreg.engine.rpc.spi.SessionRpc;
 import java.io.IOException;
 import java.time.Duration;
@@ -22,6 +23,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
@@ -83,6 +85,13 @@ class SagaRulesTest {
         CompletableFuture<Boolean> cancelled = ((SessionRpc) fixture.client).cancelAsync("r");
         fixture.drain();
         assertThat(cancelled).isCompletedWithValue(true);
+    }
+
+    private WorkflowStatus status() {
+        CompletableFuture<Optional<WorkflowStatus>> status =
+                ((SessionRpc) fixture.client).statusAsync("r");
+        fixture.drain();
+        return status.join().orElseThrow();
     }
 
     private RpcResult result() {
@@ -167,6 +176,8 @@ class SagaRulesTest {
 
         cancel();
         assertThat(ran).containsExactly("a", "b");
+        assertThat(status().step("a").compensation().orElseThrow().state())
+                .isEqualTo(WorkflowStatus.CallState.PENDING);
         charge.complete("charged");
         fixture.drain();
 

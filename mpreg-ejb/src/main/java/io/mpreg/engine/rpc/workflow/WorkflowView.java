@@ -16,7 +16,9 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.function.IntPredicate;
+import java.util.stream.Collectors;
 
 /** The description of one workflow for people. Not thread-safe. */
 final class WorkflowView {
@@ -133,6 +135,10 @@ final class WorkflowView {
 
     private List<WorkflowStatus.Step> steps(long now, int unstored) {
         Graph graph = history.graph;
+        Set<Integer> due =
+                history.dueCompensations().stream()
+                        .map(CommandPlan::index)
+                        .collect(Collectors.toSet());
         List<WorkflowStatus.Step> steps = new ArrayList<>(graph.commands().size());
         for (CommandPlan command : graph.commands()) {
             int index = command.index();
@@ -152,7 +158,7 @@ final class WorkflowView {
                                     ? plain(command, WorkflowStatus.CallState.RUNNING, Waits.NEVER)
                                     : call(command, open && waits.isReached(command), now),
                             Optional.ofNullable(graph.compensations().get(index))
-                                    .map(undo -> call(undo, history.needsUndoing(index), now))));
+                                    .map(undo -> call(undo, due.contains(undo.index()), now))));
         }
         return steps;
     }
