@@ -219,6 +219,57 @@ public abstract class TransactionContract extends NodeFixture {
     }
 
     @Test
+    void aSagaStartsWithTheCommitAndNotAfterARollback() {
+        assertThat(PROBE.run("ejb", id, "saga-refuse throw").completed()).isEqualTo("saga-refuse");
+        PROBE.run(
+                        "annotation",
+                        id,
+                        "saga-succeed pause-in-commit",
+                        () -> {
+                            flush(PROBE);
+                            assertThat(client.rpc().status(id)).isEmpty();
+                        })
+                .assertSucceeded();
+
+        awaitNotes(id, "a", "b", "succeed", "SUCCEEDED booking a");
+        assertThat(database.rows(id)).isEqualTo(2);
+    }
+
+    @Test
+    void aSagaIsCompensatedAfterItsRetriesOrARefusal() {
+        String refused = newId();
+        PROBE.run("ejb", id, "saga-fail").assertSucceeded();
+        PROBE.run("none", refused, "saga-refuse").assertSucceeded();
+
+        awaitNotes(
+                id,
+                "a",
+                "b",
+                "fail",
+                "fail",
+                "undo booking b",
+                "undo booking a",
+                "COMPENSATED booking a failure java.io.FileNotFoundException");
+        awaitNotes(
+                refused,
+                "a",
+                "b",
+                "refuse",
+                "undo booking b",
+                "undo booking a",
+                "COMPENSATED booking a refusal Declined");
+        assertThat(PROBE.run("none", newId(), "call-refusing").failure())
+                .contains("MpregRefusalException", Script.CAUSE);
+    }
+
+    private void awaitNotes(String queue, String... notes) {
+        awaitSent(queue, notes.length);
+        assertThat(client.queues().browse(queue, 100))
+                .map(note -> note.payload().text().replace("\"", ""))
+                .containsExactly(notes);
+    }
+
+    @Test
     void aConsumerAcknowledgesAfterItsCommit() {
         for (String queue : CONSUMERS) {
             client.queues().send(queue, id + queue + "|persist send pause-in-commit");

@@ -100,6 +100,9 @@ public class Script {
                             .send(id, QueueMessage.of(id).transactions(TransactionMode.IGNORE));
             case "send-in-new-transaction" -> annotated.runApart(id, "send");
             case "call" -> mpreg.rpc().call(id + ".function");
+            case "call-refusing" -> mpreg.rpc().call("saga.last", id, "refuse");
+            case "saga-succeed", "saga-fail", "saga-refuse" ->
+                    mpreg.rpc().submit(Saga.request(id, step.substring("saga-".length())));
             case "pause" -> pause();
             case "pause-in-commit" ->
                     registry.registerInterposedSynchronization(new PauseBeforeCommit());
