@@ -4,6 +4,9 @@ import { connect } from "/mpreg/mpreg.js";
 const SHOWN_EVENTS = 12;
 const REFRESH_DELAY_MS = 150;
 const BURST = 50;
+const SHOWN_CHECKOUTS = 5;
+const FOLLOW_MS = 150;
+const OPEN_STATES = ["WAITING", "RUNNING", "COMPENSATING"];
 const CUSTOMERS = ["Ada", "Barbara", "Edsger", "Grace", "Jim", "Leslie"];
 const ARTICLES = ["Espresso machine", "Desk lamp", "Office chair", "Keyboard", "Monitor"];
 
@@ -76,25 +79,60 @@ function refreshSoon() {
   refreshTimer ??= setTimeout(refresh, REFRESH_DELAY_MS);
 }
 
-async function place(order) {
+// Returns the placed order, or nothing if it was not placed.
+async function place(order, path = "api/orders", form = order) {
   try {
-    const response = await fetch("api/orders", {
+    const response = await fetch(path, {
       method: "POST",
       headers: { "Content-Type": "application/json" },
-      body: JSON.stringify(order),
+      body: JSON.stringify(form),
     });
+    refreshSoon();
     if (response.ok) {
       answer(`Committed: ${order.article} for ${order.customer}, ${euros(order.cents)}.`);
+      return await response.json();
     } else if (response.status === 422) {
       $("declined").textContent = ++declined;
       answer(`${await response.text()} No order, no message, no invoice.`, true);
     } else {
       answer(`The order failed with HTTP ${response.status}.`, true);
     }
-    refreshSoon();
   } catch (error) {
     answer(`The desk does not answer: ${error.message}`, true);
   }
+}
+
+function stepCell({ call, compensation }) {
+  const state = call.state.toLowerCase();
+  const tries = call.failures > 1 ? ` ${call.failures} ×` : "";
+  const content = [element("span", `badge ${state}`, state + tries)];
+  if (compensation && !["PENDING", "SKIPPED"].includes(compensation.state)) {
+    const undo = compensation.function.split(".").pop();
+    content.push(" ", element("span", "badge compensated", `↩ ${undo} ${compensation.state.toLowerCase()}`));
+  }
+  if (call.error && state !== "succeeded") content.push(element("p", "note", call.error));
+  return element("td", "", ...content);
+}
+
+// Shows the steps of an order's saga until it has ended, or newer ones have taken its place.
+async function follow(order) {
+  const line = row();
+  $("checkouts").prepend(line);
+  $("checkouts").children[SHOWN_CHECKOUTS]?.remove();
+  for (let open = true; open && line.isConnected; ) {
+    const response = await fetch(`api/checkouts/${order.id}`).catch(() => null);
+    if (response?.ok) {
+      const { info, steps } = await response.json();
+      line.replaceChildren(cell(`${order.article} for ${order.customer}`), ...steps.map(stepCell), badge(info.state.toLowerCase()));
+      open = OPEN_STATES.includes(info.state);
+    }
+    await new Promise((resolve) => setTimeout(resolve, FOLLOW_MS));
+  }
+}
+
+function enteredOrder() {
+  const { customer, article, total } = $("order").elements;
+  return { customer: customer.value, article: article.value, cents: Math.round(total.value * 100) };
 }
 
 function showEvent({ topic, payload }) {
@@ -112,8 +150,14 @@ function showState(state) {
 
 $("order").addEventListener("submit", (event) => {
   event.preventDefault();
-  const { customer, article, total } = event.target.elements;
-  place({ customer: customer.value, article: article.value, cents: Math.round(total.value * 100) });
+  place(enteredOrder());
+});
+
+$("checkout").addEventListener("submit", async (event) => {
+  event.preventDefault();
+  const order = enteredOrder();
+  const placed = await place(order, "api/checkouts", { order, ...event.submitter.dataset });
+  if (placed) follow(placed);
 });
 
 $("closing").addEventListener("submit", (event) => {

@@ -18,7 +18,7 @@ public record OrderForm(String customer, String article, long cents) {
         }
     }
 
-    private static boolean fits(@Nullable String text) {
+    static boolean fits(@Nullable String text) {
         return text != null && !text.isBlank() && text.length() <= MAX_LENGTH;
     }
 }

@@ -1,11 +1,14 @@
 package io.mpreg.sample.orders;
 
+import io.mpreg.api.workflow.WorkflowStatus;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.GET;
+import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
 import org.jspecify.annotations.Nullable;
@@ -19,6 +22,7 @@ public class OrdersResource {
     @Inject OrderDesk desk;
     @Inject Bookkeeping bookkeeping;
     @Inject NightlyClosing closing;
+    @Inject Checkout checkout;
 
     @POST
     @Path("orders")
@@ -29,6 +33,23 @@ public class OrdersResource {
         }
         form.validate();
         return desk.place(form);
+    }
+
+    @POST
+    @Path("checkouts")
+    @Consumes(MediaType.APPLICATION_JSON)
+    public PlacedOrder checkOut(@Nullable CheckoutForm form) {
+        if (form == null) {
+            throw new OrderDeclinedException("A checkout needs order, card and address.");
+        }
+        form.validate();
+        return checkout.start(form);
+    }
+
+    @GET
+    @Path("checkouts/{order}")
+    public WorkflowStatus checkoutOf(@PathParam("order") String order) {
+        return checkout.status(order).orElseThrow(NotFoundException::new);
     }
 
     @GET

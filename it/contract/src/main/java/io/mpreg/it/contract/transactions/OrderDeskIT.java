@@ -11,6 +11,8 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.jboss.arquillian.container.test.api.Deployment;
 import org.jboss.shrinkwrap.api.spec.WebArchive;
@@ -85,24 +87,78 @@ public class OrderDeskIT extends NodeFixture {
     }
 
     @Test
+    @Order(3)
+    void aCheckoutShipsItsOrderOrUndoesItsSteps() throws Exception {
+        Map<Object, List<String>> events = new ConcurrentHashMap<>();
+        client.topics()
+                .subscribe(
+                        "order-desk.*",
+                        Map.class,
+                        message ->
+                                events.computeIfAbsent(
+                                                Objects.requireNonNull(message.body())
+                                                        .get("customer"),
+                                                any -> new CopyOnWriteArrayList<>())
+                                        .add(message.topic().substring("order-desk.".length())));
+
+        checkOut("Grace", "valid", "London");
+        checkOut("Jim", "expired", "London");
+        String lost = checkOut("Leslie", "valid", "Atlantis");
+
+        Map<String, String> expected =
+                Map.of(
+                        "Grace", "placed invoiced reserved charged shipped completed",
+                        "Jim", "placed invoiced reserved released cancelled",
+                        "Leslie", "placed invoiced reserved charged refunded released cancelled");
+        eventually(
+                () ->
+                        expected.forEach(
+                                (customer, all) ->
+                                        assertThat(events.get(customer))
+                                                .containsExactlyInAnyOrder(all.split(" "))));
+        assertThat(Node.get("/orders/api/checkouts/" + lost))
+                .contains(
+                        "\"state\":\"COMPENSATED\"",
+                        "\"failures\":3",
+                        "order-desk.refund",
+                        "The carrier does not answer.");
+    }
+
+    /** Returns the id of the order. */
+    private static String checkOut(String customer, String card, String address) throws Exception {
+        Map<String, Object> order = Map.of("customer", customer, "article", "Lamp", "cents", 1);
+        HttpResponse<String> placed =
+                post("checkouts", Map.of("order", order, "card", card, "address", address));
+        assertThat(placed.statusCode()).as(placed.body()).isEqualTo(200);
+        return placed.body().replaceAll(".*\"id\":\"([^\"]+)\".*", "$1");
+    }
+
+    @Test
     void anIncompleteOrderIsDeclined() throws Exception {
         assertThat(place(" ", 1)).isEqualTo(422);
         assertThat(place("Ada", 0)).isEqualTo(422);
+        assertThat(post("checkouts", Map.of("card", "valid", "address", "London")).statusCode())
+                .isEqualTo(422);
     }
 
     @Test
     void thePageIsServed() throws Exception {
-        assertThat(Node.get("/orders/")).contains("Order desk", "Nightly closing");
+        assertThat(Node.get("/orders/")).contains("Order desk", "Nightly closing", "a saga");
         assertThat(Node.get("/orders/orders.js")).contains("api/summary");
     }
 
     private static int place(String customer, long cents) throws Exception {
-        byte[] form = Json.write(Map.of("customer", customer, "article", "Lamp", "cents", cents));
+        return post("orders", Map.of("customer", customer, "article", "Lamp", "cents", cents))
+                .statusCode();
+    }
+
+    private static HttpResponse<String> post(String path, Map<String, Object> form)
+            throws Exception {
         HttpRequest request =
-                HttpRequest.newBuilder(URI.create(Node.http() + "/orders/api/orders"))
+                HttpRequest.newBuilder(URI.create(Node.http() + "/orders/api/" + path))
                         .header("Content-Type", "application/json")
-                        .POST(HttpRequest.BodyPublishers.ofByteArray(form))
+                        .POST(HttpRequest.BodyPublishers.ofByteArray(Json.write(form)))
                         .build();
-        return HTTP.send(request, HttpResponse.BodyHandlers.discarding()).statusCode();
+        return HTTP.send(request, HttpResponse.BodyHandlers.ofString());
     }
 }
