@@ -104,10 +104,7 @@ public record RegionSpec(
 
     /** The rule for the atomic operations of a node that reaches no majority of its cluster. */
     public enum WithoutMajority {
-        /**
-         * Like SERVE in a cluster of two nodes, and like REFUSE in a larger one. There, a
-         * REPLICATED region goes on five minutes after its node has lost the others.
-         */
+        /** Like SERVE in a cluster of two nodes, and like REFUSE in a larger one. */
         AUTO,
         /** They fail without effect, so one of two nodes cannot go on alone. */
         REFUSE,

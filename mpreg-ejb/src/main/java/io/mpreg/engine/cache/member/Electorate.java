@@ -36,10 +36,6 @@ final class Electorate {
         acquainted = now;
     }
 
-    boolean isAcquainted() {
-        return acquainted;
-    }
-
     /** Returns the rank of this node's provisional writes. */
     long rank() {
         return acquainted ? started : STRANGER + started;

@@ -104,7 +104,7 @@ final class KeyAgreement<R> {
     }
 
     private long admit(List<String> nodes) {
-        return services.majority().admit(region.spec(), nodes);
+        return services.majority().admit(region.spec().withoutMajority(), nodes);
     }
 
     private CompletableFuture<RegionWriter.Changed<R>> prepare() {

@@ -3,7 +3,7 @@ package io.mpreg.engine.cache.member;
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.Payload;
-import io.mpreg.api.cache.RegionSpec;
+import io.mpreg.api.cache.RegionSpec.WithoutMajority;
 import io.mpreg.concurrent.Futures;
 import io.mpreg.engine.cache.cluster.PeerCluster;
 import io.mpreg.engine.cache.region.InFlightLoad;
@@ -110,7 +110,6 @@ public final class MemberCache implements KeyCoordination {
 
         @Override
         public void greeted(String peer) {
-            majority.peerMet();
             peers.electorate().acquainted(true);
             absences.greeted(peer);
             joined.complete(true);
@@ -147,9 +146,9 @@ public final class MemberCache implements KeyCoordination {
     }
 
     @Override
-    public void awaitJoin(RegionSpec region) {
+    public void awaitJoin(WithoutMajority rule) {
         Standing standing = peers.cluster().standing();
-        if (!standing.isCurrent() && !majority.isWaived(region)) {
+        if (!standing.isCurrent() && !majority.isWaived(rule)) {
             CompletableFuture<Void> current = standing.whenCurrent().copy();
             await(
                     current,

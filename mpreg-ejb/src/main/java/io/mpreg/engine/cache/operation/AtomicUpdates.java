@@ -56,7 +56,11 @@ final class AtomicUpdates {
     /** Lets a node catch up with its cluster before it creates or changes a region. */
     void awaitJoin(@Nullable Region region) {
         if (blocks(region)) {
-            core.keys().awaitJoin(region == null ? RegionSpec.defaults() : region.spec());
+            core.keys()
+                    .awaitJoin(
+                            region == null
+                                    ? RegionSpec.WithoutMajority.AUTO
+                                    : region.spec().withoutMajority());
         }
     }
 

@@ -1,7 +1,7 @@
 package io.mpreg.engine.cache.region;
 
 import io.mpreg.api.Payload;
-import io.mpreg.api.cache.RegionSpec;
+import io.mpreg.api.cache.RegionSpec.WithoutMajority;
 import io.mpreg.engine.cache.store.RegionEntry;
 import java.time.Duration;
 import java.util.Optional;
@@ -32,7 +32,7 @@ public interface KeyCoordination {
      *
      * @throws io.mpreg.api.MpregException {@code UNAVAILABLE} if it does not become current in time
      */
-    default void awaitJoin(RegionSpec region) {}
+    default void awaitJoin(WithoutMajority rule) {}
 
     /**
      * Withholds the entries if the node has just been paused, and after a short pause waits briefly

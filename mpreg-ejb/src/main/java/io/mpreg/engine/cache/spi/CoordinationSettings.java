@@ -16,8 +16,7 @@ import java.util.Optional;
  * @param analyticsInterval the interval between metric publications
  * @param checkTimeout the longest wait for a peer's reply
  * @param quorumTime the time after the loss of a node from which a minority serves atomic
- *     operations in regions that leave this open; empty for five minutes in replicated regions, and
- *     never in others
+ *     operations in regions that leave this open; empty for never
  */
 public record CoordinationSettings(
         ConflictResolver resolver,

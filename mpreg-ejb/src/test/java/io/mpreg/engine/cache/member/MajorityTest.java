@@ -152,44 +152,6 @@ class MajorityTest {
     }
 
     @Test
-    void aReplicatedRegionGoesOnFiveMinutesAfterItsNodeHasLostTheOthers() {
-        nodes.start("a", "b", "c");
-        on("a").configure(RegionSpec.defaults().mode(RegionSpec.Mode.REPLICATED));
-        increment("a");
-        nodes.kill("b");
-        nodes.kill("c");
-        pass(240_000);
-        assertRefuses("a");
-        pass(70_000);
-        assertThat(increment("a")).isEqualTo(2);
-    }
-
-    @Test
-    void aReplicatedRegionDoesNotGoOnAtANodeThatWasLeftBehindInItsSleep() {
-        nodes.start("a", "b", "c");
-        on("a").configure(RegionSpec.defaults().mode(RegionSpec.Mode.REPLICATED));
-        nodes.network().pause("a");
-        pass(6_000);
-        nodes.kill("b");
-        nodes.kill("c");
-        nodes.network().resume("a");
-        pass(360_000);
-        assertRefuses("a");
-    }
-
-    @Test
-    void theLastOfThreeGoesOnIfTheOthersHaveStoppedInOrder() {
-        nodes.start("a", "b", "c");
-        on("a").configure(RegionSpec.defaults().mode(RegionSpec.Mode.REPLICATED));
-        increment("a");
-        for (String node : List.of("b", "c")) {
-            nodes.node(node).prepareToLeave();
-            nodes.stop(node);
-        }
-        assertThat(increment("a")).isEqualTo(2);
-    }
-
-    @Test
     void aMinorityServesAfterAQuorumTimeThatIsSet() {
         cache =
                 CacheTestSettings.coordination(
