@@ -229,6 +229,8 @@ class PersistentNameRulesTest {
         Thread fourth = blocked(fixture, "4");
         fixture.time.advance(HOUR);
         tick(fixture, () -> !fourth.isAlive());
+        // The queue refuses the message only after its publisher has returned.
+        fixture.settle();
 
         slow.request(10);
         fixture.settle();

@@ -36,6 +36,8 @@ class OneMatcherTest {
                     "KeyPattern.java",
                     "EventMatcher.java",
                     "EventPlanner.java",
+                    "Moment.java",
+                    "PatternJoin.java",
                     "AuditLog.java",
                     "EntityTag.java",
                     "Holding.java",

@@ -18,7 +18,9 @@ class TaxonomyTest {
     static List<TopicTemplate> templates() throws IllegalAccessException {
         List<TopicTemplate> all = new ArrayList<>();
         for (Field field : Taxonomy.class.getFields()) {
-            all.add((TopicTemplate) field.get(null));
+            if (field.get(null) instanceof TopicTemplate template) {
+                all.add(template);
+            }
         }
         assertThat(all).isNotEmpty();
         return all;
