@@ -23,8 +23,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Answers the handshake on Open Liberty and upgrades the connection to a {@link StreamChannel}.
- * Other servers, other protocols and requests that would be refused continue to the container's
- * endpoint.
+ * Other servers, TLS, other protocols and requests that would be refused continue to the
+ * container's endpoint.
  */
 public class TakeoverFilter extends HttpFilter {
 
@@ -45,7 +45,8 @@ public class TakeoverFilter extends HttpFilter {
     protected void doFilter(
             HttpServletRequest request, HttpServletResponse response, FilterChain chain)
             throws IOException, ServletException {
-        if (!isLiberty(getServletContext()) || !takes(request)) {
+        // Over TLS, long messages stall on Liberty's upgraded stream or arrive damaged.
+        if (!isLiberty(getServletContext()) || request.isSecure() || !takes(request)) {
             chain.doFilter(request, response);
             return;
         }
