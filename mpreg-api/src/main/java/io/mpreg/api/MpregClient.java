@@ -100,7 +100,9 @@ public interface MpregClient {
      * @throws MpregRequestException {@link ErrorCode#BAD_REQUEST} if the topic is not valid
      */
     default Explanation explain(String topic, RouteKind kind) {
-        throw new UnsupportedOperationException("this client explains publications only");
+        throw MpregException.of(
+                ErrorCode.BAD_REQUEST,
+                "this client's node explains only publications; upgrade the node");
     }
 
     /**
@@ -110,17 +112,22 @@ public interface MpregClient {
      * @throws MpregRequestException {@link ErrorCode#BAD_REQUEST} if the topic is not valid
      */
     default Explanation explain(String topic, Guarantee guarantee) {
-        throw new UnsupportedOperationException("this client explains publications only");
+        throw MpregException.of(
+                ErrorCode.BAD_REQUEST,
+                "this client's node explains only publications; upgrade the node");
     }
 
     /** Returns the client for the links and rules between this cluster and others. */
     default FederationClient federation() {
-        throw new UnsupportedOperationException("this client has no access to federation");
+        throw MpregException.of(
+                ErrorCode.BAD_REQUEST, "this client's node has no federation; upgrade the node");
     }
 
     /** Returns the client that reads and changes the node's routing policies. */
     default RoutingClient routing() {
-        throw new UnsupportedOperationException("this client has no access to routing policies");
+        throw MpregException.of(
+                ErrorCode.BAD_REQUEST,
+                "this client's node has no routing policies; upgrade the node");
     }
 
     /**
