@@ -161,7 +161,7 @@ public final class NameReceiver implements RouteReceiver {
         boolean guaranteed = message.guarantee() != Guarantee.FIRE_AND_FORGET;
         StorageOutcomes outcomes = guaranteed ? shared.outcomes() : null;
         if (outcomes != null && internal) {
-            outcomes.expect(sent.handle((stored, failure) -> report(message, failure)));
+            outcomes.expect(sent.handle((stored, failure) -> report(failure)));
         } else if (outcomes != null) {
             outcomes.keeping(
                     name.name(), directory.mayMiss(this) ? unlessFull(message, sent) : sent);
@@ -186,29 +186,17 @@ public final class NameReceiver implements RouteReceiver {
                 });
     }
 
-    /* A receipt does not name the node's own names, and a node that stays away must not stop a topic. */
-    private StorageReport report(UnifiedMessage message, @Nullable Throwable failure) {
-        if (failure == null) {
-            return StorageReport.NOTHING;
-        }
-        MpregException why = ErrorCodec.typed(failure);
-        if (!why.details().containsKey(DroppedMessage.UNATTENDED)) {
-            return new StorageReport(
-                    List.of(
-                            new StorageReport.Outcome(
-                                    StorageReport.Place.DURABLE_NAME, name.name(), why)),
-                    false);
-        }
-        dropped(message, DropReason.NEWEST);
-        if (shared.events.warnings.allows()) {
-            LOG.log(
-                    Logger.Level.WARNING,
-                    "the stored requests of node ''{0}'' miss a message on ''{1}'', because that node is away and queue ''{2}'' is full. Start the node, or delete the queue if it is gone for good",
-                    LogText.of(definition.node()),
-                    message.topic(),
-                    queue);
-        }
-        return StorageReport.NOTHING;
+    /* A receipt names the node's own names only if they have failed. */
+    private StorageReport report(@Nullable Throwable failure) {
+        return failure == null
+                ? StorageReport.NOTHING
+                : new StorageReport(
+                        List.of(
+                                new StorageReport.Outcome(
+                                        StorageReport.Place.DURABLE_NAME,
+                                        name.name(),
+                                        ErrorCodec.typed(failure))),
+                        false);
     }
 
     private CompletableFuture<Void> send(UnifiedMessage message) {

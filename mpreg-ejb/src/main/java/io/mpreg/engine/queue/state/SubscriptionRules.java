@@ -107,8 +107,13 @@ public final class SubscriptionRules {
                                 || bytes() - unguaranteedBytes >= limits.bytes();
         if (full && QueueSubscription.isInternal(queue) && !hasConsumer()) {
             throw MpregLimitException.refusal(
-                    "queue '" + queue + "' is full, and has no consumer",
-                    Map.of(DroppedMessage.UNATTENDED, true));
+                    "queue '"
+                            + queue
+                            + "' is full of events for the stored requests of node '"
+                            + terms.node()
+                            + "', which does not read them. Start that node, or delete the queue if it is gone for good",
+                    limits.messages(),
+                    RETRY_AFTER_MS);
         }
         if (full) {
             throw MpregLimitException.refusal(

@@ -9,7 +9,6 @@ import io.mpreg.api.rpc.FunctionSpec;
 import io.mpreg.api.rpc.RpcClient;
 import io.mpreg.api.rpc.RpcRequest;
 import io.mpreg.api.topic.Publication;
-import io.mpreg.engine.pubsub.spi.DropReason;
 import io.mpreg.engine.pubsub.spi.TopicCollector;
 import io.mpreg.engine.registry.RegistryLab;
 import io.mpreg.engine.rpc.spi.AwaitedTopics;
@@ -169,18 +168,19 @@ class ClusterCollectionTest {
     }
 
     @Test
-    void theFullNameOfAnAbsentNodeRefusesNoPublicationAndCanBeDeleted() {
+    void theFullNameOfAnAbsentNodeRefusesGuaranteedPublicationsUntilItIsDeleted() {
         Wait wait = add(open("a", false), "a", "t");
         assertThatThrownBy(() -> lab.at("b").delete(OF_A)).hasMessageContaining("reserved");
         lab.kill("a");
 
-        IntStream.range(0, 25).forEach(n -> lab.publish("c", "t", n));
+        IntStream.range(0, 20).forEach(n -> lab.publish("c", "t", n));
 
+        assertThatThrownBy(() -> lab.publish("c", "t", 20))
+                .hasMessageContainingAll("node 'a'", "delete the queue");
         assertThat(wait.got).isEmpty();
         assertThat(lab.at("b").info(OF_A).orElseThrow().stats().depth()).isEqualTo(20);
-        assertThat(lab.nodes.node("c").exchange().statistics().dropped())
-                .containsEntry(DropReason.NEWEST, 5L);
         assertThat(lab.at("b").delete(OF_A)).isTrue();
+        lab.publish("c", "t", 20);
     }
 
     @Test

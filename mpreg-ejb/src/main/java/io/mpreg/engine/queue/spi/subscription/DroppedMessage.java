@@ -14,9 +14,6 @@ public record DroppedMessage(
     /** The detail of a refusal for which the node's memory is the reason, and not the queue. */
     public static final String FOR_MEMORY = "memory";
 
-    /** The detail of a refusal by a full queue of the node itself that has no consumer. */
-    public static final String UNATTENDED = "unattended";
-
     /** The reasons for giving a message up. */
     public enum Cause {
         OLDEST,
