@@ -46,10 +46,7 @@ final class QueryAnswers implements Questions.Handler<RequestQuery, Fields> {
         String id = query.id();
         QueuedCalls durable = calls.get();
         return switch (query.kind()) {
-            case CANCEL ->
-                    requests.cancel(id, by)
-                            ? now(YES)
-                            : durable.cancel(id, by).thenCompose(done -> now(done ? YES : NO));
+            case CANCEL -> requests.cancel(id, by) ? now(YES) : cancel(durable, query, by);
             case PROGRESS ->
                     now(requests.progress(id, by).map(RpcForms.COMMAND::json).orElse(Map.of()));
             case ACTIVE ->
@@ -89,6 +86,15 @@ final class QueryAnswers implements Questions.Handler<RequestQuery, Fields> {
                     durable.awaitResult(id, caller)
                             .thenCompose(result -> now(ResultForm.of(result)));
         };
+    }
+
+    /* A released node does not ask for the field, and takes any answer but the empty one for a yes. */
+    private static CompletableFuture<Fields> cancel(
+            QueuedCalls durable, RequestQuery query, Permissions by) {
+        CompletableFuture<Boolean> cancelled = durable.cancel(query.id(), by);
+        return query.detail().equals(RequestQuery.DONE) && durable.has(query.id())
+                ? decision(cancelled)
+                : cancelled.thenCompose(done -> now(done ? YES : NO));
     }
 
     private static CompletableFuture<Fields> decision(CompletableFuture<Boolean> made) {

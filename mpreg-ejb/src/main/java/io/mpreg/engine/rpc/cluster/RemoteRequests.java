@@ -67,8 +67,10 @@ public final class RemoteRequests {
 
     /** Cancels a request. It fails if the request may be on a node that is away or silent. */
     public CompletableFuture<Boolean> cancel(String requestId, ClientContext by) {
-        return anywhere(new RequestQuery(Kind.CANCEL, requestId, by))
-                .thenApply(answer -> !answer.fields().isEmpty());
+        return anywhere(new RequestQuery(Kind.CANCEL, requestId, by.caller(), RequestQuery.DONE))
+                .thenApply(
+                        answer ->
+                                !answer.fields().isEmpty() && answer.flag(RequestQuery.DONE, true));
     }
 
     /** Returns the result or the state of a submitted request. It fails as {@link #cancel} does. */

@@ -15,8 +15,8 @@ import io.mpreg.wire.rpc.ResultForm;
  * The answer is a JSON object; an empty one means that the node does not have the request.
  *
  * @param id the id of the request or command
- * @param detail the digest of a durable request that is repeated, the command to skip, or the JSON
- *     of a list's query; otherwise empty
+ * @param detail the digest of a durable request that is repeated, the command to skip, the JSON of
+ *     a list's query, or {@link #DONE} for a cancellation; otherwise empty
  */
 record RequestQuery(Kind kind, String id, Caller caller, String detail) {
 
@@ -25,7 +25,7 @@ record RequestQuery(Kind kind, String id, Caller caller, String detail) {
                     (object, out) -> out.sized(Json.write(object.fields())),
                     in -> Fields.of(Json.message(in.sized(), ResultForm.VALUES)));
 
-    /** The field in which the node that has a request says whether it has retried or skipped. */
+    /** The field in which the node that has a request says whether it has acted on it. */
     static final String DONE = "done";
 
     /** The question to any node about its own requests. */

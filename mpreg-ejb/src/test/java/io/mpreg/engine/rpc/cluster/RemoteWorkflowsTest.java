@@ -155,6 +155,7 @@ class RemoteWorkflowsTest {
 
             for (String node : List.of("b", "c")) {
                 assertThat(rpc(node).retry(id)).isFalse();
+                assertThat(rpc(node).cancel(id)).isFalse();
                 assertThat(rpc(node).skip(id, "x")).isFalse();
             }
         }
