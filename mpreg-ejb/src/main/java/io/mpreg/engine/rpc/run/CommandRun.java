@@ -65,8 +65,6 @@ final class CommandRun implements Attempt.Listener {
         ENDED
     }
 
-    private record Progress(double percent, String step, long nanos) {}
-
     private final OpenRequest owner;
     private final RequestServices services;
     private final CommandPlan plan;
@@ -76,7 +74,7 @@ final class CommandRun implements Attempt.Listener {
     private volatile State state = State.WAITING;
     private volatile @Nullable Attempt attempt;
     private volatile Timers.@Nullable Timer timer;
-    private volatile @Nullable Progress progress;
+    private volatile ReportedProgress progress = ReportedProgress.NONE;
 
     private boolean started;
     private boolean cached;
@@ -386,18 +384,15 @@ final class CommandRun implements Attempt.Listener {
     /** Runs on the function's thread, so that its steps are published in order. */
     @Override
     public void progressed(double percent, String step) {
-        progress = new Progress(percent, step, services.clock().nanos());
+        progress = new ReportedProgress(percent, step, services.clock().nanos());
         owner.events.commandProgressed(this, percent, step);
     }
 
     /** Repeats the latest progress if the running function has reported none since a given time. */
     void heartbeat(long silentSince) {
-        Progress latest = progress;
-        if (isRunning() && (latest == null || latest.nanos() <= silentSince)) {
-            owner.events.publishProgress(
-                    this,
-                    latest == null ? 0 : latest.percent(),
-                    latest == null ? "" : latest.step());
+        ReportedProgress latest = progress;
+        if (isRunning() && latest.isOlderThan(silentSince)) {
+            owner.events.publishProgress(this, latest.percent(), latest.step());
         }
     }
 
@@ -414,22 +409,10 @@ final class CommandRun implements Attempt.Listener {
         return known == null ? OptionalDouble.empty() : known.estimatedMs();
     }
 
-    /**
-     * Returns the expected remaining time; the function's own percentage counts once it is above 0.
-     */
+    /** Returns the expected remaining time of a running function. */
     OptionalDouble estimatedLeftMs(long now) {
-        Progress latest = progress;
-        OptionalDouble total =
-                latest == null || latest.percent() == 0
-                        ? estimatedMs()
-                        : OptionalDouble.of(
-                                (latest.nanos() - startedAt)
-                                        / NANOS_PER_MILLI
-                                        * 100
-                                        / latest.percent());
-        return total.isPresent() && isRunning()
-                ? OptionalDouble.of(
-                        Math.max(0, total.getAsDouble() - (now - startedAt) / NANOS_PER_MILLI))
+        return isRunning()
+                ? progress.leftMs(startedAt, now, estimatedMs())
                 : OptionalDouble.empty();
     }
 
@@ -491,7 +474,7 @@ final class CommandRun implements Attempt.Listener {
 
     /** Returns a snapshot for display. Any thread may call this, so parts may be stale. */
     CommandProgress progress(long now) {
-        Progress latest = progress;
+        ReportedProgress latest = progress;
         CommandEnd ended = outcome;
         return new CommandProgress(
                 owner.identity.requestId(),
@@ -499,8 +482,8 @@ final class CommandRun implements Attempt.Listener {
                 plan.requirements().function(),
                 node(),
                 Optional.ofNullable(ended).map(CommandEnd::status),
-                latest == null ? 0 : latest.percent(),
-                latest == null ? "" : latest.step(),
+                latest.percent(),
+                latest.step(),
                 started ? ((ended == null ? now : endedAt) - startedAt) / NANOS_PER_MILLI : 0,
                 estimatedLeftMs(now));
     }
