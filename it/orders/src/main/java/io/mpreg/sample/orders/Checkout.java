@@ -54,12 +54,18 @@ public class Checkout {
         return order;
     }
 
-    /** Books the end of a saga, which comes once, whatever has restarted meanwhile. */
+    /**
+     * Books the end of a saga, which comes once, whatever has restarted meanwhile. A credit note
+     * offsets the invoice of a cancelled order.
+     */
     @MpregConsumer(queue = ENDED)
     @Transactional
     public void ended(RpcResult result) {
         String order = result.requestId();
         bookings.book(order, order, result.succeeded() ? "completed" : "cancelled");
+        if (!result.succeeded()) {
+            bookings.book("credit note for " + order, order, "credited");
+        }
     }
 
     /** Returns the state of an order's saga and of its steps. */

@@ -108,8 +108,9 @@ public class OrderDeskIT extends NodeFixture {
         Map<String, String> expected =
                 Map.of(
                         "Grace", "placed invoiced reserved charged shipped completed",
-                        "Jim", "placed invoiced reserved released cancelled",
-                        "Leslie", "placed invoiced reserved charged refunded released cancelled");
+                        "Jim", "placed invoiced reserved released cancelled credited",
+                        "Leslie",
+                                "placed invoiced reserved charged refunded released cancelled credited");
         eventually(
                 () ->
                         expected.forEach(
