@@ -156,8 +156,14 @@ function Steps({ workflow, focus, chosen, select }) {
   </section>`;
 }
 
-function controls({ requestId, state, steps }) {
+function controls({ requestId, state, steps, endedAt }) {
   const post = (verb) => () => request("POST", path`workflows/${requestId}/${verb}`);
+  if (endedAt) {
+    return [
+      confirmed("Retry now", "Sends the result to the target of onEnd again.", post("retry")),
+      confirmed("Give up the message", "The target of onEnd never gets the result. It stays readable here.", post("cancel")),
+    ];
+  }
   const retrying = steps.flatMap(calls).filter((call) => call.state === "RETRYING");
   const undone = steps.some((step) => step.compensation)
     ? "Running steps with a compensation may end. Then each step that has succeeded is undone, if it has a compensation."

@@ -51,7 +51,7 @@ final class WorkflowResource {
         String user = status.info().owner();
         String owner = user.equals(in.caller().principal()) ? in.caller().owner() : user;
         boolean steerable =
-                !status.state().isFinal()
+                (!status.state().isFinal() || status.info().stuck())
                         && status.steps().stream()
                                 .map(step -> step.call().function())
                                 .distinct()
