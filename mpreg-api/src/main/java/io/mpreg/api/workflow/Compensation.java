@@ -15,7 +15,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p><b>Threads.</b> Immutable if the arguments are.
  *
- * @param function the function to call, at any version, in the cluster of its command
+ * @param function the function to call, at any version, with the resources and in the cluster of
+ *     its command
  * @param args the positional arguments. They may refer to the value of the command, and to all
  *     values that the command has waited for, directly or not
  * @param kwargs the named arguments; likewise

@@ -76,7 +76,9 @@ final class CompensationPlanner {
         Stream.concat(args.stream(), kwargs.values().stream())
                 .forEach(arg -> arg.references(reference -> check(undone, reference)));
 
-        Command command = Command.of(name + SUFFIX, call.function());
+        Command command =
+                Command.of(name + SUFFIX, call.function())
+                        .resources(undone.command().resources().toArray(String[]::new));
         command = undone.command().targetCluster().map(command::targetCluster).orElse(command);
         command = undone.command().timeout().map(command::timeout).orElse(command);
         return new CommandPlan(
