@@ -220,4 +220,27 @@ class FederatedCallsTest extends FederationFixture {
         assertThat(call("a", TOTAL)).isEqualTo("open");
         assertFails(ErrorCode.LIMIT_REACHED, "rate", () -> call("a", TOTAL));
     }
+
+    @Test
+    void aSubmittedRequestCanWaitForAnotherCluster() {
+        chain(PRICES);
+        String id =
+                world.await(
+                        world.client("a")
+                                .rpc()
+                                .submitAsync(
+                                        RpcRequest.of(
+                                                Command.of(
+                                                        "x",
+                                                        "mpreg.echo",
+                                                        Ref.federation("c", "leave")
+                                                                .within(Duration.ofDays(1))
+                                                                .field("cluster")))));
+
+        world.cut("b", "c");
+        world.advance(60_000);
+
+        assertThat(world.client("a").rpc().result(id).orElseThrow().result("x").as(String.class))
+                .isEqualTo("c");
+    }
 }

@@ -16,6 +16,7 @@ import io.mpreg.api.workflow.EndTarget;
 import io.mpreg.api.workflow.Retry;
 import io.mpreg.api.workflow.WorkflowState;
 import io.mpreg.api.workflow.WorkflowStatus;
+import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.rpc.spi.SessionRpc;
 import java.io.IOException;
 import java.time.Duration;
@@ -360,5 +361,77 @@ class SagaRulesTest {
         fixture.drain();
 
         assertThat(result).isCompletedWithValueMatching(RpcResult::succeeded);
+    }
+
+    @Test
+    void aCompensationRunsWhereTheResourcesOfItsCommandAre() {
+        for (String store : List.of("east", "west", "north")) {
+            for (String function : List.of("reserve", "release")) {
+                fixture.rpc
+                        .client(fixture.context(Caller.local(store)))
+                        .register(
+                                FunctionSpec.named(function).resources(store),
+                                call -> ran.add(function + " " + store));
+            }
+        }
+
+        submit(
+                RpcRequest.inOrder(
+                        Command.of("w", "reserve").resources("west").compensate("release"),
+                        Command.of("e", "reserve").resources("east").compensate("release"),
+                        Command.of("n", "reserve").resources("north").compensate("release"),
+                        Command.of("last", "fail")));
+
+        assertThat(ran).endsWith("last", "release north", "release east", "release west");
+    }
+
+    @Test
+    void aSkipMayBeRepeated() {
+        submit(
+                RpcRequest.inOrder(
+                        Command.of("a", "do").compensate("fail"),
+                        Command.of("b", "do").compensate("fail"),
+                        step("c", "gone"),
+                        step("d", "gone")));
+
+        assertThat(skip("c")).isCompletedWithValue(true);
+        assertThat(skip("c")).isCompletedWithValue(true);
+        assertThat(skip("b")).as("it has run").isCompletedExceptionally();
+        cancel();
+        assertThat(skip("b")).isCompletedWithValue(true);
+        assertThat(skip("b")).isCompletedWithValue(true);
+
+        assertThat(status().step("a").compensation().orElseThrow().state())
+                .isEqualTo(WorkflowStatus.CallState.RETRYING);
+    }
+
+    private CompletableFuture<Boolean> skip(String command) {
+        CompletableFuture<Boolean> skipped = ((SessionRpc) fixture.client).skipAsync("r", command);
+        fixture.drain();
+        return skipped;
+    }
+
+    @Test
+    void aRecoveredRequestThatOnlyWaitsKeepsItsEarliestTime() {
+        submit(
+                RpcRequest.of(
+                                step("a", "do"),
+                                Command.of("soon", "do").delay(Duration.ofSeconds(10)),
+                                Command.of(
+                                        "event",
+                                        "do",
+                                        Ref.event("never").within(Duration.ofSeconds(40))),
+                                Command.of("late", "do").delay(Duration.ofDays(1)))
+                        .deadline(fixture.time.instant().plusSeconds(20)));
+
+        crash();
+        pass(10);
+        assertThat(ran).containsExactly("a", "soon");
+        crash();
+        pass(9);
+        assertThat(ran).containsExactly("a", "soon");
+        pass(1);
+
+        assertThat(ran).containsExactly("a", "soon", "a.undo");
     }
 }

@@ -195,13 +195,15 @@ public final class QueuedCalls implements CallStore {
                                                 CallDraft.late(
                                                         id,
                                                         timeout,
-                                                        ifOpen(open -> open.obstacle(id), ""))));
+                                                        ifOpen(
+                                                                open -> open.queries().obstacle(id),
+                                                                ""))));
         return result.whenComplete((value, error) -> timer.cancel());
     }
 
     /** Returns whether a request is open or has a result. */
     public boolean has(String id) {
-        return ifOpen(open -> open.has(id), false);
+        return ifOpen(open -> open.queries().has(id), false);
     }
 
     /** Checks the repetition of a request, and yields whether this node has stored the first. */
@@ -215,7 +217,7 @@ public final class QueuedCalls implements CallStore {
 
     /** Yields the result of a request that {@link #repeat} has found. */
     public CompletableFuture<RpcResult> awaitResult(String id, ClientContext caller) {
-        return created().awaitResult(id, caller);
+        return created().queries().awaitResult(id, caller);
     }
 
     /** Fails as {@link #submit} would fail now. */
@@ -228,14 +230,14 @@ public final class QueuedCalls implements CallStore {
 
     /** Returns the result of a request; empty if the request is unknown or has not ended. */
     public Optional<RpcResult> result(String id, ClientContext caller) {
-        return ifOpen(open -> open.result(id, caller), Optional.empty());
+        return ifOpen(open -> open.queries().result(id, caller), Optional.empty());
     }
 
     /**
      * Returns the summary of a request without reading storage; empty if the request is unknown.
      */
     public Optional<WorkflowInfo> info(String id, Permissions by) {
-        return ifOpen(open -> open.info(id, by), Optional.empty());
+        return ifOpen(open -> open.queries().info(id, by), Optional.empty());
     }
 
     /** Returns the result of a request, or its state while it is open; empty if it is unknown. */
@@ -254,13 +256,13 @@ public final class QueuedCalls implements CallStore {
 
     /** Yields the state of a request and its commands; empty if the request is unknown. */
     public CompletableFuture<Optional<WorkflowStatus>> status(String id, Permissions by) {
-        return askIfOpen(open -> open.status(id, by), Optional.empty());
+        return askIfOpen(open -> open.queries().status(id, by), Optional.empty());
     }
 
     /** Lists a page of the requests that a caller may see. */
     public WorkflowPage list(WorkflowQuery query, Permissions by) {
         return ifOpen(
-                open -> open.list(query, by),
+                open -> open.queries().list(query, by),
                 new WorkflowPage(List.of(), Optional.empty(), Map.of(), 0, List.of()));
     }
 

@@ -46,6 +46,10 @@ public final class History {
 
     private final Map<Integer, List<Arrived>> arrivals = new HashMap<>();
     private final Map<Integer, Fact.WaitEnd> waitEnds = new HashMap<>();
+
+    /** For each event, the number of commands that need it and have no outcome. */
+    private final int[] waiting;
+
     private Fact.@Nullable Stop stop;
     private Fact.@Nullable Outcome firstFailure;
     private int open;
@@ -66,6 +70,8 @@ public final class History {
         pauses = new Fact.Pause[outcomes.length];
         pauseRefs = new long[outcomes.length];
         open = graph.commands().size();
+        waiting = new int[graph.events().size()];
+        graph.commands().forEach(command -> command.events().forEach(event -> waiting[event]++));
         latest = since;
     }
 
@@ -114,6 +120,7 @@ public final class History {
         latest = Math.max(latest, outcome.at());
         if (isCommand(outcome.call())) {
             open--;
+            graph.commands().get(outcome.call()).events().forEach(event -> waiting[event]--);
         }
     }
 
@@ -193,6 +200,11 @@ public final class History {
 
     public List<Arrived> arrivals(int event) {
         return arrivals.getOrDefault(event, List.of());
+    }
+
+    /** Returns whether a command without an outcome needs an event. */
+    public boolean isAwaited(int event) {
+        return waiting[event] > 0;
     }
 
     public boolean hasArrived(int event, String messageId) {

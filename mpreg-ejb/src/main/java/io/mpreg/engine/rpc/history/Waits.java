@@ -25,11 +25,11 @@ public final class Waits {
     public static final long NEVER = Long.MAX_VALUE;
 
     private final History history;
-    private final Optional<Duration> requestTimeout;
+    private final RpcRequest request;
 
     public Waits(History history, RpcRequest request) {
         this.history = history;
-        this.requestTimeout = request.timeout();
+        this.request = request;
     }
 
     public static long after(long time, Duration pause) {
@@ -61,13 +61,7 @@ public final class Waits {
 
     /** Returns whether a wait has not ended, and a command still needs it. */
     public boolean isOpen(int event) {
-        return history.stop() == null
-                && closedAt(event) == NEVER
-                && history.graph.commands().stream()
-                        .anyMatch(
-                                command ->
-                                        history.outcome(command.index()) == null
-                                                && command.events().contains(event));
+        return history.stop() == null && closedAt(event) == NEVER && history.isAwaited(event);
     }
 
     /** Returns the time at which an open wait ends by itself. */
@@ -79,7 +73,7 @@ public final class Waits {
 
     private Duration timeout(int event) {
         Duration own = plan(event).timeout();
-        return requestTimeout.filter(bound -> bound.compareTo(own) < 0).orElse(own);
+        return request.timeout().filter(bound -> bound.compareTo(own) < 0).orElse(own);
     }
 
     private boolean isCollecting(int event) {
@@ -166,8 +160,41 @@ public final class Waits {
                         .anyMatch(event -> !plan(event).spec().delay().isZero());
     }
 
+    /** Returns the request's deadline; {@link #NEVER} if it has none. */
+    public long deadline() {
+        return request.deadline().map(Waits::millis).orElse(NEVER);
+    }
+
+    /**
+     * Returns a time before which only an event or an operator gives the request anything to do. It
+     * is 0 for a request that has met a failure.
+     */
+    public long quietUntil() {
+        if (history.stop() != null
+                || history.firstFailure() != null
+                || history.openCommands() == 0) {
+            return 0;
+        }
+        long until = deadline();
+        for (CommandPlan command : history.graph.commands()) {
+            if (history.outcome(command.index()) == null) {
+                long start = startAt(command);
+                if (history.pause(command.index()) != null
+                        || failure(command).isPresent()
+                        || (start != NEVER && !isTimed(command))) {
+                    return 0;
+                }
+                until = Math.min(until, start);
+            }
+        }
+        for (int event = 0; event < history.graph.events().size(); event++) {
+            until = isOpen(event) ? Math.min(until, expiry(event)) : until;
+        }
+        return until;
+    }
+
     /** Converts any instant, even one beyond the range of milliseconds. */
-    public static long millis(Instant time) {
+    private static long millis(Instant time) {
         if (time.isBefore(Instant.EPOCH)) {
             return 0;
         }

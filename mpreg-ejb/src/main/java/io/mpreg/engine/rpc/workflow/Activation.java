@@ -4,7 +4,6 @@ import io.mpreg.api.MpregException;
 import io.mpreg.concurrent.SerialExecutor;
 import io.mpreg.engine.rpc.history.History;
 import io.mpreg.engine.rpc.history.Waits;
-import io.mpreg.engine.rpc.run.OpenRequests;
 import io.mpreg.wire.text.LogText;
 import java.lang.System.Logger;
 import java.util.Optional;
@@ -84,9 +83,7 @@ final class Activation implements SerialExecutor.Handler<Runnable> {
 
     /** Returns the workflow, which it loads at first; null if the request has ended. */
     @Nullable Workflow workflow() {
-        if (store.isClosed()) {
-            throw OpenRequests.stopping();
-        }
+        store.requireOpen();
         if (resident.state.isFinal()) {
             return null;
         }
@@ -149,7 +146,7 @@ final class Activation implements SerialExecutor.Handler<Runnable> {
             }
         }
         boolean idle = workflow == null || workflow.isIdle() || store.isClosed();
-        all.wakeAt(resident, wakeAt);
+        all.alarms.set(resident, wakeAt);
         if (wantsTurn) {
             all.lineUp(resident, null);
         }

@@ -3,7 +3,7 @@ package io.mpreg.engine.rpc.workflow;
 import io.mpreg.api.MpregException;
 import io.mpreg.engine.rpc.history.History;
 import io.mpreg.engine.rpc.history.Waits;
-import java.time.Duration;
+import io.mpreg.engine.rpc.history.WorkflowView;
 import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -23,12 +23,10 @@ final class Activations {
     /** The requests on the heap beyond those that make calls: they take an event, or end. */
     private static final int VISITORS = 256;
 
-    /** The longest sleep, after which the wall clock is read again. */
-    private static final long MAX_SLEEP_MS = Duration.ofDays(1).toMillis();
-
     final WorkflowStore store;
     final Watches watches;
     final Endings endings;
+    final Alarms alarms;
 
     /** The turns to be on the heap. */
     final Turns stays;
@@ -40,17 +38,29 @@ final class Activations {
         this.store = store;
         this.watches = watches;
         this.endings = endings;
+        this.alarms = new Alarms(store, this::wake);
         int parallel = store.services.settings().parallel();
         this.calls = new Turns(parallel);
         this.stays = new Turns((int) Math.min(Integer.MAX_VALUE, (long) parallel + VISITORS));
     }
 
     /**
-     * Puts a question to the workflow of a stored request.
+     * Puts a question to the workflow of a request, once that is stored.
      *
-     * @param ifEnded the answer for a request that has its result
+     * @param ifEnded the answer for a request that has its result, or was refused
      */
     <T> CompletableFuture<T> ask(
+            Resident resident, Function<Workflow, CompletableFuture<T>> question, T ifEnded) {
+        return resident.stored()
+                .handle((stored, refusal) -> refusal == null)
+                .thenCompose(
+                        stored ->
+                                stored
+                                        ? askStored(resident, question, ifEnded)
+                                        : CompletableFuture.completedFuture(ifEnded));
+    }
+
+    private <T> CompletableFuture<T> askStored(
             Resident resident, Function<Workflow, CompletableFuture<T>> question, T ifEnded) {
         CompletableFuture<T> answer = new CompletableFuture<>();
         post(
@@ -113,18 +123,34 @@ final class Activations {
         post(resident, fresh, Activation::grantTurn);
     }
 
-    /** Takes a request over from a former owner. The future completes when its waits listen. */
+    /**
+     * Takes a request over from a former owner. One that only waits gets its alarm, and needs no
+     * activation. The future completes when its waits listen.
+     */
     CompletableFuture<?> recover(Resident resident) {
         resident.begun = resident.facts.length > 0;
         resident.uncertainUntil = store.now();
         resident.resumed = false;
         try {
             LoadedCall call = LoadedCall.of(store.request(resident.ref), store.services);
-            return resume(resident, call, call.history(resident, store));
+            History history = call.history(resident, store);
+            long quietUntil = new Waits(history, call.request()).quietUntil();
+            if (quietUntil > store.now() && call.refusal().isEmpty()) {
+                alarms.set(resident, quietUntil);
+            }
+            return resume(resident, call, history);
         } catch (MpregException unreadable) {
             // Its activation tries again, and reports it as stuck.
             return CompletableFuture.completedFuture(true);
         }
+    }
+
+    /** Lets the recovered requests go on, in the order of their submission. */
+    void start(List<Resident> recovered) {
+        recovered.stream()
+                .filter(one -> one.wakeAt == Waits.NEVER)
+                .forEach(one -> lineUp(one, null));
+        alarms.start();
     }
 
     /** Begins the waits of a recovered request. */
@@ -133,7 +159,7 @@ final class Activations {
         // The clock of the former owner may have been ahead.
         resident.uncertainUntil = Math.max(resident.uncertainUntil, history.latest());
         Waits waits = new Waits(history, call.request());
-        resident.state = new WorkflowView(resident, history, waits, any -> false).state(false);
+        resident.state = new WorkflowView(history, waits, any -> false, () -> 0).state(false);
         return watches.begin(resident, watchesOf(resident, call, waits::isOpen));
     }
 
@@ -142,19 +168,6 @@ final class Activations {
                 .filter(event -> wanted.test(event.index()))
                 .map(event -> new Watch(this, resident, event, call.stored().moment().orElse(null)))
                 .toList();
-    }
-
-    /** Sets the time at which a request has something to do; {@link Waits#NEVER} for none. */
-    void wakeAt(Resident resident, long time) {
-        if (time == Waits.NEVER || store.isClosed()) {
-            resident.setTimer(null);
-        } else {
-            long sleep = Math.max(0, Math.min(MAX_SLEEP_MS, time - store.now()));
-            resident.setTimer(
-                    store.services
-                            .timers()
-                            .schedule(Duration.ofMillis(sleep), () -> wake(resident)));
-        }
     }
 
     /* The offers need turns themselves, so no request waits for them while it has one. */
@@ -181,10 +194,10 @@ final class Activations {
     /** Ends the activations of a store that has closed. */
     void close(Collection<Resident> residents) {
         calls.clear();
+        alarms.close();
         for (Resident resident : residents) {
             Activation activation;
             synchronized (resident) {
-                resident.setTimer(null);
                 activation = resident.activation;
             }
             if (activation != null) {

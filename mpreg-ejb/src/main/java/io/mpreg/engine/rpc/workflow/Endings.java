@@ -7,8 +7,10 @@ import io.mpreg.api.Ulid;
 import io.mpreg.api.Value;
 import io.mpreg.api.workflow.WorkflowState;
 import io.mpreg.engine.rpc.history.Fact;
+import io.mpreg.engine.rpc.history.ResultComposer;
 import io.mpreg.engine.rpc.history.ResultPublication;
 import io.mpreg.engine.rpc.history.StoredCall;
+import io.mpreg.engine.rpc.history.WorkflowView;
 import io.mpreg.engine.rpc.run.OpenRequest;
 import io.mpreg.engine.rpc.run.OpenRequests;
 import io.mpreg.engine.time.Timers;
@@ -18,7 +20,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Consumer;
+import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -48,7 +50,10 @@ final class Endings {
         final Resident resident;
         final Announcement announcement;
 
-        // Guarded by this. The resident's timer is of no use: each activation sets it anew.
+        /** Completes when the removal of the request's record is durable. */
+        final CompletableFuture<Boolean> removed = new CompletableFuture<>();
+
+        // Guarded by this. The resident's alarm is of no use: each activation sets it anew.
         Timers.@Nullable Timer timer;
         boolean abandoned;
         long failingSince;
@@ -64,16 +69,21 @@ final class Endings {
     private final WorkflowServices services;
     private final ResultIndex results;
     private final Watches watches;
-    private final Consumer<Resident> gone;
+    private final BiConsumer<Resident, CompletableFuture<?>> gone;
     private final Turns turns = new Turns(PARALLEL);
     private final Map<String, Pending> pending = new ConcurrentHashMap<>();
 
     /**
      * Creates the endings of a store.
      *
-     * @param gone gets each request that needs nothing more but the removal of its records
+     * @param gone gets each request that needs nothing more but the removal of its records, and the
+     *     end of that
      */
-    Endings(WorkflowStore store, ResultIndex results, Watches watches, Consumer<Resident> gone) {
+    Endings(
+            WorkflowStore store,
+            ResultIndex results,
+            Watches watches,
+            BiConsumer<Resident, CompletableFuture<?>> gone) {
         this.store = store;
         this.services = store.services;
         this.results = results;
@@ -272,22 +282,24 @@ final class Endings {
         return end != null && retry(end);
     }
 
-    /** Gives up an announcement that has been refused; returns false if there is none. */
-    boolean abandon(String requestId) {
+    /**
+     * Gives up a refused announcement. Yields true once that is stored, and false if there is none.
+     */
+    CompletableFuture<Boolean> abandon(String requestId) {
         Pending end = pending.get(requestId);
         if (end == null) {
-            return false;
+            return CompletableFuture.completedFuture(false);
         }
         synchronized (end) {
             if (end.obstacle.isEmpty()) {
-                return false;
+                return CompletableFuture.completedFuture(false);
             }
             end.abandoned = true;
         }
         if (endPause(end)) {
             remove(end);
         }
-        return true;
+        return end.removed;
     }
 
     /** Returns the reason why an end is not announced yet; empty if nothing has refused it. */
@@ -305,12 +317,22 @@ final class Endings {
         Resident resident = end.resident;
         pending.remove(resident.id, end);
         end.announcement.ticket().ifPresent(services.ends()::giveBack);
-        gone.accept(resident);
+        gone.accept(resident, end.removed);
         // The request goes first: facts without one are only litter.
         var unused =
                 store.records
                         .remove(resident.ref)
-                        .thenRun(() -> store.onWorker(() -> results.unpin(resident.id)));
+                        .whenCompleteAsync(
+                                (removed, failure) -> {
+                                    if (failure == null) {
+                                        results.unpin(resident.id);
+                                        end.removed.complete(true);
+                                    } else {
+                                        end.removed.completeExceptionally(
+                                                OpenRequest.failure(failure));
+                                    }
+                                },
+                                store::onWorker);
         for (long fact : resident.facts) {
             store.discard(fact);
         }
@@ -318,6 +340,9 @@ final class Endings {
 
     void close() {
         turns.clear();
-        pending.values().forEach(Endings::endPause);
+        for (Pending end : pending.values()) {
+            endPause(end);
+            end.removed.completeExceptionally(OpenRequests.stopping());
+        }
     }
 }

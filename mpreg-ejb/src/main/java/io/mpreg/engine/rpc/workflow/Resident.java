@@ -5,7 +5,7 @@ import io.mpreg.api.workflow.WorkflowState;
 import io.mpreg.engine.gate.UserLimits;
 import io.mpreg.engine.rpc.history.Origin;
 import io.mpreg.engine.rpc.history.StoredCall;
-import io.mpreg.engine.time.Timers;
+import io.mpreg.engine.rpc.history.Waits;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.Optional;
@@ -20,8 +20,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class Resident {
 
-    /** The approximate heap size with its id, its timer and its place in the index. */
-    static final int BYTES = 480;
+    /** The approximate heap size with two facts, its alarm and its place in the index. */
+    static final int BYTES = 270;
 
     private static final long[] NO_FACTS = {};
     private static final Watch[] NO_WATCHES = {};
@@ -54,6 +54,9 @@ final class Resident {
     /** Whether its waits have begun in this period. */
     boolean resumed = true;
 
+    /** The time of its alarm. It changes under the lock of the alarms. */
+    volatile long wakeAt = Waits.NEVER;
+
     volatile WorkflowState state = WorkflowState.WAITING;
     volatile boolean stuck;
 
@@ -62,7 +65,7 @@ final class Resident {
 
     // Guarded by this.
     @Nullable Activation activation;
-    Timers.@Nullable Timer timer;
+
     boolean inLine;
     private String obstacle = "";
 
@@ -129,10 +132,5 @@ final class Resident {
         Optional<CompletableFuture<Payload>> awaited = Optional.ofNullable(result);
         result = null;
         return awaited;
-    }
-
-    synchronized void setTimer(Timers.@Nullable Timer next) {
-        Timers.cancel(timer);
-        timer = next;
     }
 }

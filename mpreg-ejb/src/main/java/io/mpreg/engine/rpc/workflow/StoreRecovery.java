@@ -8,7 +8,9 @@ import io.mpreg.api.rpc.RpcResult;
 import io.mpreg.api.workflow.WorkflowStatus;
 import io.mpreg.engine.rpc.history.Fact;
 import io.mpreg.engine.rpc.history.FactRecord;
+import io.mpreg.engine.rpc.history.ResultComposer;
 import io.mpreg.engine.rpc.history.StoredCall;
+import io.mpreg.engine.rpc.history.WorkflowView;
 import io.mpreg.wire.text.LogText;
 import java.lang.System.Logger;
 import java.util.ArrayList;
@@ -59,9 +61,20 @@ final class StoreRecovery {
                 add(record, ref);
             }
         }
-        doubles.forEach(this::settle);
-        doubles.clear();
+        doubles.removeIf(this::discardIfRepeated);
         return requests.values();
+    }
+
+    /** Returns the requests that {@link #read} has left out, because their ids are taken. */
+    List<Resident> doubles() {
+        for (Resident later : doubles) {
+            store.services
+                    .counts()
+                    .warn(
+                            later.id,
+                            "exists twice after a merge of clusters; the second goes on when the first has ended, and its result replaces that of the first");
+        }
+        return doubles;
     }
 
     private void add(Payload record, long ref) {
@@ -84,17 +97,14 @@ final class StoreRecovery {
     }
 
     /* A repeated submission that has done nothing goes. One that has may have something to undo. */
-    private void settle(Resident later) {
-        Resident first = Objects.requireNonNull(requests.get(later.id));
-        if (first.digest == later.digest && later.facts.length == 0) {
+    private boolean discardIfRepeated(Resident later) {
+        boolean repeated =
+                Objects.requireNonNull(requests.get(later.id)).digest == later.digest
+                        && later.facts.length == 0;
+        if (repeated) {
             store.discard(later.ref);
-        } else {
-            store.services
-                    .counts()
-                    .warn(
-                            later.id,
-                            "exists twice after a merge of clusters; the second goes on after the next restart or election at which the first has ended");
         }
+        return repeated;
     }
 
     private Optional<Resident> requestOf(FactRecord record) {

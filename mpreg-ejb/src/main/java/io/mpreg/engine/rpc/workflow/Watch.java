@@ -5,7 +5,6 @@ import io.mpreg.engine.route.UnifiedMessage;
 import io.mpreg.engine.rpc.await.EventMatcher;
 import io.mpreg.engine.rpc.graph.EventPlan;
 import io.mpreg.engine.rpc.spi.AwaitedTopics;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
@@ -18,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 final class Watch implements AwaitedTopics.Waiter {
 
     /** The approximate heap size with its place in the index, and that of a filter. */
-    private static final int BYTES = 240;
+    private static final int BYTES = 200;
 
     private static final int FILTER_BYTES = 640;
 
@@ -27,14 +26,19 @@ final class Watch implements AwaitedTopics.Waiter {
     private final Activations activations;
     private final Resident resident;
     private final String pattern;
-    private final @Nullable Moment moment;
+
+    /** The parts of the request's moment, which save an object; the run is 0 without one. */
+    private final long run;
+
+    private final long number;
     private final @Nullable EventMatcher filter;
 
     Watch(Activations activations, Resident resident, EventPlan plan, @Nullable Moment moment) {
         this.activations = activations;
         this.resident = resident;
         this.event = plan.index();
-        this.moment = moment;
+        this.run = moment == null ? 0 : moment.run();
+        this.number = moment == null ? 0 : moment.number();
         this.pattern = plan.pattern().toString();
         EventMatcher matcher = new EventMatcher(plan);
         this.filter = matcher.isSelective() ? matcher : null;
@@ -56,7 +60,7 @@ final class Watch implements AwaitedTopics.Waiter {
 
     @Override
     public @Nullable Moment moment() {
-        return moment;
+        return run == 0 ? null : new Moment(run, number);
     }
 
     @Override
@@ -64,15 +68,6 @@ final class Watch implements AwaitedTopics.Waiter {
         if (filter != null && !filter.matches(message)) {
             return null;
         }
-        return resident.stored()
-                .handle((stored, refusal) -> refusal == null)
-                .thenCompose(
-                        open ->
-                                open
-                                        ? activations.ask(
-                                                resident,
-                                                workflow -> workflow.offer(event, message),
-                                                false)
-                                        : CompletableFuture.completedFuture(false));
+        return activations.ask(resident, workflow -> workflow.offer(event, message), false);
     }
 }

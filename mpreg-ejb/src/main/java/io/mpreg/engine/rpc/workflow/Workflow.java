@@ -1,14 +1,8 @@
 package io.mpreg.engine.rpc.workflow;
 
-import io.mpreg.api.ErrorCode;
-import io.mpreg.api.MpregException;
-import io.mpreg.api.MpregRequestException;
 import io.mpreg.api.Payload;
-import io.mpreg.api.rpc.CommandOutcome;
-import io.mpreg.api.rpc.CommandStatus;
 import io.mpreg.api.workflow.WorkflowInfo;
 import io.mpreg.api.workflow.WorkflowStatus;
-import io.mpreg.concurrent.Futures;
 import io.mpreg.engine.gate.CallRights;
 import io.mpreg.engine.gate.Permissions;
 import io.mpreg.engine.route.UnifiedMessage;
@@ -17,22 +11,18 @@ import io.mpreg.engine.rpc.graph.CommandPlan;
 import io.mpreg.engine.rpc.graph.Graph;
 import io.mpreg.engine.rpc.history.Fact;
 import io.mpreg.engine.rpc.history.History;
+import io.mpreg.engine.rpc.history.ResultComposer;
 import io.mpreg.engine.rpc.history.Verdicts;
 import io.mpreg.engine.rpc.history.Waits;
+import io.mpreg.engine.rpc.history.WorkflowView;
 import io.mpreg.engine.rpc.run.TryEnd;
-import java.time.Instant;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import org.jspecify.annotations.Nullable;
 
 /**
- * The decisions about one submitted request. After each task, {@link #advance} looks at the stored
- * facts and does whatever they call for, so a request goes on after a crash exactly as it does
- * after any step.
+ * The course of one submitted request. After each task, {@link #advance} looks at the stored facts
+ * and does whatever they call for, so a request goes on after a crash exactly as it does after any
+ * step.
  *
  * <p><b>Threads.</b> All methods run on the serial executor of its activation.
  */
@@ -58,7 +48,8 @@ final class Workflow {
     private final Arrivals arrivals;
     private final WorkflowView view;
 
-    private @Nullable CompletableFuture<Boolean> stopping;
+    private final Stopping stopping;
+
     private boolean finishing;
     private long wakeAt;
 
@@ -83,7 +74,8 @@ final class Workflow {
         this.calls =
                 new Calls(store, resident, call, history, waits, activation.serial, this::tryEnded);
         this.arrivals = new Arrivals(history, waits, writer, all.watches);
-        this.view = new WorkflowView(resident, history, waits, this::isBusy);
+        this.view = new WorkflowView(history, waits, this::isBusy, () -> resident.retryAt);
+        this.stopping = new Stopping(resident, call, history, waits, writer, calls);
     }
 
     /** Does all that is due, and returns the time at which more will be. */
@@ -95,9 +87,9 @@ final class Workflow {
         }
         if (!finishing) {
             calls.report();
-            stopIfDue(now);
+            dueAt(stopping.beginIfDue(now));
             all.watches.retain(resident, waits::isOpen);
-            if (stopping == null || history.stop() != null) {
+            if (!stopping.isBeingStored()) {
                 dueAt(arrivals.expire(now));
                 graph.commands().forEach(command -> advance(command, now));
                 history.dueCompensations().forEach(undo -> startIfDue(undo, 0, now));
@@ -123,7 +115,7 @@ final class Workflow {
         }
         Fact.Stop stop = history.stop();
         Optional<CommandEnd> failure = waits.failure(command);
-        if (stop != null && !isInDoubt(command)) {
+        if (stop != null && !stopping.isInDoubt(command)) {
             write(history.stopped(index, stop, now), Payload.NULL);
         } else if (failure.isPresent()) {
             write(Fact.Outcome.of(index, now, failure.get(), Fact.Tries.NONE), Payload.NULL);
@@ -151,14 +143,6 @@ final class Workflow {
         }
     }
 
-    /** Returns whether a command that does not run now may have had its effect. */
-    private boolean isInDoubt(CommandPlan command) {
-        Fact.Pause pause = history.pause(command.index());
-        return pause == null
-                ? waits.startAt(command) <= resident.uncertainUntil
-                : pause.doubt() || pause.until() <= resident.uncertainUntil;
-    }
-
     private void tryEnded(CommandPlan plan, TryEnd tried) {
         int index = plan.index();
         if (tried.end() instanceof CommandEnd.Cancelled
@@ -169,11 +153,12 @@ final class Workflow {
         long now = store.now();
         boolean command = history.isCommand(index);
         Verdicts.Verdict verdict =
-                verdicts.of(plan, tried, command && isInDoubt(plan), isStopped(), now);
+                verdicts.of(
+                        plan, tried, command && stopping.isInDoubt(plan), stopping.hasBegun(), now);
         if (verdict.fact() instanceof Fact.Pause pause) {
             pause(pause, now);
             if (verdict.stopsRequest()) {
-                var unused = stop(Optional.of(plan.name()), pause.error(), now);
+                var unused = stopping.begin(Optional.of(plan.name()), pause.error(), now);
             }
         } else if (isLast(verdict.fact())) {
             // The result holds this outcome, which saves a write.
@@ -186,7 +171,7 @@ final class Workflow {
 
     private boolean isLast(Fact fact) {
         return history.openCommands() == 1
-                && !isStopped()
+                && !stopping.hasBegun()
                 && !history.mustStop()
                 && isIdle()
                 && fact instanceof Fact.Outcome outcome
@@ -216,70 +201,11 @@ final class Workflow {
         var unused = writer.write(fact, value);
     }
 
-    // ---- stopping
-
-    private boolean isStopped() {
-        return stopping != null || history.stop() != null;
-    }
-
-    private void stopIfDue(long now) {
-        if (isStopped()) {
-            return;
-        }
-        Fact.Outcome failed = history.firstFailure();
-        long deadline = call.request().deadline().map(Waits::millis).orElse(Waits.NEVER);
-        if (failed != null && history.mustStop()) {
-            var unused =
-                    stop(
-                            Optional.of(graph.commands().get(failed.call()).name()),
-                            failed.error().orElseThrow(),
-                            now);
-        } else if (call.refusal().isPresent()) {
-            MpregException refusal = call.refusal().get();
-            var unused = stop(refusal.code(), String.valueOf(refusal.getMessage()));
-        } else if (deadline <= now) {
-            var unused =
-                    stop(
-                            ErrorCode.CALL_TIMED_OUT,
-                            "the request's deadline, "
-                                    + Instant.ofEpochMilli(deadline)
-                                    + ", has passed");
-        } else {
-            dueAt(deadline);
-        }
-    }
-
-    private CompletableFuture<Boolean> stop(ErrorCode code, String message) {
-        return stop(Optional.empty(), new CommandOutcome.Error(code.id(), message), store.now());
-    }
-
-    private CompletableFuture<Boolean> stop(
-            Optional<String> cause, CommandOutcome.Error error, long now) {
-        List<Integer> unsettled = new ArrayList<>();
-        List<Integer> interrupted = new ArrayList<>();
-        for (CommandPlan command : graph.commands()) {
-            int index = command.index();
-            if (history.outcome(index) != null) {
-                continue;
-            }
-            if (command.command().compensation().isPresent()
-                    && (isBusy(index) || isInDoubt(command))) {
-                unsettled.add(index);
-            } else if (calls.isRunning(index)) {
-                interrupted.add(index);
-                calls.interrupt(index, error.message());
-            }
-        }
-        stopping = writer.decide(new Fact.Stop(now, cause, error, unsettled, interrupted));
-        return stopping;
-    }
-
-    // ---- the end
-
     private void finish(long now) {
-        ResultComposer composer = new ResultComposer(call, history, store);
+        ResultComposer composer = new ResultComposer(call.stored(), history, call.caller().codec());
         Endings.Announcement announcement = all.endings.prepare(call.stored());
-        ResultComposer.Composed result = composer.compose(view, announcement.id(), now);
+        ResultComposer.Composed result =
+                composer.compose(view, announcement.id(), now, store.records.maxBytes());
         finishing = true;
         writer.writeEnd(
                 result.end(),
@@ -298,96 +224,17 @@ final class Workflow {
         calls.suspend();
     }
 
-    // ---- questions from outside
-
     /** Takes a message for an event. The future completes when its effect is stored. */
     CompletableFuture<Boolean> offer(int event, UnifiedMessage message) {
-        return isStopped()
+        return stopping.hasBegun()
                 ? CompletableFuture.completedFuture(false)
                 : arrivals.offer(event, message, store.now());
     }
 
-    /** Checks that a caller may cancel the request or decide on its calls. */
-    Workflow authorize(Permissions by) {
+    /** Returns the decisions that are open to a caller, or refuses a caller who may not cancel. */
+    Decisions decisions(Permissions by) {
         CallRights.authorizeCancel(by, call.stored().caller(), call.request());
-        return this;
-    }
-
-    /** Stops the request. Yields false if it is too late. */
-    CompletableFuture<Boolean> cancel() {
-        if (finishing || (history.isComplete() && !isStopped())) {
-            return CompletableFuture.completedFuture(false);
-        }
-        if (history.stop() != null) {
-            return CompletableFuture.completedFuture(true);
-        }
-        return stopping != null ? stopping : stop(ErrorCode.CANCELLED, "the request was cancelled");
-    }
-
-    /** Ends all pauses. Yields false if there are none. */
-    CompletableFuture<Boolean> retry() {
-        List<CompletableFuture<Boolean>> writes = new ArrayList<>();
-        boolean any = false;
-        resident.retryAt = 0;
-        for (int index = 0; index < graph.calls(); index++) {
-            Fact.Pause pause = history.pause(index);
-            if (pause != null && history.outcome(index) == null && !isBusy(index)) {
-                any = true;
-                if (!pause.obstacle()) {
-                    writes.add(
-                            writer.decide(
-                                    new Fact.Pause(
-                                            index,
-                                            Math.min(pause.until(), store.now()),
-                                            false,
-                                            pause.doubt(),
-                                            pause.error(),
-                                            pause.tries())));
-                }
-            }
-        }
-        boolean found = any;
-        return Futures.allOf(writes).thenApply(stored -> found);
-    }
-
-    /** Goes on without the call of a command, or without its compensation. */
-    CompletableFuture<Boolean> skip(String name) {
-        Integer index = graph.indexes().get(name);
-        if (index == null) {
-            throw MpregRequestException.notFound("command", name);
-        }
-        CommandPlan plan =
-                history.needsUndoing(index)
-                        ? Objects.requireNonNull(graph.compensations().get(index))
-                        : graph.commands().get(index);
-        String obstacle = "";
-        if (history.outcome(plan.index()) != null) {
-            obstacle = "it has ended";
-        } else if (isBusy(plan.index()) || (stopping != null && history.stop() == null)) {
-            obstacle = "it runs; try again when that try has ended";
-        } else if (!waits.isReached(plan)) {
-            obstacle = "it follows commands that have not ended";
-        }
-        if (!obstacle.isEmpty()) {
-            throw MpregException.of(
-                    ErrorCode.CONFLICT,
-                    "command '" + name + "' cannot be skipped: " + obstacle,
-                    Map.of("requestId", resident.id, "command", name));
-        }
-        Optional<CommandOutcome.Error> error =
-                Optional.ofNullable(history.pause(plan.index()))
-                        .filter(any -> isStopped())
-                        .map(Fact.Pause::error);
-        return writer.decide(
-                new Fact.Outcome(
-                        plan.index(),
-                        store.now(),
-                        isStopped() ? CommandStatus.SKIPPED : CommandStatus.SUCCEEDED,
-                        error,
-                        Optional.empty(),
-                        false,
-                        true,
-                        history.tries(plan.index())));
+        return new Decisions(resident, history, waits, writer, stopping, this::isBusy, store.now());
     }
 
     /** Describes the request. */

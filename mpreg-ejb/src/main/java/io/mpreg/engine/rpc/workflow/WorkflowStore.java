@@ -136,6 +136,16 @@ final class WorkflowStore {
         var unused = records.remove(ref);
     }
 
+    /**
+     * Fails after the close. A store that has closed has forgotten everything, which proves
+     * nothing.
+     */
+    void requireOpen() {
+        if (closed) {
+            throw OpenRequests.stopping();
+        }
+    }
+
     boolean isClosed() {
         return closed;
     }

@@ -3,9 +3,11 @@ package io.mpreg.engine.rpc.collect;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.mpreg.api.MpregClient;
+import io.mpreg.api.queue.QueueSpec;
 import io.mpreg.api.rpc.Command;
 import io.mpreg.api.rpc.Ref;
 import io.mpreg.api.rpc.RpcRequest;
+import io.mpreg.api.rpc.RpcResult;
 import io.mpreg.api.topic.Publication;
 import io.mpreg.api.workflow.WorkflowState;
 import io.mpreg.engine.registry.RegistryLab;
@@ -96,6 +98,51 @@ class AwaitingRequestsTest {
                     .isEqualTo(WorkflowState.FAILED);
             assertThat(client.queues().list())
                     .noneMatch(queue -> queue.startsWith("mpreg.durable."));
+        }
+    }
+
+    @Test
+    void eventsOfQueuesCachesAndCommandsAreArgumentsAfterARestart() {
+        try (RegistryLab lab = new RegistryLab(1).form("a", "b", "c")) {
+            Duration day = Duration.ofDays(1);
+            lab.at("b").create(QueueSpec.builder("orders.eu").build());
+            lab.nodes.await(
+                    lab.client("a")
+                            .rpc()
+                            .submitAsync(
+                                    RpcRequest.of(
+                                                    Command.of(
+                                                            "sent",
+                                                            "mpreg.echo",
+                                                            Ref.queue("orders.eu", "enqueued")
+                                                                    .within(day)),
+                                                    Command.of(
+                                                            "cached",
+                                                            "mpreg.echo",
+                                                            Ref.cache("prices", "book.17")
+                                                                    .within(day)),
+                                                    Command.of(
+                                                            "ended",
+                                                            "mpreg.echo",
+                                                            Ref.event(
+                                                                            "mpreg.rpc.command.*.completed")
+                                                                    .within(day)))
+                                            .requestId("r")));
+            lab.kill("a");
+            lab.start("a").pass(2_000);
+
+            lab.nodes.await(
+                    lab.client("c")
+                            .rpc()
+                            .executeAsync(RpcRequest.of(Command.of("x", "mpreg.echo", 3))));
+            lab.at("c").send("orders.eu", 1);
+            lab.client("b").cache("prices").put("book.17", 2);
+            lab.pass(2_000);
+
+            RpcResult result = lab.client("b").rpc().result("r").orElseThrow();
+            assertThat(result.result("sent").as(Integer.class)).isEqualTo(1);
+            assertThat(result.result("cached").as(Integer.class)).isEqualTo(2);
+            assertThat(result.result("ended").as(Integer.class)).isEqualTo(3);
         }
     }
 }

@@ -15,6 +15,7 @@ import io.mpreg.api.rpc.RpcResult;
 import io.mpreg.api.workflow.EndTarget;
 import io.mpreg.api.workflow.WorkflowState;
 import io.mpreg.engine.queue.replica.ReplicaLab;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -189,6 +190,58 @@ class WorkflowLimitsTest {
                     .map(end -> end.headers().get(EndTarget.REQUEST).orElseThrow())
                     .containsExactly("r");
             assertThat(runs).hasSize(6);
+        }
+    }
+
+    @Test
+    void anEndThatIsGivenUpStaysSoAfterACrash() {
+        try (WorkflowNodes nodes = new WorkflowNodes(1, Map.of(), "a")) {
+            RpcClient rpc = provide(nodes.client("a"));
+            nodes.client("a").queues().create(QueueSpec.builder("ends").maxDepth(1).build());
+            nodes.client("a").queues().send("ends", "blocker");
+            rpc.submitAsync(
+                    RpcRequest.of(Command.of("one", "work"))
+                            .requestId("r")
+                            .onEnd(EndTarget.queue("ends")));
+            nodes.pass(2_000);
+
+            assertThat(rpc.cancel("r")).isTrue();
+            nodes.kill("a");
+            nodes.start("a");
+            nodes.pass(5_000);
+            nodes.client("a").queues().purge("ends");
+            nodes.pass(70_000);
+
+            assertThat(nodes.client("a").queues().browse("ends", 5)).isEmpty();
+            assertThat(nodes.client("a").rpc().result("r").orElseThrow().succeeded()).isTrue();
+        }
+    }
+
+    @Test
+    void twoRequestsOfOneIdBothEndAfterTheirClustersHaveMerged() {
+        List<String> abc = List.of("a", "b", "c");
+        List<String> def = List.of("d", "e", "f");
+        try (ReplicaLab lab = new ReplicaLab(1, Map.of("mpreg.queue.replicas", "mpreg.rpc.#=3"))) {
+            abc.forEach(one -> def.forEach(other -> lab.nodes.network().cut(one, other)));
+            for (List<String> side : List.of(abc, def)) {
+                lab.nodes.network().seeds(side.get(0));
+                lab.start(side.toArray(String[]::new));
+                RpcClient rpc = provide(lab.running.get(side.get(0)));
+                lab.nodes.await(
+                        rpc.submitAsync(
+                                RpcRequest.inOrder(
+                                                Command.of("first", "work"),
+                                                Command.of("last-of-" + side.get(0), "work")
+                                                        .delay(Duration.ofSeconds(90)))
+                                        .requestId("r")));
+                lab.advance(1_000);
+            }
+
+            lab.nodes.network().heal();
+            lab.advance(100_000);
+
+            assertThat(runs)
+                    .containsExactlyInAnyOrder("r:first", "r:first", "r:last-of-a", "r:last-of-d");
         }
     }
 }

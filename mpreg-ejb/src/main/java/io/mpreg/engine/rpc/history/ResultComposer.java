@@ -1,4 +1,4 @@
-package io.mpreg.engine.rpc.workflow;
+package io.mpreg.engine.rpc.history;
 
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.Payload;
@@ -11,10 +11,6 @@ import io.mpreg.api.rpc.RpcResult;
 import io.mpreg.api.workflow.WorkflowState;
 import io.mpreg.engine.rpc.graph.CommandPlan;
 import io.mpreg.engine.rpc.graph.Graph;
-import io.mpreg.engine.rpc.history.Fact;
-import io.mpreg.engine.rpc.history.FactRecord;
-import io.mpreg.engine.rpc.history.History;
-import io.mpreg.engine.rpc.history.StoredCall;
 import io.mpreg.engine.rpc.run.GraphResult;
 import io.mpreg.wire.Fields;
 import io.mpreg.wire.json.Json;
@@ -34,7 +30,7 @@ import java.util.stream.Stream;
  * together, those of inner commands give way first, and the largest before the others. Not
  * thread-safe.
  */
-final class ResultComposer {
+public final class ResultComposer {
 
     /**
      * A result in all its forms.
@@ -42,22 +38,26 @@ final class ResultComposer {
      * @param json the result as callers get it
      * @param record the stored form of the end with that JSON
      */
-    record Composed(RpcResult result, Payload json, Fact.End end, Payload record) {}
+    public record Composed(RpcResult result, Payload json, Fact.End end, Payload record) {}
 
-    private final LoadedCall call;
+    private final StoredCall stored;
+    private final ValueCodec codec;
     private final History history;
     private final Graph graph;
-    private final WorkflowStore store;
 
-    ResultComposer(LoadedCall call, History history, WorkflowStore store) {
-        this.call = call;
+    public ResultComposer(StoredCall stored, History history, ValueCodec codec) {
+        this.stored = stored;
         this.history = history;
-        this.graph = call.graph();
-        this.store = store;
+        this.graph = history.graph;
+        this.codec = codec;
     }
 
-    Composed compose(WorkflowView view, Optional<Ulid> announcement, long now) {
-        StoredCall stored = call.stored();
+    /**
+     * Composes the result.
+     *
+     * @param limit the largest size of a record
+     */
+    public Composed compose(WorkflowView view, Optional<Ulid> announcement, long now, long limit) {
         Fact.End end =
                 new Fact.End(
                         now,
@@ -69,7 +69,7 @@ final class ResultComposer {
                         view.reason(),
                         announcement.map(Ulid::toString),
                         view.finalSteps(now));
-        long limit = store.records.maxBytes();
+
         for (long room = limit; ; room /= 2) {
             RpcResult result = result(fitting(room), end.state());
             Payload json = encode(result);
@@ -80,11 +80,11 @@ final class ResultComposer {
         }
     }
 
-    static Payload encode(RpcResult result) {
+    public static Payload encode(RpcResult result) {
         return Payload.json(Json.write(ResultForm.withState(result)));
     }
 
-    static RpcResult decode(Payload json, ValueCodec codec) {
+    public static RpcResult decode(Payload json, ValueCodec codec) {
         return new ResultForm(codec)
                 .result(Fields.of(Json.message(json.bytes(), ResultForm.VALUES)));
     }
@@ -128,8 +128,7 @@ final class ResultComposer {
                 undone.put(command.name(), outcome(undo, fitting));
             }
         }
-        RpcResult plain =
-                GraphResult.replay(call.request(), graph, outcomes, hops, call.caller().codec());
+        RpcResult plain = GraphResult.replay(stored.request(), graph, outcomes, hops, codec);
         return new RpcResult(
                 plain.requestId(),
                 plain.correlationId(),
@@ -143,37 +142,33 @@ final class ResultComposer {
     }
 
     private CommandOutcome outcome(CommandPlan plan, BitSet fitting) {
-        Fact.Outcome stored = Objects.requireNonNull(history.outcome(plan.index()));
-        CommandStatus status = stored.status();
-        Optional<CommandOutcome.Error> error = stored.error();
+        Fact.Outcome fact = Objects.requireNonNull(history.outcome(plan.index()));
+        CommandStatus status = fact.status();
+        Optional<CommandOutcome.Error> error = fact.error();
         Optional<Value> value = Optional.empty();
         Fact.Stop stop = history.stop();
         if (stop != null
-                && stored.succeeded()
+                && fact.succeeded()
                 && stop.command().filter(plan.name()::equals).isPresent()) {
             // Its answer came after it had failed, and served only its compensation.
             status = Fact.statusOf(stop.error());
             error = Optional.of(stop.error());
         } else if (fitting.get(plan.index())) {
-            value =
-                    Optional.of(
-                            new Value(
-                                    history.read(history.value(plan.index())),
-                                    call.caller().codec()));
-        } else if (stored.succeeded()) {
+            value = Optional.of(new Value(history.read(history.value(plan.index())), codec));
+        } else if (fact.succeeded()) {
             error = Optional.of(leftOut(plan.name()));
         }
-        Fact.Tries tries = stored.tries();
+        Fact.Tries tries = fact.tries();
         return new CommandOutcome(
                 status,
                 value,
                 error,
-                stored.skippedBecause(),
+                fact.skippedBecause(),
                 plan.level(),
                 tries.node(),
                 tries.attempts(),
                 tries.durationMs(),
-                Math.max(0, stored.at() - history.since - tries.durationMs()),
+                Math.max(0, fact.at() - history.since - tries.durationMs()),
                 tries.usage());
     }
 
@@ -186,7 +181,7 @@ final class ResultComposer {
     }
 
     /** Returns a result without any value, for a receiver that refuses the whole. */
-    static RpcResult withoutValues(RpcResult result) {
+    public static RpcResult withoutValues(RpcResult result) {
         return new RpcResult(
                 result.requestId(),
                 result.correlationId(),

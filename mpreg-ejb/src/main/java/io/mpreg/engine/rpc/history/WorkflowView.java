@@ -1,4 +1,4 @@
-package io.mpreg.engine.rpc.workflow;
+package io.mpreg.engine.rpc.history;
 
 import io.mpreg.api.rpc.CommandOutcome;
 import io.mpreg.api.rpc.CommandStatus;
@@ -6,10 +6,6 @@ import io.mpreg.api.workflow.WorkflowState;
 import io.mpreg.api.workflow.WorkflowStatus;
 import io.mpreg.engine.rpc.graph.CommandPlan;
 import io.mpreg.engine.rpc.graph.Graph;
-import io.mpreg.engine.rpc.history.Fact;
-import io.mpreg.engine.rpc.history.History;
-import io.mpreg.engine.rpc.history.Verdicts;
-import io.mpreg.engine.rpc.history.Waits;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,17 +14,18 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.IntPredicate;
+import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 
 /** The description of one workflow for people. Not thread-safe. */
-final class WorkflowView {
+public final class WorkflowView {
 
     /** The time after which an obstacle needs an operator. */
-    static final long STUCK_MS = 60_000;
+    public static final long STUCK_MS = 60_000;
 
     private static final int MAX_TEXT = 300;
 
-    private final Resident resident;
+    private final LongSupplier retryAt;
     private final History history;
     private final Waits waits;
     private final IntPredicate busy;
@@ -36,19 +33,25 @@ final class WorkflowView {
     /** The call whose outcome will be stored with the result; -1 if there is none. */
     private int hidden = -1;
 
-    WorkflowView(Resident resident, History history, Waits waits, IntPredicate busy) {
-        this.resident = resident;
+    /**
+     * Creates a view.
+     *
+     * @param busy tells the calls that run, or whose end is being stored
+     * @param retryAt gives the time of the next try after an obstacle
+     */
+    public WorkflowView(History history, Waits waits, IntPredicate busy, LongSupplier retryAt) {
+        this.retryAt = retryAt;
         this.history = history;
         this.waits = waits;
         this.busy = busy;
     }
 
     /** Shows a call as running, because a crash could still take its outcome back. */
-    void hide(int call) {
+    public void hide(int call) {
         hidden = call;
     }
 
-    WorkflowState state(boolean working) {
+    public WorkflowState state(boolean working) {
         if (history.stop() != null && history.graph.isSaga()) {
             return WorkflowState.COMPENSATING;
         }
@@ -56,11 +59,11 @@ final class WorkflowView {
     }
 
     /** Returns the time of a call's next try; empty before its first. */
-    OptionalLong nextTry(int call) {
+    public OptionalLong nextTry(int call) {
         Fact.Pause pause = history.pause(call);
         return pause == null
                 ? OptionalLong.empty()
-                : OptionalLong.of(pause.obstacle() ? resident.retryAt : pause.until());
+                : OptionalLong.of(pause.obstacle() ? retryAt.getAsLong() : pause.until());
     }
 
     private boolean isStuck(int call, long now) {
@@ -74,7 +77,7 @@ final class WorkflowView {
     }
 
     /** Returns the reason why the request needs an operator; empty if it does not. */
-    Optional<String> trouble(long now) {
+    public Optional<String> trouble(long now) {
         for (int call = 0; call < history.graph.calls(); call++) {
             if (isStuck(call, now)) {
                 return Optional.of(
@@ -102,7 +105,7 @@ final class WorkflowView {
     }
 
     /** Returns the cause of the request's failure; empty if there is none. */
-    String reason() {
+    public String reason() {
         Fact.Stop stop = history.stop();
         Fact.Outcome failed = history.firstFailure();
         if (stop != null) {
@@ -114,7 +117,7 @@ final class WorkflowView {
                 : name(failed.call()) + ": " + failed.error().map(WorkflowView::text).orElse("");
     }
 
-    static String text(CommandOutcome.Error error) {
+    public static String text(CommandOutcome.Error error) {
         String text =
                 error.code()
                         + (error.type().isEmpty() ? "" : " (" + error.type() + ")")
@@ -124,7 +127,7 @@ final class WorkflowView {
     }
 
     /** Describes the commands as far as they are stored. */
-    List<WorkflowStatus.Step> steps(long now) {
+    public List<WorkflowStatus.Step> steps(long now) {
         return steps(now, hidden);
     }
 
@@ -216,7 +219,7 @@ final class WorkflowView {
                 dueAt == Waits.NEVER ? Optional.empty() : Optional.of(Instant.ofEpochMilli(dueAt)));
     }
 
-    static WorkflowStatus.CallState stateOf(CommandStatus status) {
+    public static WorkflowStatus.CallState stateOf(CommandStatus status) {
         return WorkflowStatus.CallState.valueOf(status.name());
     }
 }

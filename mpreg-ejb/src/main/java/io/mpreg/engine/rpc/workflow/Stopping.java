@@ -1,0 +1,133 @@
+package io.mpreg.engine.rpc.workflow;
+
+import io.mpreg.api.ErrorCode;
+import io.mpreg.api.MpregException;
+import io.mpreg.api.rpc.CommandOutcome;
+import io.mpreg.engine.rpc.graph.CommandPlan;
+import io.mpreg.engine.rpc.history.Fact;
+import io.mpreg.engine.rpc.history.History;
+import io.mpreg.engine.rpc.history.Waits;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The stop of one workflow by a failure, a cancellation or its deadline. From then on no command
+ * starts, but for those that may have run and have a compensation. Not thread-safe.
+ */
+final class Stopping {
+
+    private final Resident resident;
+    private final LoadedCall call;
+    private final History history;
+    private final Waits waits;
+    private final FactWriter writer;
+    private final Calls calls;
+
+    /** The write of the stop; null unless this activation has begun it. */
+    private @Nullable CompletableFuture<Boolean> write;
+
+    Stopping(
+            Resident resident,
+            LoadedCall call,
+            History history,
+            Waits waits,
+            FactWriter writer,
+            Calls calls) {
+        this.resident = resident;
+        this.call = call;
+        this.history = history;
+        this.waits = waits;
+        this.writer = writer;
+        this.calls = calls;
+    }
+
+    boolean hasBegun() {
+        return write != null || history.stop() != null;
+    }
+
+    boolean isBeingStored() {
+        return write != null && history.stop() == null;
+    }
+
+    /** Returns whether a command that does not run now may have had its effect. */
+    boolean isInDoubt(CommandPlan command) {
+        Fact.Pause pause = history.pause(command.index());
+        return pause == null
+                ? waits.startAt(command) <= resident.uncertainUntil
+                : pause.doubt() || pause.until() <= resident.uncertainUntil;
+    }
+
+    /** Stops the request if it has to, and else returns the time at which it will have to. */
+    long beginIfDue(long now) {
+        if (hasBegun()) {
+            return Waits.NEVER;
+        }
+        Fact.Outcome failed = history.firstFailure();
+        long deadline = waits.deadline();
+        if (failed != null && history.mustStop()) {
+            var unused =
+                    begin(
+                            Optional.of(history.graph.commands().get(failed.call()).name()),
+                            failed.error().orElseThrow(),
+                            now);
+        } else if (call.refusal().isPresent()) {
+            MpregException refusal = call.refusal().get();
+            var unused = begin(refusal.code(), String.valueOf(refusal.getMessage()), now);
+        } else if (deadline <= now) {
+            var unused =
+                    begin(
+                            ErrorCode.CALL_TIMED_OUT,
+                            "the request's deadline, "
+                                    + Instant.ofEpochMilli(deadline)
+                                    + ", has passed",
+                            now);
+        }
+        return hasBegun() ? Waits.NEVER : deadline;
+    }
+
+    /** Stops the request, and yields true once that is stored; false if all commands have ended. */
+    CompletableFuture<Boolean> cancel(long now) {
+        if (history.stop() != null) {
+            return CompletableFuture.completedFuture(true);
+        }
+        if (write != null) {
+            return write;
+        }
+        return history.isComplete()
+                ? CompletableFuture.completedFuture(false)
+                : begin(ErrorCode.CANCELLED, "the request was cancelled", now);
+    }
+
+    private CompletableFuture<Boolean> begin(ErrorCode code, String message, long now) {
+        return begin(Optional.empty(), new CommandOutcome.Error(code.id(), message), now);
+    }
+
+    /**
+     * Stores the stop, and cancels the running commands that have no compensation.
+     *
+     * @param cause the command that has failed
+     */
+    CompletableFuture<Boolean> begin(Optional<String> cause, CommandOutcome.Error error, long now) {
+        List<Integer> unsettled = new ArrayList<>();
+        List<Integer> interrupted = new ArrayList<>();
+        for (CommandPlan command : history.graph.commands()) {
+            int index = command.index();
+            if (history.outcome(index) != null) {
+                continue;
+            }
+            if (command.command().compensation().isPresent()
+                    && (calls.isRunning(index) || writer.concerns(index) || isInDoubt(command))) {
+                unsettled.add(index);
+            } else if (calls.isRunning(index)) {
+                interrupted.add(index);
+                calls.interrupt(index, error.message());
+            }
+        }
+        write = writer.decide(new Fact.Stop(now, cause, error, unsettled, interrupted));
+        return write;
+    }
+}

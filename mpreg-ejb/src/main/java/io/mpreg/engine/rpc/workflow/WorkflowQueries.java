@@ -1,0 +1,188 @@
+package io.mpreg.engine.rpc.workflow;
+
+import io.mpreg.api.MpregRequestException;
+import io.mpreg.api.Payload;
+import io.mpreg.api.rpc.RpcResult;
+import io.mpreg.api.workflow.WorkflowInfo;
+import io.mpreg.api.workflow.WorkflowPage;
+import io.mpreg.api.workflow.WorkflowQuery;
+import io.mpreg.api.workflow.WorkflowStatus;
+import io.mpreg.engine.gate.ClientContext;
+import io.mpreg.engine.gate.Permissions;
+import io.mpreg.engine.rpc.history.Fact;
+import io.mpreg.engine.rpc.history.FactRecord;
+import io.mpreg.engine.rpc.history.ResultComposer;
+import io.mpreg.engine.rpc.history.WorkflowCursor;
+import io.mpreg.engine.rpc.history.WorkflowListing;
+import java.time.Instant;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * The questions about the requests of one store, open and ended.
+ *
+ * <p><b>Threads.</b> Thread-safe. Methods without a future may read storage.
+ */
+public final class WorkflowQueries {
+
+    private final WorkflowStore store;
+    private final Admission open;
+    private final ResultIndex results;
+    private final Endings endings;
+    private final Activations activations;
+
+    WorkflowQueries(Admission open, ResultIndex results, Activations activations) {
+        this.store = activations.store;
+        this.open = open;
+        this.results = results;
+        this.endings = activations.endings;
+        this.activations = activations;
+    }
+
+    /** Returns whether a request is open or has a result. */
+    public boolean has(String id) {
+        boolean known = open.find(id) != null || results.find(id).isPresent();
+        store.requireOpen();
+        return known;
+    }
+
+    /** Returns the result of a request; empty if the request is unknown or has not ended. */
+    public Optional<RpcResult> result(String id, ClientContext reader) {
+        return end(id, reader.permissions())
+                .map(record -> ResultComposer.decode(record.value(), reader.codec()));
+    }
+
+    private Optional<FactRecord> end(String id, Permissions reader) {
+        Optional<ResultIndex.Entry> entry = results.find(id);
+        store.requireOpen();
+        entry.ifPresent(found -> found.origin().authorizeReading(id, reader));
+        return entry.flatMap(results::read);
+    }
+
+    /** Yields the result of a request that the caller has submitted, when it has ended. */
+    public CompletableFuture<RpcResult> awaitResult(String id, ClientContext caller) {
+        Resident resident = open.find(id);
+        CompletableFuture<Payload> awaited = resident == null ? null : resident.awaitResult();
+        if (awaited == null || store.isClosed()) {
+            return CompletableFuture.supplyAsync(
+                    () ->
+                            result(id, caller)
+                                    .orElseThrow(
+                                            () -> MpregRequestException.notFound("request", id)),
+                    store::onWorker);
+        }
+        return awaited.thenApplyAsync(
+                json -> ResultComposer.decode(json, caller.codec()), store::onWorker);
+    }
+
+    /** Returns the latest failure of a request whose result is awaited; empty if there is none. */
+    public String obstacle(String id) {
+        return Optional.ofNullable(open.find(id)).map(Resident::obstacle).orElse("");
+    }
+
+    /** Yields the state of a request and its commands; empty if the request is unknown. */
+    public CompletableFuture<Optional<WorkflowStatus>> status(String id, Permissions reader) {
+        Resident resident = open.find(id);
+        CompletableFuture<Optional<WorkflowStatus>> ofOpen =
+                CompletableFuture.completedFuture(Optional.empty());
+        if (resident != null) {
+            resident.origin.authorizeReading(id, reader);
+            ofOpen =
+                    activations.ask(
+                            resident,
+                            workflow ->
+                                    CompletableFuture.completedFuture(
+                                            Optional.of(workflow.status(info(resident)))),
+                            Optional.empty());
+        }
+        return ofOpen.thenApply(known -> known.or(() -> statusOfEnded(id, reader)));
+    }
+
+    private Optional<WorkflowStatus> statusOfEnded(String id, Permissions reader) {
+        Optional<WorkflowInfo> info = results.find(id).map(this::info);
+        if (end(id, reader).map(FactRecord::fact).orElse(null) instanceof Fact.End end) {
+            String obstacle = endings.obstacle(id);
+            return info.map(
+                    known ->
+                            new WorkflowStatus(
+                                    known,
+                                    end.correlationId(),
+                                    obstacle.isEmpty() ? end.reason() : obstacle,
+                                    end.steps()));
+        }
+        return Optional.empty();
+    }
+
+    /**
+     * Returns the summary of a request without reading storage; empty if the request is unknown.
+     */
+    public Optional<WorkflowInfo> info(String id, Permissions reader) {
+        Resident resident = open.find(id);
+        Optional<ResultIndex.Entry> result = results.find(id);
+        store.requireOpen();
+        result.map(ResultIndex.Entry::origin)
+                .or(() -> Optional.ofNullable(resident).map(known -> known.origin))
+                .ifPresent(origin -> origin.authorizeReading(id, reader));
+        return result.map(this::info).or(() -> Optional.ofNullable(resident).map(this::info));
+    }
+
+    private WorkflowInfo info(Resident resident) {
+        return new WorkflowInfo(
+                resident.id,
+                resident.state,
+                resident.stuck,
+                resident.origin.names(),
+                resident.origin.user(),
+                store.services.host().node().node(),
+                Instant.ofEpochMilli(resident.since),
+                Optional.empty());
+    }
+
+    private WorkflowInfo info(ResultIndex.Entry result) {
+        return new WorkflowInfo(
+                result.id(),
+                result.state(),
+                isStuck(result.id()),
+                result.origin().names(),
+                result.origin().user(),
+                store.services.host().node().node(),
+                Instant.ofEpochMilli(result.since()),
+                Optional.of(Instant.ofEpochMilli(result.endedAt())));
+    }
+
+    private boolean isStuck(String id) {
+        Resident resident = open.find(id);
+        return resident != null && resident.stuck;
+    }
+
+    /** Lists a page of the requests that a caller may see. */
+    public WorkflowPage list(WorkflowQuery query, Permissions reader) {
+        WorkflowListing listing = new WorkflowListing(query, reader);
+        List<Resident> residents = List.copyOf(open.all());
+        Set<String> ended = new HashSet<>();
+        for (ResultIndex.Entry result : results.all()) {
+            ended.add(result.id());
+            listing.add(
+                    new WorkflowCursor(result.since(), result.id()),
+                    result.origin(),
+                    result.state(),
+                    isStuck(result.id()),
+                    () -> info(result));
+        }
+        for (Resident resident : residents) {
+            if (resident.ref != 0 && !ended.contains(resident.id)) {
+                listing.add(
+                        new WorkflowCursor(resident.since, resident.id),
+                        resident.origin,
+                        resident.state,
+                        resident.stuck,
+                        () -> info(resident));
+            }
+        }
+        store.requireOpen();
+        return listing.page();
+    }
+}
