@@ -31,6 +31,7 @@ final class RatePart {
     private static final String SENDS = "three-sends";
     private static final double TARGET_BESIDE_SENDS = 0.5;
     private static final int MAX_DEPTH = 10_000_000;
+    private static final double WARM_UP_SLICE_SECONDS = 5;
 
     /** About the size of the stored outcome of a step. */
     private static final QueueMessage MESSAGE = QueueMessage.of("x".repeat(100));
@@ -118,10 +119,11 @@ final class RatePart {
         lines.progress("warming up");
         for (Subject subject : all) {
             // A slower peer needs longer to give the compiler as many calls.
-            rate(
-                    subject,
-                    callers,
-                    own.contains(subject) || subject.name.equals(SENDS) ? warmUp : 2 * warmUp);
+            double time = own.contains(subject) || subject.name.equals(SENDS) ? warmUp : 2 * warmUp;
+            // In slices, or the queue of the sends would fill the node's memory.
+            for (double left = time; left > 0; left -= WARM_UP_SLICE_SECONDS) {
+                rate(subject, callers, Math.min(left, WARM_UP_SLICE_SECONDS));
+            }
         }
         for (int round = 1; round <= rounds; round++) {
             lines.progress("round " + round + " of " + rounds);
