@@ -117,6 +117,8 @@
               <excludes>
                 <exclude>**/*FuzzTest.java</exclude>
               </excludes>
+              <argLine>${test.argLine} ${short-lived.argLine}</argLine>
+              <forkCount>2</forkCount>
             </configuration>
           </execution>
           <!-- A process of its own: the fuzzer rewrites classes, which then lack the names of their parameters. -->
