@@ -26,5 +26,6 @@
     <module name="java.naming"/>
     <module name="java.net.http"/>
     <module name="java.sql"/>
+    <module name="java.transaction.xa"/>
   </dependencies>
 </module>

@@ -1,9 +1,11 @@
 package io.mpreg.api.transaction;
 
 import io.mpreg.api.MpregException;
+import io.mpreg.api.MpregRequestException;
 import io.mpreg.api.Ulid;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 
 /**
  * The client that prepares operations and decides their outcome. Beans do not need it: with {@code
@@ -35,6 +37,9 @@ import java.util.Map;
  * @since 0.1
  */
 public interface TransactionClient {
+    /** The detail of a failure that {@link #isRolledBack} reads. */
+    String ROLLED_BACK = "rolledBack";
+
     /** Fails as {@link #prepare} would fail for this operation now, and stores nothing. */
     void check(DeferredOperation operation);
 
@@ -79,6 +84,7 @@ public interface TransactionClient {
 
     /**
      * Returns the oldest undecided transactions: all for an operator, otherwise the caller's own.
+     * {@linkplain #branches Branches} are not among them.
      *
      * @param limit the maximum number, at least 1
      */
@@ -91,4 +97,41 @@ public interface TransactionClient {
      *     node holds no such transaction
      */
     List<DeferredOperation> operations(Ulid transaction);
+
+    /**
+     * Carries out operations and acknowledges deliveries, all or nothing, and returns when the
+     * decision is on stable storage. If the node crashes before that, it rolls back by itself.
+     *
+     * <p>After a failure for which {@link #isRolledBack} is true, reject the deliveries; that does
+     * nothing to those that the node has given back already. After any other failure the outcome is
+     * unknown: repeat the call with the same client, id and work, which takes effect only once.
+     *
+     * @param transaction an id from {@link DeferredOperations#nextId}
+     * @throws MpregException as the first refused operation would fail outside a transaction;
+     *     {@link io.mpreg.api.ErrorCode#CONFLICT} if a delivery is no longer in flight
+     * @since 0.1
+     */
+    default void execute(Ulid transaction, TransactionWork work) {
+        throw MpregRequestException.field(
+                "op", "this client cannot execute transactions; upgrade the node");
+    }
+
+    /**
+     * Returns the client for branches of distributed transactions.
+     *
+     * @since 0.1
+     */
+    default BranchClient branches() {
+        throw MpregRequestException.field("op", "this client has no branches; upgrade the node");
+    }
+
+    /**
+     * Returns whether a failure of {@link #execute} or {@link BranchClient#prepare} means that the
+     * work has not taken effect, and never will.
+     *
+     * @since 0.1
+     */
+    static boolean isRolledBack(MpregException failure) {
+        return Objects.equals(failure.details().get(ROLLED_BACK), true);
+    }
 }
