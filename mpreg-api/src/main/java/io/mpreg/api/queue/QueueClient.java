@@ -4,10 +4,14 @@ import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.Payload;
 import io.mpreg.api.Ulid;
+import io.mpreg.api.queue.pull.BrowsePage;
+import io.mpreg.api.queue.pull.BrowseSpec;
+import io.mpreg.api.queue.pull.PullConsumer;
 import io.mpreg.api.stream.StreamPage;
 import io.mpreg.api.stream.StreamPosition;
 import io.mpreg.api.stream.StreamStart;
 import java.lang.reflect.Type;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
@@ -149,6 +153,34 @@ public interface QueueClient {
     <T> Consumer consume(ConsumerSpec spec, Type type, DeliveryListener<T> listener);
 
     /**
+     * Starts a consumer that gets messages only while it takes them.
+     *
+     * @param spec the options, without a prefetch
+     * @param type the type that payloads are converted to, in the consumer's class loader
+     * @since 0.1
+     */
+    default <T> PullConsumer<T> openPull(ConsumerSpec spec, Type type) {
+        throw MpregException.of(
+                ErrorCode.BAD_REQUEST,
+                "this client's node cannot take from queue '"
+                        + spec.queue()
+                        + "'; upgrade the node");
+    }
+
+    /**
+     * Takes one message for the default group, with a {@link PullConsumer} that ends afterwards.
+     * The caller settles the delivery. For more messages, keep a consumer from {@link #openPull}.
+     *
+     * @param wait the time to wait for a message; zero to take only one that waits already
+     * @since 0.1
+     */
+    default <T> Optional<Delivery<T>> take(String queue, Class<T> type, Duration wait) {
+        try (PullConsumer<T> consumer = openPull(ConsumerSpec.of(queue), type)) {
+            return consumer.take(wait);
+        }
+    }
+
+    /**
      * Consumes the messages routed to a pattern, from the queue named by {@link TopicQueues#name}.
      * The queue is created and bound if necessary, and outlives the consumer.
      */
@@ -195,6 +227,19 @@ public interface QueueClient {
 
     /** Returns the first waiting messages without consuming them. */
     List<WaitingMessage> browse(String queue, int limit);
+
+    /**
+     * Returns a page of waiting messages without consuming them.
+     *
+     * @since 0.1
+     */
+    default BrowsePage browse(BrowseSpec spec) {
+        throw MpregException.of(
+                ErrorCode.BAD_REQUEST,
+                "this client's node cannot browse queue '"
+                        + spec.queue()
+                        + "' in pages; upgrade the node");
+    }
 
     /** Returns the first dead letters of a queue. */
     List<DeadLetter> deadLetters(String queue, int limit);
