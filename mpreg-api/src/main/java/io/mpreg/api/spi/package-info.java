@@ -1,6 +1,7 @@
 /**
- * The interface of a node, and the registry and bridge in which clients find it. Used by the node
- * and by integrators, not by applications. Start at {@link io.mpreg.api.spi.MpregNode}.
+ * The interface of a node, the registry and bridge in which clients find it, and the parts that all
+ * clients share. Used by the node and by integrators, not by applications. Start at {@link
+ * io.mpreg.api.spi.MpregNode}.
  */
 @NullMarked
 package io.mpreg.api.spi;
