@@ -49,6 +49,7 @@
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <jgrapht.version>1.5.3</jgrapht.version>
     <jgroups.version>5.5.7.Final</jgroups.version>
+    <artemis-selector.version>2.57.0</artemis-selector.version>
     <microraft.version>0.9</microraft.version>
     <slf4j.version>2.0.17</slf4j.version>
     <jspecify.version>1.0.1</jspecify.version>
@@ -198,6 +199,22 @@
         <groupId>org.jgroups</groupId>
         <artifactId>jgroups</artifactId>
         <version>${jgroups.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.artemis</groupId>
+        <artifactId>artemis-selector</artifactId>
+        <version>${artemis-selector.version}</version>
+        <exclusions>
+          <!-- Selectors use two classes of artemis-commons, which need neither. -->
+          <exclusion>
+            <groupId>io.netty</groupId>
+            <artifactId>*</artifactId>
+          </exclusion>
+          <exclusion>
+            <groupId>commons-beanutils</groupId>
+            <artifactId>commons-beanutils</artifactId>
+          </exclusion>
+        </exclusions>
       </dependency>
       <dependency>
         <groupId>io.microraft</groupId>

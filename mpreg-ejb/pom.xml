@@ -40,6 +40,10 @@
       <artifactId>jgroups</artifactId>
     </dependency>
     <dependency>
+      <groupId>org.apache.artemis</groupId>
+      <artifactId>artemis-selector</artifactId>
+    </dependency>
+    <dependency>
       <groupId>io.microraft</groupId>
       <artifactId>microraft</artifactId>
     </dependency>

@@ -73,6 +73,7 @@ class ArchitectureTest {
                             "org.jspecify..",
                             "org.jgrapht..",
                             "io.microraft..",
+                            "org.apache.activemq.artemis..",
                             "com.github.benmanes.caffeine..",
                             "org.HdrHistogram..");
 
@@ -93,6 +94,15 @@ class ArchitectureTest {
                     .should()
                     .dependOnClassesThat()
                     .resideInAPackage("io.microraft..");
+
+    @ArchTest
+    static final ArchRule onlySelectorsKnowArtemis =
+            noClasses()
+                    .that()
+                    .resideOutsideOfPackage("io.mpreg.engine.selector")
+                    .should()
+                    .dependOnClassesThat()
+                    .resideInAPackage("org.apache.activemq.artemis..");
 
     @ArchTest
     static final ArchRule enginePackagesFormNoCycle =

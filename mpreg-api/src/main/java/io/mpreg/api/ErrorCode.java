@@ -64,7 +64,10 @@ public enum ErrorCode {
     STORAGE_FULL("MPREG-3004"),
 
     /** The peer violates the protocol. */
-    PROTOCOL("MPREG-4001");
+    PROTOCOL("MPREG-4001"),
+
+    /** A message selector is malformed, or exceeds a limit. */
+    BAD_SELECTOR("MPREG-1422");
 
     private static final Map<String, ErrorCode> BY_ID = new HashMap<>();
 

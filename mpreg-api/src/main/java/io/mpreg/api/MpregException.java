@@ -97,7 +97,7 @@ public class MpregException extends RuntimeException {
                     new MpregRpcException(code, message, details, cause);
             case CALL_TIMED_OUT, TIMED_OUT ->
                     new MpregTimeoutException(code, message, details, cause);
-            case BAD_REQUEST, NOT_FOUND, CONFLICT, PAYLOAD_TOO_LARGE, CONVERSION ->
+            case BAD_REQUEST, BAD_SELECTOR, NOT_FOUND, CONFLICT, PAYLOAD_TOO_LARGE, CONVERSION ->
                     new MpregRequestException(code, message, details, cause);
             case NOT_AUTHENTICATED, FORBIDDEN ->
                     new MpregAccessException(code, message, details, cause);

@@ -53,6 +53,9 @@ public final class Feature {
     /** Workflows: their operations and fields, and the types of failures in binary form. */
     public static final String WORKFLOWS = "workflows";
 
+    /** The field {@code selector} of requests. */
+    public static final String SELECTORS = "selectors";
+
     /** All features of this version. */
     public static final List<String> ALL =
             List.of(
@@ -70,7 +73,8 @@ public final class Feature {
                     THROTTLE,
                     RECEIPTS,
                     ATOMICS,
-                    WORKFLOWS);
+                    WORKFLOWS,
+                    SELECTORS);
 
     private Feature() {}
 }

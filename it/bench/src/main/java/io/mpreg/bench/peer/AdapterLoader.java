@@ -11,6 +11,9 @@ import java.net.URLClassLoader;
  */
 final class AdapterLoader extends URLClassLoader {
 
+    /** The parent has some of these classes for selectors, in another version and without Netty. */
+    private static final String ARTEMIS = "org.apache.activemq.artemis.";
+
     private final String adapters;
 
     AdapterLoader(URL[] jars, String adapters) {
@@ -20,12 +23,13 @@ final class AdapterLoader extends URLClassLoader {
 
     @Override
     protected Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
-        if (!name.startsWith(adapters)) {
+        boolean peer = name.startsWith(ARTEMIS);
+        if (!peer && !name.startsWith(adapters)) {
             return super.loadClass(name, resolve);
         }
         synchronized (getClassLoadingLock(name)) {
             Class<?> known = findLoadedClass(name);
-            return known != null ? known : define(name);
+            return known != null ? known : peer ? findClass(name) : define(name);
         }
     }
 

@@ -61,6 +61,7 @@ public record RestResponse(int status, Map<String, String> headers, Payload body
             case NOT_FOUND -> 404;
             case CONFLICT -> 409;
             case PAYLOAD_TOO_LARGE -> 413;
+            case BAD_SELECTOR -> 422;
             case LIMIT_REACHED -> 429;
             case PROTOCOL -> 502;
             case UNAVAILABLE -> 503;
