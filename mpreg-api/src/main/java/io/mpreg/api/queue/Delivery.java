@@ -46,6 +46,18 @@ public interface Delivery<T> {
     /** Returns the number of this attempt, starting at 1. */
     int attempt();
 
+    /**
+     * Returns whether a listener may have had this message before: after a failed attempt, after
+     * the loss of a consumer that had it, or because it waited through a restart, an election or a
+     * move of its queue. If this is false, none has had it, or it was {@linkplain Refusal#release
+     * released}.
+     *
+     * @since 0.1
+     */
+    default boolean redelivered() {
+        return attempt() > 1;
+    }
+
     /** Returns the time at which the queue accepted the message. */
     Instant timestamp();
 

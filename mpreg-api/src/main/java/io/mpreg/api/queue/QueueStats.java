@@ -24,6 +24,7 @@ package io.mpreg.api.queue;
  *     milliseconds, since the node started; 0 when there were none
  * @param processingP95Ms its 95th percentile
  * @param processingP99Ms its 99th percentile
+ * @param held messages whose acknowledgements wait for a transaction; they are not in flight
  * @since 0.1
  */
 public record QueueStats(
@@ -43,7 +44,48 @@ public record QueueStats(
         double acknowledgedPerSecond,
         double processingP50Ms,
         double processingP95Ms,
-        double processingP99Ms) {
+        double processingP99Ms,
+        long held) {
+
+    /** Creates the statistics of a queue without held messages. */
+    public QueueStats(
+            long sent,
+            long delivered,
+            long acknowledged,
+            long failed,
+            long expired,
+            long requeued,
+            long deadLettered,
+            long depth,
+            long inFlight,
+            long oldestAgeMs,
+            double successRate,
+            double sentPerSecond,
+            double deliveredPerSecond,
+            double acknowledgedPerSecond,
+            double processingP50Ms,
+            double processingP95Ms,
+            double processingP99Ms) {
+        this(
+                sent,
+                delivered,
+                acknowledged,
+                failed,
+                expired,
+                requeued,
+                deadLettered,
+                depth,
+                inFlight,
+                oldestAgeMs,
+                successRate,
+                sentPerSecond,
+                deliveredPerSecond,
+                acknowledgedPerSecond,
+                processingP50Ms,
+                processingP95Ms,
+                processingP99Ms,
+                0);
+    }
 
     /** Creates counts without rates and times. */
     public QueueStats(

@@ -73,6 +73,7 @@ public final class QueueForms {
                     .rename("processingP50Ms", "processing.p50")
                     .rename("processingP95Ms", "processing.p95")
                     .rename("processingP99Ms", "processing.p99")
+                    .omitPreset("held")
                     .build();
 
     public static final Operation<QueueSpec, Creation> CREATE =

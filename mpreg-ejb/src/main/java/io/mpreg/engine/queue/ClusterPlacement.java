@@ -31,6 +31,7 @@ import io.mpreg.engine.queue.spi.QueueEngineSettings;
 import io.mpreg.engine.queue.spi.StoredQueue;
 import io.mpreg.engine.queue.spi.client.ConsumerEnd;
 import io.mpreg.engine.queue.spi.client.NodeConsumer;
+import io.mpreg.engine.queue.spi.hold.QueueHolds;
 import io.mpreg.engine.queue.spi.subscription.QueueSubscription;
 import io.mpreg.engine.registry.spi.SharedRegistry;
 import java.util.List;
@@ -270,6 +271,11 @@ final class ClusterPlacement implements QueuePlacement {
     @Override
     public ParkedSends parking() {
         return cluster.sends.parking();
+    }
+
+    @Override
+    public QueueHolds openHolds() {
+        return cluster.holds;
     }
 
     @Override

@@ -12,6 +12,8 @@ import io.mpreg.engine.queue.cluster.OwnerRequests;
 import io.mpreg.engine.queue.cluster.consume.ConsumerRequest;
 import io.mpreg.engine.queue.cluster.send.ParkedSends;
 import io.mpreg.engine.queue.cluster.send.SendOptions;
+import io.mpreg.engine.queue.hold.HoldWriter;
+import io.mpreg.engine.queue.hold.OwnHolds;
 import io.mpreg.engine.queue.host.OwnQueueEditor;
 import io.mpreg.engine.queue.host.OwnQueues;
 import io.mpreg.engine.queue.host.QueueEditor;
@@ -26,6 +28,7 @@ import io.mpreg.engine.queue.spi.SendOrigin;
 import io.mpreg.engine.queue.spi.StoredQueue;
 import io.mpreg.engine.queue.spi.client.ConsumerEnd;
 import io.mpreg.engine.queue.spi.client.NodeConsumer;
+import io.mpreg.engine.queue.spi.hold.QueueHolds;
 import io.mpreg.engine.queue.spi.subscription.QueueSubscription;
 import io.mpreg.engine.registry.spi.Definition;
 import java.util.Map;
@@ -217,6 +220,11 @@ record LonePlacement(ServedQueues served) implements QueuePlacement {
     @Override
     public ParkedSends parking() {
         return ParkedSends.NONE;
+    }
+
+    @Override
+    public QueueHolds openHolds() {
+        return new OwnHolds(served, new HoldWriter());
     }
 
     @Override

@@ -23,6 +23,7 @@ import io.mpreg.engine.queue.spi.QueueStore;
 import io.mpreg.engine.queue.spi.client.NodeQueueClient;
 import io.mpreg.engine.queue.spi.client.OrderedSends;
 import io.mpreg.engine.queue.spi.client.SubscriptionQueues;
+import io.mpreg.engine.queue.spi.hold.QueueHolds;
 import io.mpreg.engine.registry.spi.SharedRegistry;
 import io.mpreg.engine.route.Router;
 import io.mpreg.engine.time.Platform;
@@ -63,6 +64,7 @@ public final class QueueEngine implements AutoCloseable {
     private final TopicSender topics;
     private final ExportedSends exported;
     private final DeferredSends deferred;
+    private final QueueHolds holds;
     private final Map<String, NoteLog> logs = new ConcurrentHashMap<>();
 
     /**
@@ -103,6 +105,7 @@ public final class QueueEngine implements AutoCloseable {
         this.topics = new TopicSender(placement);
         this.exported = new ExportedSends(placement, topics);
         this.deferred = new DeferredSends(placement, topics, exported);
+        this.holds = placement.openHolds();
     }
 
     private static QueuePlacement place(QueueContext shared, Optional<Membership> member) {
@@ -153,6 +156,11 @@ public final class QueueEngine implements AutoCloseable {
     /** Returns the sends that wait for a commit. */
     public DeferredSends deferred() {
         return deferred;
+    }
+
+    /** Returns the acknowledgements that wait for a commit. */
+    public QueueHolds holds() {
+        return holds;
     }
 
     /** Returns the log of a subject, whose name has at most 127 bytes. */

@@ -10,6 +10,7 @@ import io.mpreg.engine.queue.cluster.send.OrderedSender;
 import io.mpreg.engine.queue.host.QueueEditor;
 import io.mpreg.engine.queue.live.LiveQueue;
 import io.mpreg.engine.queue.spi.client.NodeConsumer;
+import io.mpreg.engine.queue.spi.hold.QueueHolds;
 import io.mpreg.engine.queue.spi.subscription.QueueSubscription;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -116,6 +117,9 @@ interface QueuePlacement extends QueueOwnership, OrderedSender.Destinations, Aut
     // Work at a queue's owner
 
     ConsumerScope newConsumerScope();
+
+    /** Opens the way to held acknowledgements. Called once. */
+    QueueHolds openHolds();
 
     /** Runs an operation at the owner of its queue. */
     <R> CompletableFuture<R> atOwner(OwnerRequests.Call<?, R> call);

@@ -89,6 +89,11 @@ final class TransactedDelivery implements Delivery<Object> {
     }
 
     @Override
+    public boolean redelivered() {
+        return delivery.redelivered();
+    }
+
+    @Override
     public int attempt() {
         return delivery.attempt();
     }

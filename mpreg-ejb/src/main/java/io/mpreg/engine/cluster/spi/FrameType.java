@@ -72,6 +72,7 @@ public enum FrameType {
     QUEUE_INFO(56),
     QUEUE_LIST(57),
     QUEUE_REDRIVE(58),
+    QUEUE_HOLD(175),
     STREAM_READ(132),
     STREAM_SEEK(133),
     STREAM_DELETE_GROUP(134),
@@ -88,6 +89,7 @@ public enum FrameType {
     REPLICA_SURVEY(86),
     REPLICA_SECEDE(87),
     REPLICA_FILES(88),
+    REPLICA_HOLD(176),
 
     // The cache.
     CACHE_MESSAGES(92),

@@ -38,6 +38,7 @@ public final class ClusterQueues implements AutoCloseable {
     public final ForwardedSends sends;
     public final RoamingConsumers consumers;
     public final OwnerRequests requests;
+    public final ClusterHolds holds;
     public final DefinitionGate gate;
     public final AbsentOwners absentOwners;
     public final ConfiguredBindings bindings;
@@ -59,6 +60,7 @@ public final class ClusterQueues implements AutoCloseable {
         sends = new ForwardedSends(context, directory, creation, loads);
         consumers = new RoamingConsumers(context, directory);
         requests = new OwnerRequests(context, directory);
+        holds = new ClusterHolds(context, directory, requests);
         keeper = new QueueKeeper(context, directory);
         absentOwners = new AbsentOwners(context, directory.hosts());
         moves = new QueueMoves(context, directory, keeper);

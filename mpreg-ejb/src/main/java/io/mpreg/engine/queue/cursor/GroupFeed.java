@@ -30,6 +30,7 @@ public final class GroupFeed {
     private final GroupCursor cursor;
     private long end;
     private long position;
+    private long seenBelow;
     private int window;
     private int dying;
 
@@ -161,6 +162,16 @@ public final class GroupFeed {
     }
 
     // The window
+
+    /** Records that a listener may have had the open offsets below one. */
+    public void seenBelow(long offset) {
+        seenBelow = Math.max(seenBelow, offset);
+    }
+
+    /** Returns whether a listener may have had an offset in this epoch. */
+    public boolean mayBeSeen(long offset) {
+        return offset < seenBelow;
+    }
 
     /** Returns the number of messages in the window. */
     public int window() {

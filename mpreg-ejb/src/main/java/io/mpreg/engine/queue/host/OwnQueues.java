@@ -22,6 +22,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
@@ -38,6 +39,10 @@ public final class OwnQueues implements AutoCloseable {
     private final Map<String, LiveQueue> queues = new ConcurrentHashMap<>();
 
     private final BiConsumer<String, Boolean> nameWatcher;
+
+    /** The deleted queues with held copies that the store still has. */
+    private final Set<LiveQueue> deleting = ConcurrentHashMap.newKeySet();
+
     private List<StoredNote> notes;
     private int numbers;
     private volatile boolean closed;
@@ -171,11 +176,29 @@ public final class OwnQueues implements AutoCloseable {
             if (find(queue.name()) != queue) {
                 return false;
             }
+            if (queue.call(OwnQueues::endHolding)) {
+                deleting.add(queue);
+            }
             unlist(queue);
         }
         queue.consumers().forEach(LocalConsumer::deleted);
         shared.store.drop(queue.number(), queue.call(QueueState::delete));
+        deleting.remove(queue);
         return true;
+    }
+
+    /** Refuses new holds, and returns whether the queue has any. */
+    private static boolean endHolding(QueueState state) {
+        state.holds().refuseNew(true);
+        return state.holds().size() > 0;
+    }
+
+    /** Throws while a queue of a name is deleted with its holds, and that is not stored yet. */
+    public void checkNotDeleting(String name) {
+        if (!deleting.isEmpty() && deleting.stream().anyMatch(one -> one.name().equals(name))) {
+            throw MpregException.of(
+                    ErrorCode.UNAVAILABLE, "queue '" + name + "' is being deleted; try again");
+        }
     }
 
     /** Removes a closed queue whose messages have left. */

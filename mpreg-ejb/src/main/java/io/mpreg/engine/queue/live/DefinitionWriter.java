@@ -45,6 +45,16 @@ final class DefinitionWriter {
         frozen = true;
     }
 
+    /** Ends {@link #freeze} after a change, which no save may see half done. */
+    void thaw(Runnable change) {
+        inTurn(
+                () -> {
+                    change.run();
+                    frozen = false;
+                    return true;
+                });
+    }
+
     /** Makes a change while no other thread saves the definition. */
     <T> T inTurn(Supplier<T> change) {
         saving.lock();

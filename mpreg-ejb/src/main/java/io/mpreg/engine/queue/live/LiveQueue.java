@@ -269,6 +269,14 @@ public final class LiveQueue implements StreamHost, RecordHost {
         run(s -> s.groups().pause(true));
     }
 
+    /** Takes back {@link #beginLeaving} and {@link #freeze}. */
+    public void stay() {
+        definition.thaw(() -> run(s -> s.groups().pause(closed || definition.last().paused())));
+        leaving = false;
+        shared.definitionChanged(name);
+        save();
+    }
+
     /** Returns a measure of the time in which a queue would deliver one more message. */
     public static double drainTime(long load, double acknowledgedPerSecond) {
         return (load + 1.0) / (1 + acknowledgedPerSecond);
@@ -623,7 +631,7 @@ public final class LiveQueue implements StreamHost, RecordHost {
     }
 
     /* The state machine holds no other consumers and deliveries than those that this class gave it. */
-    static LocalDelivery local(DeliveryState delivery) {
+    public static LocalDelivery local(DeliveryState delivery) {
         return (LocalDelivery) delivery;
     }
 

@@ -339,7 +339,7 @@ public final class LocalConsumer extends ConsumerState implements NodeConsumer, 
         if (isGone() || !live.shared().store.mayDeliver()) {
             // The thread that ended the consumer may have assumed that the listener has this
             // delivery.
-            live.run(s -> s.deliveries().giveBack(delivery));
+            live.run(s -> s.deliveries().release(delivery));
             return;
         }
         long waited =

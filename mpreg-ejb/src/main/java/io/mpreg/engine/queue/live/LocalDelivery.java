@@ -11,6 +11,7 @@ import io.mpreg.engine.monitor.Activity;
 import io.mpreg.engine.queue.spi.MessageContent;
 import io.mpreg.engine.queue.spi.StoredMessage;
 import io.mpreg.engine.queue.spi.client.NodeDelivery;
+import io.mpreg.engine.queue.spi.hold.DeliveryIds;
 import io.mpreg.engine.queue.state.Copy;
 import io.mpreg.engine.queue.state.DeliveryState;
 import io.mpreg.engine.time.Clock;
@@ -29,8 +30,6 @@ import org.jspecify.annotations.Nullable;
 /** A delivery as a listener on this node sees it. */
 public final class LocalDelivery extends DeliveryState implements NodeDelivery {
 
-    private static final int RADIX = 36;
-
     /** Smaller payloads are not worth unloading and reading again. */
     private static final int LONG = 16 << 10;
 
@@ -43,6 +42,7 @@ public final class LocalDelivery extends DeliveryState implements NodeDelivery {
     private final Ulid messageId;
     private final long sentAt;
     private final int attempt;
+    private final boolean redelivered;
     private final int since;
 
     private volatile @Nullable MessageContent content;
@@ -58,6 +58,7 @@ public final class LocalDelivery extends DeliveryState implements NodeDelivery {
         this.messageId = copy.id();
         this.sentAt = copy.sentAt();
         this.attempt = copy.failures() + 1;
+        this.redelivered = copy.mayBeSeen();
         this.since = copy.since();
         this.content = copy.cached();
     }
@@ -73,6 +74,7 @@ public final class LocalDelivery extends DeliveryState implements NodeDelivery {
         this.messageId = message.head().id();
         this.sentAt = message.head().sentAt();
         this.attempt = 1;
+        this.redelivered = false;
         this.since = (int) since;
         this.content = message.content();
     }
@@ -178,9 +180,10 @@ public final class LocalDelivery extends DeliveryState implements NodeDelivery {
 
     @Override
     public String id() {
-        return Integer.toString(consumer.live.number(), RADIX)
-                + '-'
-                + Long.toString(number(), RADIX);
+        return DeliveryIds.of(
+                consumer.live.number(),
+                hasCopy() ? DeliveryIds.LOCAL : DeliveryIds.UNTRACKED,
+                number());
     }
 
     @Override
@@ -216,6 +219,11 @@ public final class LocalDelivery extends DeliveryState implements NodeDelivery {
     @Override
     public int attempt() {
         return attempt;
+    }
+
+    @Override
+    public boolean redelivered() {
+        return redelivered;
     }
 
     @Override

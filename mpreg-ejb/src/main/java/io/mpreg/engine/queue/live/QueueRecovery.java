@@ -81,6 +81,15 @@ public final class QueueRecovery implements QueueStore.Recovery {
 
     @Override
     public void message(long ref, StoredHead head, int size, StoredCopies states) {
+        add(ref, head, size, states, true);
+    }
+
+    /** Adds a stored message that has never been offered to its groups. */
+    public void newMessage(long ref, StoredHead head, int size) {
+        add(ref, head, size, StoredCopies.FRESH, false);
+    }
+
+    private void add(long ref, StoredHead head, int size, StoredCopies states, boolean offered) {
         LiveQueue queue = byNumber.get(head.queue());
         if (queue == null) {
             throw new IllegalArgumentException("there is no queue " + head.queue());
@@ -98,7 +107,7 @@ public final class QueueRecovery implements QueueStore.Recovery {
                     long since = state.now() - age;
                     state.deduplication().add(pinned, pinned, first, state.now());
                     state.deduplication().add(recent, List.of(), first, since);
-                    state.intake().recover(ref, head, size, since, states);
+                    state.intake().recover(ref, head, size, since, states, offered);
                 });
     }
 

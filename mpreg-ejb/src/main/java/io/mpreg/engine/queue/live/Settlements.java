@@ -7,7 +7,10 @@ import io.mpreg.api.queue.Refusal;
 import io.mpreg.engine.queue.spi.DeadLetterCause;
 import io.mpreg.engine.queue.spi.MessageContent;
 import io.mpreg.engine.queue.spi.QueueStore;
+import io.mpreg.engine.queue.spi.hold.HoldOutcome;
 import io.mpreg.engine.queue.state.Deliveries;
+import io.mpreg.engine.queue.state.DeliveryState;
+import io.mpreg.engine.queue.state.HeldCopies.Settlement;
 import io.mpreg.engine.queue.state.QueueEffects;
 import io.mpreg.engine.time.Deadlines;
 import io.mpreg.wire.rpc.CallDenial;
@@ -27,6 +30,7 @@ import org.jspecify.annotations.Nullable;
 public final class Settlements {
 
     private static final Logger LOG = System.getLogger(Settlements.class.getName());
+    private static final String NO_EVENT = "no event is reported for an unreadable message";
 
     private final LiveQueue queue;
     private final QueueContext shared;
@@ -109,6 +113,33 @@ public final class Settlements {
         return settling.outcome;
     }
 
+    /** Reads the messages that the events of ending holds need, while the store has them. */
+    public void prepareHeld(List<Settlement> settlements) {
+        for (Settlement one : settlements) {
+            DeliveryState delivery = one.entry().delivery();
+            try {
+                if (delivery != null) {
+                    LiveQueue.local(delivery).reload();
+                }
+            } catch (MpregException e) {
+                LOG.log(Logger.Level.DEBUG, NO_EVENT, LogText.of(e));
+            }
+        }
+    }
+
+    /** Ends holds whose settlements are stored, in one step. */
+    public void applyHeld(List<Settlement> settlements) {
+        long now = shared.platform.clock().nanos();
+        long millis = shared.millis();
+        queue.run(state -> settlements.forEach(one -> state.holds().apply(one, now)));
+        for (Settlement one : settlements) {
+            DeliveryState delivery = one.entry().delivery();
+            if (delivery != null && one.outcome() == HoldOutcome.COMMIT) {
+                acknowledged(LiveQueue.local(delivery), now, millis);
+            }
+        }
+    }
+
     /** Validates a rejection, and returns its delay in milliseconds. */
     public static long delay(Refusal refusal) {
         long delay = Deadlines.millis(QueueArguments.notNegative("delayMs", refusal.delay()));
@@ -129,7 +160,7 @@ public final class Settlements {
 
         if (release) {
             return CompletableFuture.completedFuture(
-                    queue.call(s -> s.deliveries().giveBack(delivery)));
+                    queue.call(s -> s.deliveries().release(delivery)));
         }
         // A delay also applies without the action DELAY.
         boolean delayed = refusal.action() == Refusal.Action.DELAY || delay > 0;
@@ -167,10 +198,7 @@ public final class Settlements {
         try {
             content = delivery.content();
         } catch (MpregException e) {
-            LOG.log(
-                    Logger.Level.DEBUG,
-                    "no event is reported for an unreadable message",
-                    LogText.of(e));
+            LOG.log(Logger.Level.DEBUG, NO_EVENT, LogText.of(e));
             return;
         }
         if (failure.error().isEmpty()) {

@@ -247,8 +247,13 @@ final class ReplicatedStore implements QueueStore {
     @Override
     public void awaitReplicas() {
         WriteResult outcome = new WriteResult();
-        entries.write(false, outcome, batch -> {});
+        confirmLead(outcome);
         groups.await(outcome);
+    }
+
+    @Override
+    public void confirmLead(Progress progress) {
+        entries.write(false, progress, batch -> {});
     }
 
     @Override

@@ -247,6 +247,14 @@ public interface QueueStore extends AutoCloseable {
      */
     default void awaitReplicas() {}
 
+    /**
+     * Reports when it is certain that no other node had taken over the store's queues at the time
+     * of this call.
+     */
+    default void confirmLead(Progress progress) {
+        progress.reached(0, Durability.DISK);
+    }
+
     /** Returns false while another node may have taken over the store's queues. */
     default boolean mayDeliver() {
         return true;

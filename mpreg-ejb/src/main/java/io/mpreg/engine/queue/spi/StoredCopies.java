@@ -1,8 +1,10 @@
 package io.mpreg.engine.queue.spi;
 
+import io.mpreg.engine.queue.spi.hold.StoredHold;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -14,6 +16,7 @@ import java.util.stream.Stream;
  * @param acknowledged the consumers that have acknowledged a BROADCAST or QUORUM
  * @param left the consumers that are no longer its addressees
  * @param failedAt its failed deliveries by consumer
+ * @param held the holds by group; an empty one has been rolled back, and overrides earlier progress
  */
 public record StoredCopies(
         long finished,
@@ -21,11 +24,12 @@ public record StoredCopies(
         Map<Integer, DeadLetterCause> dead,
         List<ConsumerName> acknowledged,
         List<ConsumerName> left,
-        Map<ConsumerName, Failures> failedAt) {
+        Map<ConsumerName, Failures> failedAt,
+        Map<Integer, Optional<StoredHold>> held) {
 
     /** The progress of a new message. */
     public static final StoredCopies FRESH =
-            new StoredCopies(0, Map.of(), Map.of(), List.of(), List.of(), Map.of());
+            new StoredCopies(0, Map.of(), Map.of(), List.of(), List.of(), Map.of(), Map.of());
 
     public StoredCopies {
         failed = Map.copyOf(failed);
@@ -33,13 +37,21 @@ public record StoredCopies(
         acknowledged = List.copyOf(acknowledged);
         left = List.copyOf(left);
         failedAt = Map.copyOf(failedAt);
+        held = Map.copyOf(held);
     }
 
     /** Marks a group as done. */
     public StoredCopies finished(int group) {
         Map<Integer, DeadLetterCause> next = new HashMap<>(dead);
         next.remove(group);
-        return new StoredCopies(finished | 1L << group, failed, next, acknowledged, left, failedAt);
+        return new StoredCopies(
+                finished | 1L << group,
+                failed,
+                next,
+                acknowledged,
+                left,
+                failedAt,
+                without(held, 1L << group));
     }
 
     /** Sets a group's failed deliveries. */
@@ -50,7 +62,8 @@ public record StoredCopies(
                 dead,
                 acknowledged,
                 left,
-                failedAt);
+                failedAt,
+                held);
     }
 
     /** Sets the failed deliveries of a BROADCAST or QUORUM to one consumer. */
@@ -61,25 +74,89 @@ public record StoredCopies(
                 dead,
                 acknowledged,
                 left,
-                with(failedAt, Map.of(receiver, failures)));
+                with(failedAt, Map.of(receiver, failures)),
+                held);
     }
 
     /** Marks a group's copy as a dead letter. */
     public StoredCopies dead(int group, DeadLetterCause cause) {
         return new StoredCopies(
-                finished, failed, with(dead, Map.of(group, cause)), acknowledged, left, failedAt);
+                finished,
+                failed,
+                with(dead, Map.of(group, cause)),
+                acknowledged,
+                left,
+                failedAt,
+                held);
     }
 
     /** Adds an acknowledgement. */
     public StoredCopies acknowledged(ConsumerName receiver) {
         return new StoredCopies(
-                finished, failed, dead, with(acknowledged, List.of(receiver)), left, failedAt);
+                finished,
+                failed,
+                dead,
+                with(acknowledged, List.of(receiver)),
+                left,
+                failedAt,
+                held);
     }
 
     /** Marks an addressee as having left. */
     public StoredCopies left(ConsumerName receiver) {
         return new StoredCopies(
-                finished, failed, dead, acknowledged, with(left, List.of(receiver)), failedAt);
+                finished,
+                failed,
+                dead,
+                acknowledged,
+                with(left, List.of(receiver)),
+                failedAt,
+                held);
+    }
+
+    /** Sets the hold of a group's copy. */
+    public StoredCopies held(int group, StoredHold hold) {
+        return holding(group, Optional.of(hold));
+    }
+
+    /** Ends the hold of a group's copy, which waits again. */
+    public StoredCopies unheld(int group) {
+        return holding(group, Optional.empty());
+    }
+
+    private StoredCopies holding(int group, Optional<StoredHold> hold) {
+        return new StoredCopies(
+                finished,
+                failed,
+                dead,
+                acknowledged,
+                left,
+                failedAt,
+                with(held, Map.of(group, hold)));
+    }
+
+    /** Returns the hold of a group's copy. */
+    public Optional<StoredHold> hold(int group) {
+        return held.isEmpty() ? Optional.empty() : held.getOrDefault(group, Optional.empty());
+    }
+
+    /** Returns the groups whose copies are held, one bit each. */
+    public long heldGroups() {
+        return held.isEmpty()
+                ? 0
+                : held.keySet().stream()
+                        .filter(group -> hold(group).isPresent())
+                        .mapToLong(group -> 1L << group)
+                        .sum();
+    }
+
+    private static <V> Map<Integer, V> without(Map<Integer, V> byGroup, long groups) {
+        if (byGroup.isEmpty()) {
+            return byGroup;
+        }
+        Map<Integer, V> rest = new HashMap<>(byGroup);
+        rest.keySet().removeIf(group -> (groups & 1L << group) != 0);
+        return rest;
     }
 
     private static List<ConsumerName> with(List<ConsumerName> some, List<ConsumerName> more) {
@@ -107,6 +184,7 @@ public record StoredCopies(
                 letters,
                 with(acknowledged, later.acknowledged),
                 with(left, later.left),
-                with(failedAt, later.failedAt));
+                with(failedAt, later.failedAt),
+                without(later.held.isEmpty() ? held : with(held, later.held), later.finished));
     }
 }

@@ -30,6 +30,8 @@ public sealed class Copy {
         READY,
         /** In flight: delivered and not yet settled. */
         DELIVERED,
+        /** Its acknowledgement waits for a transaction; see {@link HeldCopies}. */
+        HELD,
         /** Waits for its redelivery after a failure, and keeps its ordering key. */
         BACKOFF,
         /** Waits for its addressee to come back. */
@@ -68,7 +70,11 @@ public sealed class Copy {
         SKIP,
         /** The consumer has acknowledged; for an original, enough consumers have. */
         ACK,
-        /** The delivery is returned without counting as an attempt. */
+        /** A transaction holds the acknowledgement. */
+        HOLD,
+        /** Like {@link #ACK}, and the store has removed the message already. */
+        REMOVED,
+        /** The copy may be delivered again at once, and there is nothing to store. */
         RETURN,
         /** Like {@link #RETURN}, and the next delivery follows after a pause. */
         POSTPONE,
@@ -88,6 +94,8 @@ public sealed class Copy {
         FOUND_BACKING_OFF,
         /** Recovery has found a dead letter. */
         FOUND_DEAD,
+        /** Recovery has found a hold. */
+        FOUND_HELD,
         /** A stream's copy leaves the heap, and its feed decides about the offset. */
         DROP,
         /** The copy has expired, was purged or redriven, or is no longer needed. */
@@ -115,6 +123,9 @@ public sealed class Copy {
 
     /** The number of failed deliveries. */
     short failed;
+
+    /** True if a listener may have had the copy, apart from its failed deliveries. */
+    boolean seen;
 
     State state = State.NEW;
     @Nullable MessageContent cached;
@@ -144,6 +155,7 @@ public sealed class Copy {
         this.order = original.order;
         this.group = original.group;
         this.siblings = original.siblings;
+        this.seen = original.seen;
     }
 
     /** Restores a copy that {@link #pack} has written. */
@@ -153,7 +165,8 @@ public sealed class Copy {
         this.idLow = packed[at + 2];
         this.sentAt = packed[at + 3];
         this.order = packed[at + 4];
-        this.size = (int) (packed[at + 5] >>> Integer.SIZE);
+        this.size = (int) (packed[at + 5] >>> Integer.SIZE) & Integer.MAX_VALUE;
+        this.seen = packed[at + 5] < 0;
         this.since = (int) packed[at + 5];
         this.group = group;
         this.terms = DeliveryTerms.PLAIN;
@@ -180,7 +193,10 @@ public sealed class Copy {
         packed[at + 2] = idLow;
         packed[at + 3] = sentAt;
         packed[at + 4] = order;
-        packed[at + 5] = ((long) size << Integer.SIZE) | Integer.toUnsignedLong(since);
+        packed[at + 5] =
+                (seen ? Long.MIN_VALUE : 0)
+                        | ((long) size << Integer.SIZE)
+                        | Integer.toUnsignedLong(since);
     }
 
     public Ulid id() {
@@ -234,6 +250,16 @@ public sealed class Copy {
 
     public int failures() {
         return failed;
+    }
+
+    /** Returns whether a listener may have had this copy. */
+    public boolean mayBeSeen() {
+        return seen || failed > 0;
+    }
+
+    /** Records that a listener may have had this copy, also for a copy that takes its place. */
+    void markSeen() {
+        seen = true;
     }
 
     /** Returns the content, or null if only the store has it. */
@@ -292,6 +318,12 @@ public sealed class Copy {
             this.feed = feed;
         }
 
+        @Override
+        void markSeen() {
+            super.markSeen();
+            feed.seenBelow(offset() + 1);
+        }
+
         /** Takes on the missed messages that no delivery of the group reports yet. */
         @SuppressWarnings("NonAtomicVolatileUpdate") // Written under the queue's lock.
         void tellMissed() {
@@ -320,6 +352,12 @@ public sealed class Copy {
         Personal(Copy original, @Nullable Addressee addressee) {
             super(original);
             this.addressee = addressee;
+        }
+
+        @Override
+        void markSeen() {
+            super.markSeen();
+            fanOut().original.markSeen();
         }
     }
 

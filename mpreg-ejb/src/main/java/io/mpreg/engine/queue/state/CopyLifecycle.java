@@ -11,10 +11,13 @@ import static io.mpreg.engine.queue.state.Copy.Event.DROP;
 import static io.mpreg.engine.queue.state.Copy.Event.FAN_OUT;
 import static io.mpreg.engine.queue.state.Copy.Event.FOUND_BACKING_OFF;
 import static io.mpreg.engine.queue.state.Copy.Event.FOUND_DEAD;
+import static io.mpreg.engine.queue.state.Copy.Event.FOUND_HELD;
 import static io.mpreg.engine.queue.state.Copy.Event.GIVE_UP;
+import static io.mpreg.engine.queue.state.Copy.Event.HOLD;
 import static io.mpreg.engine.queue.state.Copy.Event.NO_CONSUMER;
 import static io.mpreg.engine.queue.state.Copy.Event.OFFER;
 import static io.mpreg.engine.queue.state.Copy.Event.POSTPONE;
+import static io.mpreg.engine.queue.state.Copy.Event.REMOVED;
 import static io.mpreg.engine.queue.state.Copy.Event.RETRY;
 import static io.mpreg.engine.queue.state.Copy.Event.RETURN;
 import static io.mpreg.engine.queue.state.Copy.Event.SKIP;
@@ -24,6 +27,7 @@ import static io.mpreg.engine.queue.state.Copy.State.DEAD;
 import static io.mpreg.engine.queue.state.Copy.State.DELIVERED;
 import static io.mpreg.engine.queue.state.Copy.State.DONE;
 import static io.mpreg.engine.queue.state.Copy.State.FANNED_OUT;
+import static io.mpreg.engine.queue.state.Copy.State.HELD;
 import static io.mpreg.engine.queue.state.Copy.State.NEW;
 import static io.mpreg.engine.queue.state.Copy.State.READY;
 import static io.mpreg.engine.queue.state.Copy.State.SCHEDULED;
@@ -86,6 +90,7 @@ final class CopyLifecycle {
                             on(NEW, GIVE_UP, DEAD, STORE_DEAD, KEEP_DEAD),
                             on(NEW, FOUND_BACKING_OFF, BACKOFF, CLAIM_KEY, SET_TIMER),
                             on(NEW, FOUND_DEAD, DEAD, KEEP_DEAD),
+                            on(NEW, FOUND_HELD, HELD, CLAIM_KEY),
                             on(NEW, DISCARD, DONE, STORE_DONE),
                             on(SCHEDULED, OFFER, READY, ENQUEUE),
                             on(
@@ -108,6 +113,12 @@ final class CopyLifecycle {
                             on(DELIVERED, BACK_OFF, BACKOFF, STORE_FAILURES, SET_TIMER),
                             on(DELIVERED, GIVE_UP, DEAD, FREE_KEY, RELEASE, STORE_DEAD, KEEP_DEAD),
                             on(DELIVERED, DISCARD, DONE, FREE_KEY, RELEASE, STORE_DONE),
+                            on(DELIVERED, HOLD, HELD),
+                            on(HELD, ACK, DONE, FREE_KEY, RELEASE, STORE_DONE),
+                            on(HELD, REMOVED, DONE, FREE_KEY, RELEASE),
+                            on(HELD, RETURN, READY, REQUEUE),
+                            on(HELD, GIVE_UP, DEAD, FREE_KEY, RELEASE, STORE_DEAD, KEEP_DEAD),
+                            on(HELD, DISCARD, DONE, FREE_KEY, RELEASE, STORE_DONE),
                             on(BACKOFF, OFFER, READY, REQUEUE),
                             on(
                                     BACKOFF,
@@ -223,7 +234,7 @@ final class CopyLifecycle {
         deduplication.configure(settings);
     }
 
-    /** Returns a new list of the copies that are neither in flight nor dead. */
+    /** Returns a new list of the copies that are not in flight, held or dead. */
     List<Copy> waiting() {
         List<Copy> all = new ArrayList<>();
         groups.forEachReady(ready -> all.addAll(ready.all()));
@@ -293,7 +304,7 @@ final class CopyLifecycle {
                 case PARK -> park(copy);
                 case UNPARK -> unpark(copy);
                 case UNLOAD -> unload(copy);
-                case RELEASE -> release(copy, event == ACK);
+                case RELEASE -> release(copy, event == ACK || event == REMOVED);
                 case KEEP_DEAD -> keepDead(copy, Objects.requireNonNull(cause));
                 case STORE_FAILURES ->
                         storeFailures(copy, row.to() == BACKOFF ? step.ageAt(copy, due) : 0);
@@ -380,7 +391,7 @@ final class CopyLifecycle {
         } else if (copy.isWaiting()) {
             depth += Integer.signum(all.waiting + change) - Integer.signum(all.waiting);
             all.waiting += change;
-        } else if (copy.state == DELIVERED) {
+        } else if (copy.state == DELIVERED || copy.state == HELD) {
             all.inFlight += change;
         } else if (copy.state == DEAD) {
             all.dead += change;

@@ -8,6 +8,7 @@ import io.mpreg.engine.queue.spi.DeadLetterCause;
 import io.mpreg.engine.queue.spi.StoredMessage;
 import io.mpreg.engine.queue.spi.subscription.DroppedMessage;
 import io.mpreg.engine.queue.state.Copy.Event;
+import io.mpreg.engine.queue.state.DeliveryState.AckTimeouts;
 import io.mpreg.engine.time.Deadlines;
 import java.time.Duration;
 import java.util.Comparator;
@@ -235,8 +236,29 @@ public final class Deliveries {
         return true;
     }
 
-    /** Takes a delivery back without counting an attempt. */
+    /** Returns the cause with which a copy dies, if its failures have used up its attempts. */
+    Optional<DeadLetterCause> exhaustion(int failures, String error) {
+        return redelivery.isExhausted(failures)
+                ? Optional.of(
+                        new DeadLetterCause(
+                                redelivery.exhausted(error), failures, error, step.millis()))
+                : Optional.empty();
+    }
+
+    /** Takes a delivery back without counting an attempt. Its listener may have looked at it. */
     public boolean giveBack(DeliveryState delivery) {
+        markIfHanded(delivery);
+        return release(delivery);
+    }
+
+    private static void markIfHanded(DeliveryState delivery) {
+        if (delivery.hasCopy() && !delivery.settled && delivery.handedAt() >= 0) {
+            delivery.copy().markSeen();
+        }
+    }
+
+    /** Takes back a delivery that no listener has looked at. */
+    public boolean release(DeliveryState delivery) {
         if (!settle(delivery)) {
             return false;
         }
@@ -255,6 +277,7 @@ public final class Deliveries {
      * in milliseconds.
      */
     public void postpone(DeliveryState delivery, long pause) {
+        markIfHanded(delivery);
         if (!settle(delivery)) {
             return;
         }

@@ -28,6 +28,7 @@ public final class MessageIntake {
     private final QueueStep step;
     private final QueueCounters counters;
     private final QueueCapacity capacity;
+    private final HeldCopies holds;
 
     private boolean deleted;
     private long nextOrder;
@@ -38,13 +39,15 @@ public final class MessageIntake {
             FanOutRules fanOut,
             QueueStep step,
             QueueCounters counters,
-            QueueCapacity capacity) {
+            QueueCapacity capacity,
+            HeldCopies holds) {
         this.copies = copies;
         this.groups = groups;
         this.fanOut = fanOut;
         this.step = step;
         this.counters = counters;
         this.capacity = capacity;
+        this.holds = holds;
     }
 
     /** Chooses the addressees of a BROADCAST or QUORUM that is about to be stored. */
@@ -75,13 +78,18 @@ public final class MessageIntake {
         counters.sent(step.now());
         StoredCopies stored =
                 addressees == null ? StoredCopies.FRESH : fanOut.stored(addressees, ref);
-        add(ref, message.head(), size, since, message.content(), stored);
+        add(ref, message.head(), size, since, message.content(), stored, false);
     }
 
-    /** Adds a message that recovery has found, even beyond the capacity. */
-    public void recover(long ref, StoredHead head, int size, long since, StoredCopies stored) {
+    /**
+     * Adds a message that recovery has found, even beyond the capacity.
+     *
+     * @param offered true if another owner or life may have delivered it
+     */
+    public void recover(
+            long ref, StoredHead head, int size, long since, StoredCopies stored, boolean offered) {
         capacity.force(size);
-        add(ref, head, size, since, null, stored);
+        add(ref, head, size, since, null, stored, offered);
     }
 
     /** Adds a stored message directly to the dead letters. */
@@ -100,6 +108,7 @@ public final class MessageIntake {
         long since = step.now() - Math.max(0, step.millis() - message.head().sentAt());
         Copy copy = new Copy.Streamed(message, since, group.bit, feed);
         copy.order = nextOrder++;
+        copy.seen = feed.mayBeSeen(message.offset());
         capacity.force(0);
         start(copy, message.content(), feed.cursor().failures(message.offset()));
     }
@@ -110,11 +119,13 @@ public final class MessageIntake {
             int size,
             long since,
             @Nullable MessageContent content,
-            StoredCopies stored) {
+            StoredCopies stored,
+            boolean offered) {
         long order = nextOrder++;
         if (head.terms().isDirected()) {
             Copy original = new Copy(ref, head, size, since, QueueStore.ALL);
             original.order = order;
+            original.seen = offered;
             original.siblings = new FanOutState(original, head.addressees(), stored);
             DeadLetterCause cause = stored.dead().get(QueueStore.ALL);
             if (cause == null) {
@@ -126,7 +137,9 @@ public final class MessageIntake {
             return;
         }
         long dead = stored.deadGroups();
-        long alive = groups.receivers(head.groups(), stored.finished()) & ~dead;
+        // A group that has inherited the message keeps its hold, whichever groups there are now.
+        long held = stored.heldGroups() & groups.mask();
+        long alive = (groups.receivers(head.groups(), stored.finished()) | held) & ~dead;
         Copy.Siblings siblings = Long.bitCount(alive | dead) > 1 ? new Copy.Siblings() : null;
         for (long rest = alive | dead; rest != 0; rest &= rest - 1) {
             int group = Long.numberOfTrailingZeros(rest);
@@ -134,8 +147,15 @@ public final class MessageIntake {
             copy.order = order;
             copy.siblings = siblings;
             DeadLetterCause cause = stored.dead().get(group);
-            if (cause == null) {
-                start(copy, content, stored.failed().getOrDefault(group, Failures.NONE));
+            Failures failures = stored.failed().getOrDefault(group, Failures.NONE);
+            if (cause == null && (held & 1L << group) != 0) {
+                copies.load(copy, content);
+                copy.failed = (short) failures.count();
+                holds.found(copy, stored.hold(group).orElseThrow());
+            } else if (cause == null) {
+                // A group's name is stored before its first delivery.
+                copy.seen = offered && groups.at(group).name != null;
+                start(copy, content, failures);
                 if (copies.subscription != null) {
                     copies.subscription.added(copy, content);
                 }
@@ -162,6 +182,7 @@ public final class MessageIntake {
         boolean delayed = copy.terms.notBefore() != 0;
         long due = delayed ? step.toMonotonic(copy, copy.terms.notBefore()) : step.now();
         if (due > step.now()) {
+            copy.seen = false;
             copies.fire(copy, Event.DELAY, due);
         } else {
             enqueue(copy);

@@ -34,7 +34,7 @@ public record QueueContents(List<Held> messages, List<StoredMark> marks) {
     /** A message as recovery would find it. */
     public record Held(long ref, StoredHead head, int size, StoredCopies copies) {}
 
-    /** Takes back all deliveries of a closed queue, and returns its contents. */
+    /** Takes back all deliveries of a closed queue, and returns its contents, without any hold. */
     public static QueueContents of(QueueState state, int queue, long millis) {
         state.deliveries().inFlight.select(any -> true).forEach(state.deliveries()::giveBack);
         Map<Copy, DeadLetterCause> causes = new HashMap<>();
@@ -124,8 +124,10 @@ public record QueueContents(List<Held> messages, List<StoredMark> marks) {
     private static Stream<Copy> active(QueueState state) {
         return Stream.concat(
                         state.copies.waiting().stream(),
-                        state.deliveries().inFlight.select(any -> true).stream()
-                                .map(DeliveryState::copy))
+                        Stream.concat(
+                                state.deliveries().inFlight.select(any -> true).stream()
+                                        .map(DeliveryState::copy),
+                                state.holds().all().stream().map(HeldCopies.Entry::copy)))
                 .filter(copy -> !copy.isStreamed());
     }
 

@@ -64,7 +64,7 @@ final class QueueCounters {
         }
     }
 
-    QueueStats stats(long now, int depth, int inFlight, long oldestAge) {
+    QueueStats stats(long now, int depth, int inFlight, long oldestAge, int held) {
         return new QueueStats(
                 sent,
                 delivered,
@@ -82,7 +82,8 @@ final class QueueCounters {
                 acknowledging.perSecond(now),
                 processingMs(50),
                 processingMs(95),
-                processingMs(99));
+                processingMs(99),
+                held);
     }
 
     double processingMs(double percentile) {

@@ -154,7 +154,8 @@ public final class QueueReadings {
                 state.step.now(),
                 saturated(state.copies.depth() + lag + more),
                 state.deliveries().unsettled(),
-                oldest[0]);
+                oldest[0],
+                state.holds().size());
     }
 
     /**

@@ -54,6 +54,7 @@ public final class QueueState {
     private final FanOutRules fanOut;
     private final MessageIntake intake;
     private final Deliveries deliveries;
+    private final HeldCopies holds;
 
     /**
      * Creates a queue without messages.
@@ -85,7 +86,8 @@ public final class QueueState {
                         counters,
                         capacity);
         this.fanOut = new FanOutRules(copies, groups, step, groupTimeout);
-        this.intake = new MessageIntake(copies, groups, fanOut, step, counters, capacity);
+        this.holds = new HeldCopies(name, this);
+        this.intake = new MessageIntake(copies, groups, fanOut, step, counters, capacity, holds);
         this.deliveries =
                 new Deliveries(
                         copies,
@@ -133,6 +135,10 @@ public final class QueueState {
 
     public Deliveries deliveries() {
         return deliveries;
+    }
+
+    public HeldCopies holds() {
+        return holds;
     }
 
     public ConsumerGroups groups() {
@@ -287,8 +293,8 @@ public final class QueueState {
     }
 
     private void removeGroup(ConsumerGroup group) {
-        if (!deliveries.of(group).isEmpty()) {
-            // A closed consumer is still working on one of the group's copies.
+        if (!deliveries.of(group).isEmpty() || holds.hasAny(group)) {
+            // A closed consumer or a transaction is still working on one of the group's copies.
             group.emptySince = step.now();
             return;
         }
@@ -351,6 +357,7 @@ public final class QueueState {
         intake.close();
         List<Copy> all = copies.waiting();
         copies.dead.all().forEach(dead -> all.add(dead.copy()));
+        holds.all().forEach(held -> all.add(held.copy()));
         return all.stream()
                 .filter(copy -> !copy.isStreamed())
                 .mapToLong(Copy::ref)

@@ -29,6 +29,7 @@ public final class StreamGroups {
     private final ConsumerGroups groups;
     private final CopyLifecycle copies;
     private final Deliveries deliveries;
+    private final HeldCopies holds;
     private final QueueStep step;
 
     /** The cursors of deleted groups by number, until another group takes the number. */
@@ -50,6 +51,7 @@ public final class StreamGroups {
         this.groups = state.groups;
         this.copies = state.copies;
         this.deliveries = state.deliveries();
+        this.holds = state.holds();
         this.step = state.step;
     }
 
@@ -150,6 +152,16 @@ public final class StreamGroups {
                             + "' of stream '"
                             + queue
                             + "' has consumers; close them before you delete it",
+                    Map.of("queue", queue, "group", name));
+        }
+        if (holds.hasAny(group)) {
+            throw MpregException.of(
+                    ErrorCode.CONFLICT,
+                    "transactions hold messages of group '"
+                            + name
+                            + "' of stream '"
+                            + queue
+                            + "'; delete it when they have ended",
                     Map.of("queue", queue, "group", name));
         }
         remove(group);
@@ -255,6 +267,14 @@ public final class StreamGroups {
         ConsumerGroup group = groups.at(number);
         group.name = cursor.group().orElse(group.name);
         feeds.replace(group, new GroupFeed(cursor, feeds.end, true));
+        markSeen(group);
+    }
+
+    /* The former owner or life may have delivered any open message to a group with a consumer. */
+    private void markSeen(ConsumerGroup group) {
+        if (group.feed != null && group.feed.cursor().standing() == Standing.CLAIMED) {
+            group.feed.seenBelow(feeds.store.next());
+        }
     }
 
     private GroupCursor read(byte[] state) {
@@ -283,6 +303,7 @@ public final class StreamGroups {
                         .ifPresent(group -> place(group, cursor));
             }
         }
+        groups.all().forEach(this::markSeen);
         // Until now the groups stood at 0, where the retention would seem to have overtaken them.
         feeds.refresh();
         // The highest epoch must last even if no group has come.

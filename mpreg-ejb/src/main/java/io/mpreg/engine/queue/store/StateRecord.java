@@ -1,14 +1,18 @@
 package io.mpreg.engine.queue.store;
 
+import io.mpreg.api.Ulid;
 import io.mpreg.engine.queue.spi.ConsumerName;
 import io.mpreg.engine.queue.spi.DeadLetterCause;
 import io.mpreg.engine.queue.spi.Failures;
 import io.mpreg.engine.queue.spi.StoredCopies;
+import io.mpreg.engine.queue.spi.hold.HoldId;
+import io.mpreg.engine.queue.spi.hold.StoredHold;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** The record format for the states of a message's copies. */
 final class StateRecord {
@@ -18,6 +22,7 @@ final class StateRecord {
     private static final int WITH_ACKNOWLEDGEMENTS = 2;
     private static final int WITH_DEPARTURES = 3;
     private static final int WITH_PAUSES = 4;
+    private static final int WITH_HOLDS = 5;
 
     private StateRecord() {}
 
@@ -52,10 +57,36 @@ final class StateRecord {
                                             failures,
                                             version));
         }
+        if (version >= WITH_HOLDS) {
+            out.number(states.held().size());
+            states.held().forEach((group, hold) -> hold(out.number(group), hold));
+        }
         return out.toBytes();
     }
 
+    private static void hold(FieldWriter out, Optional<StoredHold> hold) {
+        out.bits8(hold.isPresent() ? 1 : 0);
+        hold.ifPresent(
+                one ->
+                        out.bits64(one.id().transaction().high())
+                                .bits64(one.id().transaction().low())
+                                .text(one.id().node())
+                                .number(one.delivery())
+                                .number(one.since()));
+    }
+
+    private static Optional<StoredHold> hold(FieldReader in) {
+        if (in.bits8() == 0) {
+            return Optional.empty();
+        }
+        HoldId id = new HoldId(new Ulid(in.bits64(), in.bits64()), in.text());
+        return Optional.of(new StoredHold(id, in.number(), in.number()));
+    }
+
     private static int version(StoredCopies states) {
+        if (!states.held().isEmpty()) {
+            return WITH_HOLDS;
+        }
         if (!states.failedAt().isEmpty()
                 || states.failed().values().stream().anyMatch(one -> one.retryAge() != 0)) {
             return WITH_PAUSES;
@@ -82,8 +113,8 @@ final class StateRecord {
     static Parsed read(ByteBuffer record) {
         FieldReader in = new FieldReader(record);
         int version = in.bits8();
-        if (version < FIRST || version > WITH_PAUSES) {
-            FieldReader.checkVersion("message's state", version, WITH_PAUSES);
+        if (version < FIRST || version > WITH_HOLDS) {
+            FieldReader.checkVersion("message's state", version, WITH_HOLDS);
         }
         long sequence = in.bits64();
         long finished = in.bits64();
@@ -107,8 +138,13 @@ final class StateRecord {
         for (long i = version >= WITH_PAUSES ? in.number() : 0; i > 0; i--) {
             failedAt.put(new ConsumerName(in.text(), in.text()), failures(in, version));
         }
+        Map<Integer, Optional<StoredHold>> held = new HashMap<>();
+        for (long i = version >= WITH_HOLDS ? in.number() : 0; i > 0; i--) {
+            held.put((int) in.number(), hold(in));
+        }
         return new Parsed(
-                sequence, new StoredCopies(finished, failed, buried, acknowledged, left, failedAt));
+                sequence,
+                new StoredCopies(finished, failed, buried, acknowledged, left, failedAt, held));
     }
 
     private static List<ConsumerName> receivers(FieldReader in) {

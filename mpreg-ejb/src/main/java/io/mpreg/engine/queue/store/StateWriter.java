@@ -71,6 +71,7 @@ final class StateWriter {
                 state.states = change.apply(before);
                 if (state.next != null) {
                     state.next.add(progress);
+                    state.forcesNext |= level == Durability.DISK;
                     return;
                 }
                 try {
@@ -97,6 +98,7 @@ final class StateWriter {
         state.position =
                 work.journal.tryNote(JournalStore.STATE, record, JournalStore.safe(level), done);
         state.next = new ArrayList<>(0);
+        state.forcesNext = false;
     }
 
     /** Writes the changes that have arrived in the meantime, if any. */
@@ -111,7 +113,7 @@ final class StateWriter {
             }
             try {
                 if (!state.finished) {
-                    write(state, level, callbacks);
+                    write(state, state.forcesNext ? Durability.DISK : level, callbacks);
                     return;
                 }
                 failure = null;
@@ -161,6 +163,9 @@ final class StateWriter {
 
         /** The callbacks that wait for the next record; null if no record is in flight. */
         private @Nullable List<Progress> next;
+
+        /** True if one of these callbacks waits for stable storage. */
+        private boolean forcesNext;
 
         State(long sequence, long position, StoredCopies states) {
             this.sequence = sequence;

@@ -54,7 +54,9 @@ class CopyLifecycleTest {
             expect(row, ends && from != State.NEW && from != State.DEAD, Action.RELEASE);
             expect(
                     row,
-                    ends && EnumSet.of(State.READY, State.DELIVERED, State.BACKOFF).contains(from),
+                    ends
+                            && EnumSet.of(State.READY, State.DELIVERED, State.HELD, State.BACKOFF)
+                                    .contains(from),
                     Action.DEQUEUE,
                     Action.FREE_KEY);
             expect(
@@ -73,7 +75,10 @@ class CopyLifecycleTest {
                     Action.STORE_FAILURES);
             expect(
                     row,
-                    to == State.DONE && from != State.AWAY && row.event() != Event.DROP,
+                    to == State.DONE
+                            && from != State.AWAY
+                            && row.event() != Event.DROP
+                            && row.event() != Event.REMOVED,
                     Action.STORE_DONE);
         }
     }

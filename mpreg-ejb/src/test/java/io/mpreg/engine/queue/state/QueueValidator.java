@@ -61,6 +61,13 @@ public final class QueueValidator {
         assertThat(state.deliveries().inFlight.size())
                 .as("in flight of %s", name)
                 .isEqualTo(inFlight[0]);
+        assertThat(state.holds().all()).hasSize(state.holds().size());
+        for (HeldCopies.Entry entry : state.holds().all()) {
+            assertThat(entry.copy().state).isEqualTo(Copy.State.HELD);
+            assertThat(places.put(entry.copy(), "held")).isNull();
+            assertThat(state.groups.at(entry.copy().group)).isNotNull();
+            hold(entry.copy());
+        }
         assertThat(state.copies.depth()).as("waiting in %s", name).isEqualTo(waiting.size());
         assertThat(load)
                 .as("held by %s", name)

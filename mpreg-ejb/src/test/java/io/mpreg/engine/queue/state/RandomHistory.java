@@ -24,6 +24,8 @@ import io.mpreg.engine.queue.spi.StoredHead;
 import io.mpreg.engine.queue.spi.StoredMessage;
 import io.mpreg.engine.queue.spi.StoredQueue;
 import io.mpreg.engine.queue.spi.client.ConsumerEnd;
+import io.mpreg.engine.queue.spi.hold.HoldId;
+import io.mpreg.engine.queue.spi.hold.HoldOutcome;
 import io.mpreg.engine.queue.state.ConsumerState.Seat;
 import io.mpreg.engine.queue.state.MessageIntake.PendingAddressees;
 import io.mpreg.engine.time.Deadlines;
@@ -34,6 +36,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
 import java.util.function.UnaryOperator;
 
 /**
@@ -119,6 +122,9 @@ final class RandomHistory {
                 step(state::tick);
             }
             step(this::command);
+            if (random.nextInt(6) == 0) {
+                step(this::holdOrSettle);
+            }
         }
         outputs.add(QueueReadings.stats(state, 0).toString());
         return outputs.stream().map(line -> line.replace(salt, "")).toList();
@@ -181,6 +187,26 @@ final class RandomHistory {
             case 11 -> rollCall();
             default -> removeAny(awake).ifPresent(this::take);
         }
+    }
+
+    private void holdOrSettle() {
+        HeldCopies holds = state.holds();
+        if (random.nextBoolean()) {
+            removeAny(new ArrayList<>(holds.all()))
+                    .map(held -> holds.settlement(held, HoldOutcome.values()[random.nextInt(2)]))
+                    .ifPresent(settlement -> holds.apply(settlement, now * 1_000_000));
+            return;
+        }
+        removeAny(open)
+                .filter(delivery -> !delivery.settled && !delivery.copy().terms.isDirected())
+                .ifPresent(
+                        delivery ->
+                                holds.hold(
+                                        new HoldId(new Ulid(2, random.nextInt(3)), salt),
+                                        Set.of(
+                                                new HeldCopies.Claim(
+                                                        delivery.number, delivery.copy().id())),
+                                        any -> true));
     }
 
     private void rollCall() {

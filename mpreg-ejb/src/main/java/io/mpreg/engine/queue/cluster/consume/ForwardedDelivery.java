@@ -4,15 +4,16 @@ import io.mpreg.api.Correlation;
 import io.mpreg.api.Headers;
 import io.mpreg.api.Payload;
 import io.mpreg.api.Ulid;
-import io.mpreg.api.queue.Delivery;
 import io.mpreg.api.queue.Refusal;
 import io.mpreg.api.spi.TraceScope;
 import io.mpreg.engine.queue.live.LocalConsumer;
+import io.mpreg.engine.queue.live.LocalDelivery;
 import io.mpreg.engine.queue.live.QueueArguments;
 import io.mpreg.engine.queue.live.QueueEvents;
 import io.mpreg.engine.queue.live.Settlements;
 import io.mpreg.engine.queue.spi.MessageContent;
 import io.mpreg.engine.queue.spi.client.NodeDelivery;
+import io.mpreg.engine.queue.spi.hold.DeliveryIds;
 import io.mpreg.engine.time.Deadlines;
 import io.mpreg.wire.bin.BinaryReader;
 import io.mpreg.wire.bin.BinaryWriter;
@@ -49,7 +50,9 @@ public final class ForwardedDelivery implements NodeDelivery {
     private final RemoteAttachment attachment;
     private final long arrivedAt;
     private final Ulid messageId;
+    private final long numberAtOwner;
     private final int attempt;
+    private final boolean redelivered;
     private final long sentAt;
     private final @Nullable StreamMark mark;
     private final MessageContent content;
@@ -69,7 +72,9 @@ public final class ForwardedDelivery implements NodeDelivery {
         this.timeout = in.number();
         this.receipt = in.flag();
         this.messageId = in.ulid();
+        this.numberAtOwner = in.number();
         this.attempt = (int) in.number();
+        this.redelivered = in.flag();
         this.sentAt = in.number();
         this.content =
                 new MessageContent(
@@ -85,13 +90,15 @@ public final class ForwardedDelivery implements NodeDelivery {
             long number,
             long timeout,
             boolean receipt,
-            Delivery<?> delivery,
+            LocalDelivery delivery,
             Payload payload) {
         out.number(number)
                 .number(timeout)
                 .flag(receipt)
                 .ulid(delivery.messageId())
+                .number(delivery.number())
                 .number(delivery.attempt())
+                .flag(delivery.redelivered())
                 .number(delivery.timestamp().toEpochMilli())
                 .text(delivery.topic().orElse(""))
                 .headers(delivery.headers())
@@ -187,9 +194,10 @@ public final class ForwardedDelivery implements NodeDelivery {
 
     @Override
     public String id() {
-        return Long.toString(attachment.number, Character.MAX_RADIX)
-                + '.'
-                + Long.toString(number, Character.MAX_RADIX);
+        return DeliveryIds.of(
+                attachment.number,
+                timeout == 0 ? DeliveryIds.UNTRACKED : DeliveryIds.FORWARDED,
+                numberAtOwner);
     }
 
     @Override
@@ -225,6 +233,11 @@ public final class ForwardedDelivery implements NodeDelivery {
     @Override
     public int attempt() {
         return attempt;
+    }
+
+    @Override
+    public boolean redelivered() {
+        return redelivered;
     }
 
     @Override

@@ -146,7 +146,7 @@ final class ServedConsumer {
                             .map(Map.Entry::getValue)
                             .toList();
         }
-        consumer().live.run(state -> unseen.forEach(state.deliveries()::giveBack));
+        consumer().live.run(state -> unseen.forEach(state.deliveries()::release));
     }
 
     private synchronized boolean holdsAny(long lastHanded) {

@@ -77,11 +77,8 @@ record GroupInheritance(OwnerContext context, LiveQueue queue) {
         QueueRecovery recovery = QueueRecovery.into(queue);
         batch.forEach(
                 (message, written) ->
-                        recovery.message(
-                                context.await(written),
-                                message.head(),
-                                message.size(),
-                                message.copies()));
+                        recovery.newMessage(
+                                context.await(written), message.head(), message.size()));
         batch.clear();
     }
 }

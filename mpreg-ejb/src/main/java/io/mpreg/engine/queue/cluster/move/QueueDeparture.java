@@ -31,6 +31,9 @@ import org.jspecify.annotations.Nullable;
  * consumers settle for a moment, and closes. Each batch leaves this store only after the other has
  * it. If the attempt fails, the queue opens again with the rest.
  *
+ * <p>Held copies never leave a node's store, because their settlements come to that store. So the
+ * attempt fails before the queue closes, unless its transactions end in a moment.
+ *
  * <p>A stream's log goes before the ordinary messages: as a {@link LogCopy} in a hand-over, and as
  * a {@link LogMerge} in a merge.
  *
@@ -112,6 +115,11 @@ final class QueueDeparture {
                             queue.freeze();
                             return context.workers().until(() -> !queue.isAtWork(), SETTLING);
                         })
+                .thenCompose(
+                        settled -> {
+                            queue.run(state -> state.holds().refuseNew(true));
+                            return context.workers().until(() -> !isTied(source), SETTLING);
+                        })
                 .thenRun(this::close)
                 .exceptionally(
                         failure -> {
@@ -121,9 +129,23 @@ final class QueueDeparture {
         return outcome;
     }
 
+    /**
+     * Returns whether holds keep a queue in its store. Those of a former group do not: since its
+     * recovery their settlements go to its successor.
+     */
+    static boolean isTied(HeldQueue source) {
+        return !source.home().replicated() && source.queue().call(s -> s.holds().size()) > 0;
+    }
+
     private void close() {
         if (queue.isClosed()) {
             throw MpregException.of(ErrorCode.UNAVAILABLE, "it was deleted or closed meanwhile");
+        }
+        if (isTied(source)) {
+            queue.run(state -> state.holds().refuseNew(false));
+            queue.stay();
+            throw MpregException.of(
+                    ErrorCode.UNAVAILABLE, "transactions hold some of its messages");
         }
         queue.depose(
                 MpregException.of(

@@ -57,6 +57,9 @@ public final class QueueMoves {
     /** The names of the streams that are being handed over. */
     private final Set<String> copying = ConcurrentHashMap.newKeySet();
 
+    /** The queues of which the log says that their merge waits for transactions. */
+    private final Set<LiveQueue> tied = ConcurrentHashMap.newKeySet();
+
     private final AtomicInteger moving = new AtomicInteger();
     private final LongAdder merged = new LongAdder();
     private final LongAdder handedOver = new LongAdder();
@@ -126,6 +129,7 @@ public final class QueueMoves {
     /** Ends the hand-overs of other nodes that have broken off. */
     public void tidy() {
         arrivals.tidy();
+        tied.removeIf(LiveQueue::isClosed);
     }
 
     /** Reports each metric with its name. */
@@ -166,7 +170,10 @@ public final class QueueMoves {
         Optional<QueueKeeper.Merge> merge = keeper.merge(name);
         LiveQueue own = context.host().own().find(name);
         List<Member> successors = directory.hosts().successors();
-        if (merge.isPresent()) {
+        if (merge.isPresent() && QueueDeparture.isTied(merge.get().source())) {
+            // The keeper reports the merge again in each round.
+            warnOfHolds(merge.get().source().queue());
+        } else if (merge.isPresent()) {
             move(merge.get().source(), merge.get().target(), merge);
         } else if (!handOver.isDone()
                 && !successors.isEmpty()
@@ -177,6 +184,15 @@ public final class QueueMoves {
                     new HeldQueue(context.here(), own),
                     successors.get(Math.floorMod(turn++, successors.size())),
                     merge);
+        }
+    }
+
+    private void warnOfHolds(LiveQueue queue) {
+        if (tied.add(queue)) {
+            LOG.log(
+                    Logger.Level.WARNING,
+                    "the messages that this node has of queue ''{0}'' are merged into it when no transaction holds any of them; see mpreg queue holds",
+                    queue.name());
         }
     }
 

@@ -1,0 +1,29 @@
+package io.mpreg.engine.queue.spi.hold;
+
+import io.mpreg.api.transaction.Acknowledgement;
+import io.mpreg.wire.form.Form;
+import java.util.List;
+
+/**
+ * The acknowledgements of a transaction in one queue, with the store that holds them. A coordinator
+ * stores it as it is, because the queue may have another home when the transaction ends.
+ *
+ * @param store the store, in a notation that only the queues read
+ */
+public record HoldPart(String queue, String store, List<Acknowledgement> acknowledgements) {
+
+    /** The stored form. The names of the components must not change. */
+    public static final Form<HoldPart> FORM = Form.of(HoldPart.class);
+
+    /** The store of the coordinating node itself, which has its notes too. */
+    public static final String OWN = "";
+
+    public HoldPart {
+        acknowledgements = List.copyOf(acknowledgements);
+    }
+
+    /** Returns whether the hold goes to the coordinator's own store, behind its earlier writes. */
+    public boolean isOwn() {
+        return store.equals(OWN);
+    }
+}
