@@ -42,7 +42,7 @@ const LOCK_RETRY_MS = 1000;
 const DRAIN_POLL_MS = 20;
 const ACK_RETRY_MS = 1000;
 /** The features of a node without which it would ignore an option. */
-const FEATURES = ["streams", "shared", "throttle", "atomics", "workflows"];
+const FEATURES = ["streams", "shared", "throttle", "atomics", "workflows", "copies"];
 /** Operations that carry commands. */
 const WITH_COMMANDS = /^rpc\.(call|submit|explain)$/;
 
@@ -420,6 +420,12 @@ function demandOf(op, fields) {
   if (op === "cache.region" && (fields.withoutMajority ?? "AUTO") !== "AUTO") {
     return { field: "withoutMajority", feature: "atomics", what: "this setting" };
   }
+  if (op === "queue.bind" && fields.selector) {
+    return { field: "selector", feature: "copies", what: "selectors of bindings" };
+  }
+  if (op === "publish" && fields.headers?.["mpreg.copies"] != null) {
+    return { field: "mpreg.copies", feature: "copies", what: "options of copies" };
+  }
   const defines = op === "queue.create" || op === "queue.configure";
   // An older node has no limit to remove.
   const limit = defines && ["ratePerSecond", "maxInFlight"].find((name) => (fields[name] ?? 0) !== 0);
@@ -698,6 +704,7 @@ export class Mpreg {
   #requests = new Map();
   /** The registrations that are restored on each connection, by kind and id. */
   #subscriptions = new Map();
+  #temporaries = new Map();
   #consumers = new Map();
   #functions = new Map();
   /** Functions by their provider id on the current connection. */
@@ -776,10 +783,10 @@ export class Mpreg {
     for (const subscription of [...this.#subscriptions.values()]) {
       this.#endSubscription(subscription, null);
     }
-    for (const consumer of this.#consumers.values()) {
-      consumer.resolve(null);
+    for (const one of [...this.#consumers.values(), ...this.#temporaries.values()]) {
+      one.resolve(null);
     }
-    for (const kept of [this.#subscriptions, this.#consumers, this.#functions, this.#leases]) {
+    for (const kept of [this.#subscriptions, this.#temporaries, this.#consumers, this.#functions, this.#leases]) {
       kept.clear();
     }
   }
@@ -1051,6 +1058,44 @@ export class Mpreg {
    */
   async createQueue(queue, settings = {}) {
     return (await this.request("queue.create", { ...settings, queue })).created;
+  }
+
+  /**
+   * Creates a queue in memory that only this client consumes from, and to which everybody who knows its name may send. It
+   * survives a reconnection to the same node within 30 s. `ended` resolves when it ends: with null if you closed it, else with
+   * an error.
+   *
+   * @param {"FIFO"|"PRIORITY"} [type]
+   * @returns {Promise<Registration & {name: string, ended: Promise<MpregError|null>}>}
+   */
+  async createTemporaryQueue(type = "FIFO") {
+    const temporary = { fields: {}, resolve: (_failure) => {} };
+    const ended = new Promise((resolve) => (temporary.resolve = resolve));
+    const { queue: name } = await this.#request("temporary.create", { type }, {}, ({ queue, key }) => {
+      temporary.fields = { queue, key };
+      this.#temporaries.set(queue, temporary);
+    });
+    const close = async () => {
+      if (!this.#temporaries.delete(name)) {
+        return false;
+      }
+      await this.#unregister("queue.delete", { queue: name });
+      temporary.resolve(null);
+      return true;
+    };
+    return { id: name, name, ended, close };
+  }
+
+  /**
+   * Binds a queue to topic patterns, or replaces the options of their bindings.
+   *
+   * @param {string} queue
+   * @param {string[]} patterns
+   * @param {{selector?: string, all?: boolean} & Record<string, any>} [options] see `queue.bind`
+   * @returns {Promise<void>}
+   */
+  async bind(queue, patterns, options = {}) {
+    await this.request("queue.bind", { ...options, queue, patterns });
   }
 
   /**
@@ -1935,6 +1980,8 @@ export class Mpreg {
         }
         if (op === "queue.consume" && failure.code === "MPREG-1404") {
           this.#endConsumer(fields.consumer, failure);
+        } else if (op === "temporary.resume") {
+          this.#endTemporary(fields.queue, failure);
         } else {
           console.warn(`MPREG: ${op} was refused after a reconnection: ${failure.message}`);
         }
@@ -1972,6 +2019,7 @@ export class Mpreg {
           placed: (reply) => (subscription.truncated ||= reply.truncated),
         };
       }),
+      ...of(this.#temporaries, ({ fields }) => ({ op: "temporary.resume", fields })),
       ...of(this.#consumers, ({ fields }) => ({ op: "queue.consume", fields })),
       ...of(this.#functions, (provided) => ({
         op: "rpc.register",
@@ -2240,6 +2288,8 @@ export class Mpreg {
         return this.#endedByNode(frame);
       case "consumer.ended":
         return this.#endConsumer(frame.consumer, new MpregError(frame.code, frame.message, frame.details));
+      case "temporary.ended":
+        return this.#endTemporary(frame.queue, new MpregError(frame.code, frame.message, frame.details));
       case "delivery":
         return this.#delivery(frame);
       case "rpc.invoke":
@@ -2338,6 +2388,11 @@ export class Mpreg {
       this.#subscriptions.delete(subscription.fields.subscription);
     }
     subscription.resolve(failure);
+  }
+
+  #endTemporary(name, failure) {
+    this.#temporaries.get(name)?.resolve(failure);
+    this.#temporaries.delete(name);
   }
 
   #endConsumer(id, failure) {

@@ -321,6 +321,21 @@ test("a shared name is restored only at a node that shares", async (t) => {
   }
 });
 
+test("a temporary queue is resumed before its consumer, until the node ends it", async () => {
+  const it = node({ "temporary.create": () => ({ queue: "mpreg.temporary.1", key: "k" }) });
+  const mpreg = await it.connect();
+  const queue = await mpreg.createTemporaryQueue();
+  await mpreg.consume(queue.name, () => {});
+  await assert.rejects(mpreg.bind(queue.name, ["t"], { selector: "n = 1" }), /too old/);
+  it.last().end(1006);
+  await mpreg.request("ping");
+  assert.deepEqual(it.ops().slice(-3), ["temporary.resume", "queue.consume", "ping"]);
+  assert.equal(it.of("temporary.resume")[0].key, "k");
+  it.last().push({ op: "temporary.ended", queue: queue.name, code: "MPREG-1404", message: "gone" });
+  assert.equal((await queue.ended).code, "MPREG-1404");
+  assert.equal(await queue.close(), false);
+});
+
 test("a subscription whose reply is late is taken back", async () => {
   const it = node({ subscribe: () => null });
   const mpreg = await it.connect();
@@ -750,7 +765,7 @@ test("reads and changes the federation", async () => {
 test("leaves a stopping node without a failed request", async () => {
   const it = node({ "queue.send": (frame, socket) => frame.payload > 1 && { via: it.sockets.indexOf(socket) } });
   const mpreg = await it.connect();
-  assert.deepEqual(it.seen[0].features, ["leaving", "streams", "shared", "throttle", "atomics", "workflows"]);
+  assert.deepEqual(it.seen[0].features, ["leaving", "streams", "shared", "throttle", "atomics", "workflows", "copies"]);
   const first = mpreg.send("q", 1);
   it.last().push({ op: "node.leaving" });
   await new Promise((resolve) => mpreg.onState(resolve));

@@ -47,6 +47,7 @@ import io.mpreg.wire.form.ErrorForms;
 import io.mpreg.wire.lock.HeldLeases;
 import io.mpreg.wire.lock.LeaseThreads;
 import io.mpreg.wire.lock.LeasingClient;
+import io.mpreg.wire.queue.TemporaryForms;
 import io.mpreg.wire.text.LogText;
 import java.util.List;
 import java.util.Optional;
@@ -124,6 +125,7 @@ final class ProtocolClient implements RemoteMpregClient {
             case "subscription.mark" -> topics.mark(frame);
             case "subscription.ended" -> topics.ended(frame);
             case "consumer.ended" -> queues.ended(frame);
+            case TemporaryForms.ENDED -> queues.temporaryEnded(frame);
             case "delivery" -> queues.delivery(frame);
             case "rpc.invoke" -> providers.invoke(frame);
             case "rpc.cancelled" -> providers.cancelled(frame);

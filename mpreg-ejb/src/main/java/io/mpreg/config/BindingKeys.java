@@ -3,6 +3,7 @@ package io.mpreg.config;
 import io.mpreg.api.Guarantee;
 import io.mpreg.api.MpregRequestException;
 import io.mpreg.api.queue.QueueBinding;
+import io.mpreg.engine.selector.MessageSelector;
 import io.mpreg.wire.queue.BindingDeclarations;
 import io.mpreg.wire.text.ListText;
 import java.util.List;
@@ -16,7 +17,7 @@ final class BindingKeys {
 
     private static final String KEY = "mpreg.queue.bindings";
     private static final String FORM =
-            "comma-separated rules, each '<queue> <topic pattern> [priority=<n>] [weight=<n>] [guarantee=<guarantee>] [all=true] [enabled=false]'";
+            "comma-separated rules, each '<queue> <topic pattern> [priority=<n>] [weight=<n>] [guarantee=<guarantee>] [all=true] [enabled=false] [selector=(<condition>)]'";
 
     private BindingKeys() {}
 
@@ -26,7 +27,7 @@ final class BindingKeys {
 
     private static List<QueueBinding> bindings(String text, ConfigReader keys) {
         BindingDeclarations declared = new BindingDeclarations();
-        for (List<String> words : ListText.rules(text)) {
+        for (List<String> words : ListText.rulesWithConditions(text)) {
             String rule = "rule '" + String.join(" ", words) + "'";
             try {
                 declared.add(binding(words), rule);
@@ -44,6 +45,14 @@ final class BindingKeys {
         return declared.all();
     }
 
+    private static String selector(String enclosed) {
+        if (!enclosed.startsWith("(") || !enclosed.endsWith(")")) {
+            throw new IllegalArgumentException("the selector must stand in parentheses");
+        }
+        return MessageSelector.parse("selector", enclosed.substring(1, enclosed.length() - 1))
+                .text();
+    }
+
     /* With several patterns in a rule, a remark behind the value would bind its queue to every topic. */
     private static QueueBinding binding(List<String> words) {
         if (words.size() < 2) {
@@ -53,6 +62,7 @@ final class BindingKeys {
         int weight = 1;
         boolean enabled = true;
         boolean all = false;
+        String selector = "";
         Optional<Guarantee> guarantee = Optional.empty();
         for (String word : words.subList(2, words.size())) {
             int equals = word.indexOf('=');
@@ -62,6 +72,7 @@ final class BindingKeys {
                 case "weight=" -> weight = Integer.parseInt(value);
                 case "enabled=" -> enabled = ValueParser.flag(value);
                 case "all=" -> all = ValueParser.flag(value);
+                case "selector=" -> selector = selector(value);
                 case "guarantee=" ->
                         guarantee = Optional.of(ValueParser.constant(Guarantee.class, value));
                 default ->
@@ -72,6 +83,13 @@ final class BindingKeys {
             }
         }
         return new QueueBinding(
-                words.get(0), List.of(words.get(1)), priority, weight, enabled, guarantee, all);
+                        words.get(0),
+                        List.of(words.get(1)),
+                        priority,
+                        weight,
+                        enabled,
+                        guarantee,
+                        all)
+                .selector(selector);
     }
 }

@@ -11,12 +11,15 @@ import io.mpreg.api.cache.CacheClient;
 import io.mpreg.api.cache.RegionSpec;
 import io.mpreg.api.codec.ApplicationCodec;
 import io.mpreg.api.queue.ConsumerSpec;
+import io.mpreg.api.queue.QueueBinding;
 import io.mpreg.api.queue.QueueClient;
 import io.mpreg.api.queue.QueueSpec;
 import io.mpreg.api.rpc.Command;
 import io.mpreg.api.rpc.Ref;
 import io.mpreg.api.rpc.RpcRequest;
 import io.mpreg.api.stream.StreamPosition;
+import io.mpreg.api.topic.CopyOptions;
+import io.mpreg.api.topic.Publication;
 import io.mpreg.api.topic.SubscriptionSpec;
 import io.mpreg.api.transaction.DeferredOperation;
 import io.mpreg.api.transaction.DeferredOperations;
@@ -147,6 +150,19 @@ class OlderNodeTest {
             assertThat(reconnection(client)).doesNotContain("subscribe");
             features = List.of("shared");
             assertThat(reconnection(client)).contains("subscribe");
+        }
+    }
+
+    @Test
+    void theTermsOfCopiesDoNotReachANodeThatWouldIgnoreThem() {
+        try (RemoteMpregClient client = connect(ClientSettings.of("test"))) {
+            Publication urgent = Publication.on("t").copies(CopyOptions.NONE.priority(5));
+            assertThatThrownBy(
+                            () -> client.queues().bind(QueueBinding.of("q", "t").selector("n = 1")))
+                    .hasMessageStartingWith("selector: the node is too old");
+            assertThatThrownBy(() -> client.topics().publish(urgent))
+                    .hasMessageStartingWith("mpreg.copies: the node is too old");
+            assertThat(asked).containsOnly("hello");
         }
     }
 

@@ -23,6 +23,8 @@ import java.util.Optional;
  *     chosen one
  * @param all whether the queue also gets the publications without a guarantee. Their publishers do
  *     not wait, so the queue misses those that it cannot take
+ * @param selector the condition on the headers of the messages that come by this binding, as for a
+ *     consumer; empty, or blank, for all messages
  * @since 0.1
  */
 public record QueueBinding(
@@ -32,12 +34,26 @@ public record QueueBinding(
         int weight,
         boolean enabled,
         Optional<Guarantee> guarantee,
-        boolean all) {
+        boolean all,
+        Optional<String> selector) {
 
     public QueueBinding {
+        selector = selector.map(String::strip).filter(text -> !text.isEmpty());
         Objects.requireNonNull(queue, "queue");
         Objects.requireNonNull(guarantee, "guarantee");
         patterns = List.copyOf(patterns);
+    }
+
+    /** Creates a binding without a selector. */
+    public QueueBinding(
+            String queue,
+            List<String> patterns,
+            int priority,
+            int weight,
+            boolean enabled,
+            Optional<Guarantee> guarantee,
+            boolean all) {
+        this(queue, patterns, priority, weight, enabled, guarantee, all, Optional.empty());
     }
 
     /** Creates a binding that takes only publications with a guarantee. */
@@ -69,7 +85,7 @@ public record QueueBinding(
      */
     public QueueBinding guarantee(Guarantee value) {
         return new QueueBinding(
-                queue, patterns, priority, weight, enabled, Optional.of(value), all);
+                queue, patterns, priority, weight, enabled, Optional.of(value), all, selector);
     }
 
     /**
@@ -78,6 +94,18 @@ public record QueueBinding(
      * @since 0.1
      */
     public QueueBinding all(boolean value) {
-        return new QueueBinding(queue, patterns, priority, weight, enabled, guarantee, value);
+        return new QueueBinding(
+                queue, patterns, priority, weight, enabled, guarantee, value, selector);
+    }
+
+    /**
+     * Returns a copy that takes only the messages that match a selector, such as {@code region =
+     * 'eu' AND amount > 100}. The node checks it when it makes the binding.
+     *
+     * @since 0.1
+     */
+    public QueueBinding selector(String text) {
+        return new QueueBinding(
+                queue, patterns, priority, weight, enabled, guarantee, all, Optional.of(text));
     }
 }

@@ -7,6 +7,7 @@ import io.mpreg.api.Ulid;
 import io.mpreg.api.queue.pull.BrowsePage;
 import io.mpreg.api.queue.pull.BrowseSpec;
 import io.mpreg.api.queue.pull.PullConsumer;
+import io.mpreg.api.queue.temporary.TemporaryQueue;
 import io.mpreg.api.stream.StreamPage;
 import io.mpreg.api.stream.StreamPosition;
 import io.mpreg.api.stream.StreamStart;
@@ -59,6 +60,19 @@ public interface QueueClient {
     boolean create(QueueSpec spec);
 
     /**
+     * Creates a queue that belongs to this client and ends with it. Its other settings are the
+     * node's defaults, until {@link #configure} changes them.
+     *
+     * @throws io.mpreg.api.MpregLimitException if the client or the node has too many queues
+     * @since 0.1
+     */
+    default TemporaryQueue createTemporary(QueueType type) {
+        throw MpregException.of(
+                ErrorCode.BAD_REQUEST,
+                "this client's node has no temporary queues; upgrade the node");
+    }
+
+    /**
      * Changes the settings of an existing queue, and returns when the change is on stable storage.
      * On a full disk it applies at once, and is stored when there is space. Settings that {@code
      * spec} leaves empty stay as they are. No message is lost: a queue above its new depth refuses
@@ -103,7 +117,12 @@ public interface QueueClient {
     /** Returns the settings and counts of a queue, if it exists. */
     Optional<QueueInfo> info(String queue);
 
-    /** Binds a queue to patterns; binding a pattern again replaces its priority and weight. */
+    /**
+     * Binds a queue to patterns; binding a pattern again replaces its options and its selector.
+     *
+     * @throws io.mpreg.api.MpregRequestException {@link ErrorCode#BAD_SELECTOR} for a wrong
+     *     selector
+     */
     void bind(QueueBinding binding);
 
     /**

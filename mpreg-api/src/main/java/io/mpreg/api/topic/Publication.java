@@ -112,6 +112,23 @@ public record Publication(
         return header(Headers.CORRELATION_ID, id);
     }
 
+    /**
+     * Sets the terms of the copies in bound queues. They travel in the header {@link
+     * CopyOptions#HEADER}, so a later {@link #headers(Headers)} replaces them.
+     */
+    public Publication copies(CopyOptions options) {
+        return headers(options.onto(headers));
+    }
+
+    /**
+     * Returns the terms of the copies in bound queues.
+     *
+     * @throws io.mpreg.api.MpregRequestException if their header is malformed
+     */
+    public CopyOptions copies() {
+        return CopyOptions.in(headers);
+    }
+
     public Publication messageId(Ulid id) {
         return withContent(payload, headers, Optional.of(id));
     }

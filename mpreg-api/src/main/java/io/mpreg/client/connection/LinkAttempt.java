@@ -145,7 +145,9 @@ final class LinkAttempt implements Link.Inbound {
                         .with("packFrom", settings.packFrom())
                         .with(
                                 "features",
-                                made.isBinary() ? Feature.ALL : List.of(Feature.WORKFLOWS));
+                                made.isBinary()
+                                        ? Feature.ALL
+                                        : List.of(Feature.WORKFLOWS, Feature.COPIES));
         direct(hello)
                 .thenAccept(this::greeted)
                 .thenCompose(

@@ -16,12 +16,14 @@ import io.mpreg.api.queue.QueueInfo;
 import io.mpreg.api.queue.QueueMessage;
 import io.mpreg.api.queue.QueueSettings;
 import io.mpreg.api.queue.QueueSpec;
+import io.mpreg.api.queue.QueueType;
 import io.mpreg.api.queue.RedriveSpec;
 import io.mpreg.api.queue.Refusal;
 import io.mpreg.api.queue.RoutedReceipt;
 import io.mpreg.api.queue.SendReceipt;
 import io.mpreg.api.queue.SendStrategy;
 import io.mpreg.api.queue.WaitingMessage;
+import io.mpreg.api.queue.temporary.TemporaryQueue;
 import io.mpreg.api.spi.RefusedStage;
 import io.mpreg.api.stream.StreamPage;
 import io.mpreg.api.stream.StreamPosition;
@@ -63,6 +65,7 @@ public final class RemoteQueues implements QueueClient {
     private final RegistrationIds ids;
     private final RetryAdvice advice;
     private final NewerOptions newer;
+    private final RemoteTemporaries temporaries;
     private final Map<String, RemoteConsumer<?>> live = new ConcurrentHashMap<>();
 
     public RemoteQueues(Connection connection, ValueCodec codec, RegistrationIds ids) {
@@ -71,6 +74,7 @@ public final class RemoteQueues implements QueueClient {
         this.codec = codec;
         this.ids = ids;
         this.newer = new NewerOptions(connection);
+        this.temporaries = new RemoteTemporaries(connection);
     }
 
     @Override
@@ -109,8 +113,20 @@ public final class RemoteQueues implements QueueClient {
     }
 
     @Override
+    public TemporaryQueue createTemporary(QueueType type) {
+        return temporaries.create(type);
+    }
+
+    /** Handles a {@code temporary.ended} push. */
+    public void temporaryEnded(Fields push) {
+        temporaries.ended(push);
+    }
+
+    @Override
     public boolean delete(String queue) {
-        return connection.call(QueueForms.DELETE, queue);
+        boolean deleted = connection.call(QueueForms.DELETE, queue);
+        temporaries.deleted(queue);
+        return deleted;
     }
 
     @Override
@@ -147,7 +163,11 @@ public final class RemoteQueues implements QueueClient {
 
     @Override
     public void bind(QueueBinding binding) {
-        QueueForms.Bound confirmed = connection.call(QueueForms.BIND, binding);
+        Request request = Request.of(QueueForms.BIND, binding);
+        if (binding.selector().isPresent()) {
+            request.withCopiesField("selector");
+        }
+        QueueForms.Bound confirmed = QueueForms.BIND.reply().read(connection.await(request));
         boolean lacksAll = binding.all() && !confirmed.all();
         if (lacksAll || (binding.guarantee().isPresent() && confirmed.guarantee().isEmpty())) {
             throw MpregRequestException.field(
@@ -311,6 +331,7 @@ public final class RemoteQueues implements QueueClient {
     /** Ends all consumers because the client is closed. */
     public void closed() {
         live.values().forEach(RemoteConsumer::replaced);
+        temporaries.closed();
     }
 
     @Override

@@ -8,6 +8,7 @@ import io.mpreg.api.Payload;
 import io.mpreg.api.monitor.TraceContext;
 import io.mpreg.api.queue.QueueMessage;
 import io.mpreg.api.rpc.RpcRequest;
+import io.mpreg.api.topic.CopyOptions;
 import io.mpreg.api.topic.Publication;
 import io.mpreg.wire.Millis;
 import io.mpreg.wire.Payloads;
@@ -67,11 +68,34 @@ public final class Request {
         Request request = op("publish");
         if (!PublishCodec.fits(message)) {
             request.addJsonFields(message);
-            return request;
+        } else {
+            request.compact(
+                    (out, id) -> PublishCodec.publish(out, id, message),
+                    () -> request.addJsonFields(message));
         }
-        return request.compact(
-                (out, id) -> PublishCodec.publish(out, id, message),
-                () -> request.addJsonFields(message));
+        return hasCopyOptions(message) ? request.withCopiesField(CopyOptions.HEADER) : request;
+    }
+
+    /** Returns whether a publication needs {@link #withCopiesField}. */
+    public static boolean hasCopyOptions(Publication message) {
+        return message.headers().values().containsKey(CopyOptions.HEADER);
+    }
+
+    /** Keeps a request from a node that would ignore a field about the copies in bound queues. */
+    public Request withCopiesField(String field) {
+        Runnable before = jsonFields;
+        // Without the feature a binary request falls back to JSON, and so comes to the check.
+        feature = Feature.COPIES;
+        jsonFields =
+                () -> {
+                    if (!terms.features().contains(Feature.COPIES)) {
+                        throw MpregRequestException.field(
+                                field,
+                                "the node is too old for it, so the request was not sent; upgrade the node");
+                    }
+                    before.run();
+                };
+        return this;
     }
 
     /** Adds the calling thread's correlation id to a publication that has none. */

@@ -56,6 +56,9 @@ public final class Feature {
     /** The field {@code selector} of requests. */
     public static final String SELECTORS = "selectors";
 
+    /** The options of a publication's copies, and the selectors of bindings. */
+    public static final String COPIES = "copies";
+
     /** All features of this version. */
     public static final List<String> ALL =
             List.of(
@@ -74,7 +77,8 @@ public final class Feature {
                     RECEIPTS,
                     ATOMICS,
                     WORKFLOWS,
-                    SELECTORS);
+                    SELECTORS,
+                    COPIES);
 
     private Feature() {}
 }

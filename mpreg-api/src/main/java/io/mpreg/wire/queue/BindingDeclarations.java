@@ -43,7 +43,8 @@ public final class BindingDeclarations {
                                 binding.weight(),
                                 binding.enabled(),
                                 binding.guarantee(),
-                                binding.all()),
+                                binding.all(),
+                                binding.selector()),
                         source);
         for (String pattern : binding.patterns()) {
             Options other = options.putIfAbsent(new Key(binding.queue(), pattern), mine);

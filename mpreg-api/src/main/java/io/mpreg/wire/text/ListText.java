@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.IntPredicate;
 import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -27,6 +28,7 @@ public final class ListText {
     private static final String BLANK = SavedText.BLANK;
     private static final Pattern FIELD = Pattern.compile("[^" + BLANK + "]+");
     private static final Pattern WORD = Pattern.compile("(?:\"[^\"]*+\"|[^,;" + BLANK + "])++");
+    private static final Pattern RULE_PART = Pattern.compile("(\\w+=\\()|,|[^," + BLANK + "]+");
     private static final Pattern EQUALS = Pattern.compile("[" + BLANK + "]*=[" + BLANK + "]*");
     private static final Pattern QUOTED = Pattern.compile("\"[^\"]*\"|'[^']*'");
     private static final Pattern BRACKETED = Pattern.compile("(?s)\\[.*]");
@@ -131,6 +133,44 @@ public final class ListText {
                 .map(ListText::fields)
                 .filter(rule -> !rule.isEmpty())
                 .toList();
+    }
+
+    /**
+     * Splits like {@link #rules}, but an option of the form {@code name=(...)} is one field, with
+     * the blanks, commas, quoted texts and further parentheses in it.
+     */
+    public static List<List<String>> rulesWithConditions(String text) {
+        List<List<String>> rules = new ArrayList<>(List.of(new ArrayList<>()));
+        Matcher next = RULE_PART.matcher(text);
+        for (int at = 0; next.find(at); ) {
+            at = next.group(1) == null ? next.end() : endOfCondition(text, next.end());
+            String field = text.substring(next.start(), at);
+            if (field.equals(",")) {
+                rules.add(new ArrayList<>());
+            } else {
+                rules.get(rules.size() - 1).add(field);
+            }
+        }
+        rules.removeIf(List::isEmpty);
+        return rules;
+    }
+
+    /* Returns the position after the closing parenthesis, or else the end of the text. */
+    private static int endOfCondition(String text, int from) {
+        int depth = 1;
+        char quote = 0;
+        int at = from;
+        while (depth > 0 && at < text.length()) {
+            char c = text.charAt(at++);
+            if (quote != 0) {
+                quote = c == quote ? 0 : quote;
+            } else if (c == '\'' || c == '"') {
+                quote = c;
+            } else if (c == '(' || c == ')') {
+                depth += c == '(' ? 1 : -1;
+            }
+        }
+        return at;
     }
 
     /**

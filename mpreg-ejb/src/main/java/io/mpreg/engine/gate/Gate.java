@@ -5,6 +5,7 @@ import io.mpreg.api.Headers;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.MpregRequestException;
 import io.mpreg.api.Payload;
+import io.mpreg.api.queue.temporary.TemporaryQueue;
 import io.mpreg.engine.time.Clock;
 import io.mpreg.engine.topic.TopicName;
 import io.mpreg.wire.json.Utf8;
@@ -102,6 +103,16 @@ public final class Gate {
     public void admitQueue(Caller caller, String queue) {
         if (queue.startsWith(OWN_QUEUES) && caller.origin() != Caller.Origin.NODE) {
             NameGrammar.checkQueue(queue);
+            if (TemporaryQueue.isTemporary(queue)) {
+                throw reserved(
+                        caller,
+                        Action.ADMINISTER,
+                        queue,
+                        "queue '"
+                                + queue
+                                + "' is temporary: createTemporary makes such a queue, and only the client that has made it consumes from it or changes it",
+                        "queue");
+            }
             String reason =
                     queue.startsWith(NAME_QUEUES)
                             ? "is reserved for a persistent name: subscribe under the name to create it, set its patterns and get its messages, and publish to fill it; its limits are the keys mpreg.pubsub.durable-*"

@@ -7,6 +7,7 @@ import io.mpreg.engine.topic.TopicPattern;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
  * The gate as one client sees it: every decision about that client is made here.
@@ -31,7 +32,20 @@ public final class Permissions {
     private final UserLimits limits;
     private final boolean unrestricted;
 
+    /** The temporary queues of this client, on which it needs no right. */
+    private final Predicate<String> held;
+
     Permissions(AccessPolicy policy, Caller caller, Grant[] grants, UserLimits limits) {
+        this(policy, caller, grants, limits, name -> false);
+    }
+
+    private Permissions(
+            AccessPolicy policy,
+            Caller caller,
+            Grant[] grants,
+            UserLimits limits,
+            Predicate<String> held) {
+        this.held = held;
         this.policy = policy;
         this.caller = caller;
         this.grants = grants;
@@ -41,6 +55,11 @@ public final class Permissions {
             total &= grant.isTotal();
         }
         this.unrestricted = total;
+    }
+
+    /** Returns these permissions with every right on the temporary queues of one client. */
+    public Permissions holding(Predicate<String> temporaryQueues) {
+        return new Permissions(policy, caller, grants, limits, temporaryQueues);
     }
 
     public Caller caller() {
@@ -67,7 +86,7 @@ public final class Permissions {
 
     /** Returns whether an action is allowed on a topic or name. */
     public boolean allows(Action action, String name) {
-        return unrestricted || grant(action).allows(name);
+        return unrestricted || grant(action).allows(name) || held.test(name);
     }
 
     /** Returns whether a role or rule allows an action on any name; a denial may still apply. */
@@ -191,6 +210,22 @@ public final class Permissions {
         }
     }
 
+    /**
+     * Checks that the caller may create a temporary queue, or send to one. No rule can name such a
+     * queue in advance, so the right to use any queue will do, or a rule that allows subscribing.
+     */
+    public void authorizeTemporary(Action action, String queue) {
+        boolean subscribes =
+                action == Action.CONSUME
+                        && allowsAny(Action.SUBSCRIBE)
+                        && grant(Action.SUBSCRIBE).source() == Grant.Source.RULES;
+        if (subscribes || allowsAny(Action.SEND) || allowsAny(Action.CONSUME)) {
+            authorizeUnlessDenied(action, queue);
+        } else {
+            authorize(action, queue);
+        }
+    }
+
     /** Checks only that no rule denies an action. */
     public void authorizeUnlessDenied(Action action, String name) {
         if (isDenied(action, name)) {
@@ -234,6 +269,7 @@ public final class Permissions {
      */
     public boolean reads(Action action, String name) {
         return unrestricted
+                || held.test(name)
                 || (allows(action, name) && DataSources.readsContents(this, action, name));
     }
 

@@ -178,6 +178,7 @@ public final class LocalNode implements MpregNode, AutoCloseable {
     @Override
     public void left(String application) {
         systems.transactions().left(application);
+        systems.queues().left(application);
         cleanup.begin();
     }
 

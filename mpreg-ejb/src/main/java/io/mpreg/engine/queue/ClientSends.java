@@ -9,6 +9,7 @@ import io.mpreg.api.queue.QueueMessage;
 import io.mpreg.api.queue.RoutedReceipt;
 import io.mpreg.api.queue.SendReceipt;
 import io.mpreg.api.queue.SendStrategy;
+import io.mpreg.api.queue.temporary.TemporaryQueue;
 import io.mpreg.api.spi.RefusedStage;
 import io.mpreg.engine.gate.Action;
 import io.mpreg.engine.gate.Caller;
@@ -20,6 +21,7 @@ import io.mpreg.engine.queue.host.ServedQueues;
 import io.mpreg.engine.queue.live.Completions;
 import io.mpreg.engine.queue.live.LiveQueue;
 import io.mpreg.engine.queue.live.QueueContext;
+import io.mpreg.engine.queue.live.QueueEvents;
 import io.mpreg.engine.queue.live.QueueSend;
 import io.mpreg.engine.queue.live.SendTerms;
 import io.mpreg.engine.queue.spi.DeliveryTerms;
@@ -124,6 +126,10 @@ final class ClientSends {
 
     /** Checks that a caller may send to a queue. */
     static void authorize(ClientContext context, String queue) {
+        if (TemporaryQueue.isTemporary(queue)) {
+            context.permissions().authorizeTemporary(Action.SEND, queue);
+            return;
+        }
         context.gate().admitQueue(context.caller(), queue);
         context.permissions().authorize(Action.SEND, queue);
     }
@@ -241,11 +247,25 @@ final class ClientSends {
             MessageContent content,
             Ulid id) {
         boolean ownLife = message.timeToLive().isPresent();
+        TopicName name = TopicName.of(topic);
+        // Another cluster knows only the patterns here, and would take a refusal for a loss.
+        if (strategy == SendStrategy.FANOUT_ALL
+                && isArrival(message)
+                && topicSending.isDeclined(name, id, message.priority(), content.headers())) {
+            return CompletableFuture.completedFuture(
+                    new RoutedReceipt(
+                            id,
+                            QueueEvents.correlation(content, id).toString(),
+                            List.of(),
+                            List.of(),
+                            strategy));
+        }
         return topicSending.send(
-                TopicName.of(topic),
+                name,
                 strategy,
                 content,
                 id,
+                message.priority(),
                 (queue, guarantee) -> {
                     permissions.authorizeUnlessDenied(Action.SEND, queue);
                     DeliveryTerms bound =
@@ -299,11 +319,17 @@ final class ClientSends {
         SendTerms.of(message, shared);
         MessageContent content = content(message.topic(), message);
         topicSending.awaitBindings();
+        Ulid id = id(message);
         Supplier<List<String>> here =
                 () ->
                         topicSending.choose(
-                                TopicName.of(topic), strategy, content, id(message), permissions);
-        return exported.choose(context.caller(), strategy, content, here);
+                                TopicName.of(topic),
+                                strategy,
+                                content,
+                                id,
+                                message.priority(),
+                                permissions);
+        return exported.choose(context.caller(), strategy, message.priority(), id, content, here);
     }
 
     /* Only the node sends a series, so that no client can raise its highest id. */

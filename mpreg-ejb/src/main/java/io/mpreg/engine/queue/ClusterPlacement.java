@@ -124,7 +124,7 @@ final class ClusterPlacement implements QueuePlacement {
 
     @Override
     public boolean exists(String name) {
-        return isShared(name) ? cluster.directory.names().contains(name) : lone.exists(name);
+        return isShared(name) ? cluster.directory.has(name) : lone.exists(name);
     }
 
     @Override
@@ -143,7 +143,7 @@ final class ClusterPlacement implements QueuePlacement {
     }
 
     private Optional<KnownQueue> known(String name) {
-        return Optional.ofNullable(cluster.context.definitions().find(name));
+        return Optional.ofNullable(cluster.directory.find(name));
     }
 
     @Override
@@ -194,6 +194,11 @@ final class ClusterPlacement implements QueuePlacement {
     @Override
     public @Nullable LiveQueue servedHere(String name) {
         return cluster.directory.served(name);
+    }
+
+    @Override
+    public void announceTemporaries() {
+        cluster.context.await(cluster.context.cluster().catalog().propagated());
     }
 
     @Override

@@ -6,6 +6,7 @@ import io.mpreg.api.Ulid;
 import io.mpreg.api.queue.Durability;
 import io.mpreg.api.queue.QueueMessage;
 import io.mpreg.api.queue.SendStrategy;
+import io.mpreg.api.queue.temporary.TemporaryQueue;
 import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.queue.cluster.send.ParkedSends;
 import io.mpreg.engine.queue.cluster.send.Parking;
@@ -177,9 +178,7 @@ public final class DeferredSends {
     public QueueMessage routedCopy(String queue, QueueMessage message) {
         return message.guaranteeSet()
                 ? message
-                : topics.guarantee(TopicName.of(message.topic().orElseThrow()), queue)
-                        .map(message::guarantee)
-                        .orElse(message);
+                : topics.guarantee(message, queue).map(message::guarantee).orElse(message);
     }
 
     /** Returns the strategy of a send that names none. */
@@ -227,7 +226,10 @@ public final class DeferredSends {
         try {
             ref =
                     atomic.send(
-                            reservations.stream().map(one -> member(one, age, pinned)).toList(),
+                            reservations.stream()
+                                    .filter(one -> !dropIfEnded(one, pinned))
+                                    .map(one -> member(one, age, pinned))
+                                    .toList(),
                             note);
         } finally {
             pinned.values().forEach(LiveQueue::unpin);
@@ -235,6 +237,18 @@ public final class DeferredSends {
         reservations.forEach(sent -> sent.queue = null);
         placement.parking().forward(pinned.keySet());
         return ref;
+    }
+
+    /* In a cluster the message is parked instead, until the node is sure of the end. */
+    private boolean dropIfEnded(Reservation reservation, Map<String, LiveQueue> pinned) {
+        boolean ended =
+                TemporaryQueue.isTemporary(reservation.name)
+                        && pinned.computeIfAbsent(reservation.name, placement::pinDestination)
+                                == null;
+        if (ended) {
+            reservation.release();
+        }
+        return ended;
     }
 
     private AtomicSends.Member member(
@@ -249,7 +263,11 @@ public final class DeferredSends {
                         message.timeToLive().isPresent());
         // After a restart, a queue that this node does not know may be on a node that is still
         // away.
-        boolean exists = !name.equals(NO_QUEUE) && (reservation.restored || placement.exists(name));
+        boolean exists =
+                !name.equals(NO_QUEUE)
+                        && (reservation.restored
+                                || pinned.containsKey(name)
+                                || placement.exists(name));
         LiveQueue queue = exists ? pinned.computeIfAbsent(name, placement::pinDestination) : null;
         if (queue == null) {
             send = QueueSend.dead(send.id(), send.content(), deadReason(name, send));

@@ -25,12 +25,12 @@ import java.util.stream.Stream;
 final class ExportedSends {
 
     private final Predicate<String> hasQueue;
-    private final Predicate<String> hasBinding;
+    private final TopicSender topics;
     private volatile QueueExport port = QueueExport.NONE;
 
     ExportedSends(QueuePlacement placement, TopicSender topics) {
         this.hasQueue = placement::exists;
-        this.hasBinding = topic -> !topics.candidates(TopicName.of(topic)).isEmpty();
+        this.topics = topics;
     }
 
     void connect(QueueExport export) {
@@ -66,9 +66,11 @@ final class ExportedSends {
     List<String> choose(
             Caller sender,
             SendStrategy strategy,
+            int priority,
+            Ulid id,
             MessageContent content,
             Supplier<List<String>> here) {
-        QueueExport.Diversion way = divert(sender, strategy, content);
+        QueueExport.Diversion way = divert(sender, strategy, priority, id, content);
         return Stream.concat(
                         way.here() ? here.get().stream() : Stream.empty(),
                         way.linkQueues().stream())
@@ -83,7 +85,7 @@ final class ExportedSends {
             Ulid id,
             MessageContent content,
             Supplier<CompletableFuture<RoutedReceipt>> here) {
-        QueueExport.Diversion way = divert(sender, strategy, content);
+        QueueExport.Diversion way = divert(sender, strategy, message.priority(), id, content);
         CompletableFuture<RoutedReceipt> all =
                 way.here()
                         ? here.get()
@@ -118,12 +120,14 @@ final class ExportedSends {
     }
 
     private QueueExport.Diversion divert(
-            Caller sender, SendStrategy strategy, MessageContent content) {
+            Caller sender, SendStrategy strategy, int priority, Ulid id, MessageContent content) {
         return port.divert(
                 sender,
                 content.topic().orElseThrow(),
                 Optional.of(strategy),
                 content.headers(),
-                hasBinding);
+                topic ->
+                        !topics.candidates(TopicName.of(topic), id, priority, content.headers())
+                                .isEmpty());
     }
 }

@@ -13,11 +13,13 @@ import io.mpreg.api.queue.QueueInfo;
 import io.mpreg.api.queue.QueueMessage;
 import io.mpreg.api.queue.QueueSettings;
 import io.mpreg.api.queue.QueueSpec;
+import io.mpreg.api.queue.QueueType;
 import io.mpreg.api.queue.RedriveSpec;
 import io.mpreg.api.queue.RoutedReceipt;
 import io.mpreg.api.queue.SendReceipt;
 import io.mpreg.api.queue.SendStrategy;
 import io.mpreg.api.queue.WaitingMessage;
+import io.mpreg.api.queue.temporary.TemporaryQueue;
 import io.mpreg.api.stream.StreamPage;
 import io.mpreg.api.stream.StreamPosition;
 import io.mpreg.api.stream.StreamStart;
@@ -28,6 +30,7 @@ import io.mpreg.engine.gate.Permissions;
 import io.mpreg.engine.queue.cluster.consume.ConsumerRequest;
 import io.mpreg.engine.queue.host.QueueEditor;
 import io.mpreg.engine.queue.host.ServedQueues;
+import io.mpreg.engine.queue.host.TemporaryQueues;
 import io.mpreg.engine.queue.live.LiveQueue;
 import io.mpreg.engine.queue.live.LocalConsumer;
 import io.mpreg.engine.queue.live.QueueArguments;
@@ -40,6 +43,7 @@ import io.mpreg.engine.queue.spi.client.NodeDelivery;
 import io.mpreg.engine.queue.spi.client.NodeQueueClient;
 import io.mpreg.engine.queue.spi.client.QueuePage;
 import io.mpreg.engine.queue.spi.client.RecordQueue;
+import io.mpreg.engine.queue.spi.client.SessionQueue;
 import io.mpreg.engine.queue.spi.subscription.QueueSubscription;
 import io.mpreg.engine.topic.TopicPattern;
 import io.mpreg.wire.form.Nothing;
@@ -72,12 +76,24 @@ final class LocalQueues implements NodeQueueClient {
     private final ClientSends sends;
     private final OwnerCalls owner;
     private final QueuePlacement.ConsumerScope consumers;
+    private final TemporaryQueues.Holder temporaries;
 
-    LocalQueues(QueuePlacement placement, ClientContext context, ClientSends sends) {
+    LocalQueues(
+            QueuePlacement placement,
+            ClientContext client,
+            ClientSends sends,
+            TemporaryQueues.Holder temporaries) {
+        this.temporaries = temporaries;
         this.placement = placement;
         this.shared = placement.served().shared();
-        this.context = context;
-        this.permissions = context.permissions();
+        this.permissions = client.permissions().holding(temporaries::holds);
+        this.context =
+                new ClientContext(
+                        client.caller(),
+                        client.codec(),
+                        client.gate(),
+                        client.callbacks(),
+                        permissions);
         this.sends = sends;
         this.owner =
                 new OwnerCalls(placement, permissions, new QueueAdministration(placement, context));
@@ -86,7 +102,7 @@ final class LocalQueues implements NodeQueueClient {
 
     @Override
     public boolean create(QueueSpec spec) {
-        admit(spec.name());
+        context.gate().admitQueue(context.caller(), spec.name());
         if (!permissions.usesQueue(spec.name())) {
             permissions.authorize(Action.ADMINISTER, spec.name());
         }
@@ -99,6 +115,32 @@ final class LocalQueues implements NodeQueueClient {
             warn(spec);
         }
         return false;
+    }
+
+    @Override
+    public TemporaryQueue createTemporary(QueueType type) {
+        return announced(temporaries.create(type));
+    }
+
+    @Override
+    public SessionQueue createForSession(QueueType type) {
+        return announced(temporaries.createForSession(type));
+    }
+
+    private <Q extends TemporaryQueue> Q announced(Q queue) {
+        try {
+            placement.announceTemporaries();
+        } catch (RuntimeException e) {
+            queue.close();
+            throw e;
+        }
+        return queue;
+    }
+
+    @Override
+    public SessionQueue takeOver(String queue, String key) {
+        QueueArguments.check(queue);
+        return temporaries.takeOver(queue, key);
     }
 
     @Override
@@ -131,6 +173,10 @@ final class LocalQueues implements NodeQueueClient {
     public boolean delete(String queue) {
         placement.awaitCreation(queue);
         QueueArguments.check(queue);
+        if (TemporaryQueue.isTemporary(queue)) {
+            return temporaries.delete(queue)
+                    || owner.run(OwnerOperation.DELETE_TEMPORARY, queue, Nothing.VALUE);
+        }
         return editor(queue).map(QueueEditor::delete).orElse(false);
     }
 
@@ -177,7 +223,9 @@ final class LocalQueues implements NodeQueueClient {
                                                 && known.has(binding))
                         .orElseGet(() -> edit(binding.queue()))
                         .bind(binding);
-        if (!placement.isShared(binding.queue())) {
+        if (TemporaryQueue.isTemporary(binding.queue())) {
+            placement.announceTemporaries();
+        } else if (!placement.isShared(binding.queue())) {
             shared.router.awaitAnnounced();
         }
         if (changes) {
@@ -189,10 +237,14 @@ final class LocalQueues implements NodeQueueClient {
     @Override
     public int unbind(String queue, List<String> patterns) {
         placement.awaitCreation(queue);
-        if (queue.startsWith(QueueSubscription.QUEUES)) {
+        boolean temporary = TemporaryQueue.isTemporary(queue);
+        if (temporary || queue.startsWith(QueueSubscription.QUEUES)) {
             admit(queue);
         }
         List<String> removed = edit(queue).unbind(patterns.stream().map(TopicPattern::of).toList());
+        if (temporary) {
+            placement.announceTemporaries();
+        }
         if (!removed.isEmpty()) {
             shared.events.unbound(queue, removed, context.caller());
         }
@@ -357,7 +409,15 @@ final class LocalQueues implements NodeQueueClient {
         }
     }
 
+    /* Of the queues below "mpreg.", a client uses only the temporary ones that it holds. */
     private void admit(String queue) {
+        if (temporaries.holds(queue)) {
+            return;
+        }
+        if (TemporaryQueue.isTemporary(queue) && placement.served().find(queue) == null) {
+            QueueArguments.check(queue);
+            throw TemporaryQueues.ended(queue);
+        }
         context.gate().admitQueue(context.caller(), queue);
     }
 

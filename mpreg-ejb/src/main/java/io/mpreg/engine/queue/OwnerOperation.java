@@ -72,6 +72,11 @@ final class OwnerOperation<A, R> {
                         at.own(queue).pause(paused);
                         return Nothing.VALUE;
                     });
+    static final OwnerOperation<Nothing, Boolean> DELETE_TEMPORARY =
+            of(
+                    question(FrameType.QUEUE_DELETE_TEMPORARY, Nothing.FORM, FieldTypes.FLAG),
+                    Effect.ONCE,
+                    (at, queue, none) -> at.deleteTemporary(queue));
     static final OwnerOperation<Nothing, Info> INFO =
             of(
                     question(FrameType.QUEUE_INFO, Nothing.FORM, form(Info.class)),
@@ -183,6 +188,7 @@ final class OwnerOperation<A, R> {
                         PURGE_DEAD,
                         DROP_OLDEST,
                         PAUSE,
+                        DELETE_TEMPORARY,
                         INFO,
                         LIST,
                         REDRIVE,

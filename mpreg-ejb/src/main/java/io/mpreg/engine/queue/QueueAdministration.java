@@ -7,10 +7,12 @@ import io.mpreg.api.queue.QueueBinding;
 import io.mpreg.api.queue.QueueInfo;
 import io.mpreg.api.queue.RedriveSpec;
 import io.mpreg.api.queue.WaitingMessage;
+import io.mpreg.api.queue.temporary.TemporaryQueue;
 import io.mpreg.engine.gate.Action;
 import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.gate.Permissions;
+import io.mpreg.engine.queue.host.OwnQueueEditor;
 import io.mpreg.engine.queue.host.ServedQueues;
 import io.mpreg.engine.queue.live.LiveQueue;
 import io.mpreg.engine.queue.live.LocalConsumer;
@@ -92,6 +94,12 @@ public final class QueueAdministration {
         return new DeadLetterAdmin(placement, own(queue)).purge(removal);
     }
 
+    /** Deletes the temporary queue of another client; returns false if there is none. */
+    boolean deleteTemporary(String queue) {
+        LiveQueue live = served.find(queue);
+        return live != null && new OwnQueueEditor(served.own(), own(queue)).delete();
+    }
+
     /** Lists a page of waiting messages and returns the next cursor. */
     Optional<String> browse(QueuePage page, Predicate<WaitingMessage> sink) {
         return new QueueInspector(readable(page.queue()))
@@ -130,6 +138,15 @@ public final class QueueAdministration {
                         live.definition().subscription().stream().map(QueueSubscription::patterns))
                 .flatMap(List::stream)
                 .toList();
+    }
+
+    /** Returns the selectors of a queue's bindings, by pattern. */
+    public Map<String, String> selectors(String queue) {
+        Map<String, String> all = new TreeMap<>();
+        for (QueueBinding binding : served.get(queue).bindings().all()) {
+            binding.selector().ifPresent(text -> all.put(binding.patterns().get(0), text));
+        }
+        return all;
     }
 
     /** Returns the consumers of a queue; none if it is gone. */
@@ -242,6 +259,7 @@ public final class QueueAdministration {
      */
     public static boolean isOperated(String queue) {
         return queue.startsWith(QueueExport.LINK_QUEUES)
+                || TemporaryQueue.isTemporary(queue)
                 || (queue.startsWith(QueueSubscription.QUEUES)
                         && !QueueSubscription.isInternal(queue));
     }

@@ -15,6 +15,7 @@ import io.mpreg.engine.monitor.Activity;
 import io.mpreg.engine.monitor.Monitor;
 import io.mpreg.engine.queue.cluster.send.OrderedSender;
 import io.mpreg.engine.queue.host.ServedQueues;
+import io.mpreg.engine.queue.host.TemporaryQueues;
 import io.mpreg.engine.queue.live.LiveQueue;
 import io.mpreg.engine.queue.live.QueueContext;
 import io.mpreg.engine.queue.spi.QueueEngineSettings;
@@ -65,6 +66,7 @@ public final class QueueEngine implements AutoCloseable {
     private final ExportedSends exported;
     private final DeferredSends deferred;
     private final QueueHolds holds;
+    private final TemporaryQueues temporaries;
     private final Map<String, NoteLog> logs = new ConcurrentHashMap<>();
 
     /**
@@ -102,6 +104,7 @@ public final class QueueEngine implements AutoCloseable {
     private QueueEngine(QueuePlacement placement) {
         this.placement = placement;
         this.served = placement.served();
+        this.temporaries = new TemporaryQueues(served);
         this.topics = new TopicSender(placement);
         this.exported = new ExportedSends(placement, topics);
         this.deferred = new DeferredSends(placement, topics, exported);
@@ -130,7 +133,8 @@ public final class QueueEngine implements AutoCloseable {
         return new LocalQueues(
                 placement,
                 context,
-                new ClientSends(placement, topics, exported, context, autoCreate));
+                new ClientSends(placement, topics, exported, context, autoCreate),
+                temporaries.holder(context));
     }
 
     /** Creates an operator's access to the queues that this node owns or leads. */
@@ -151,6 +155,11 @@ public final class QueueEngine implements AutoCloseable {
     /** Creates the port of pub/sub to the queues of its persistent names; it acts as the node. */
     public SubscriptionQueues subscriptions(ClientContext node) {
         return new NodeSubscriptionQueues(placement, node, client(node, false));
+    }
+
+    /** Ends the temporary queues of an application in this JVM that has stopped. */
+    public void left(String application) {
+        temporaries.left(application);
     }
 
     /** Returns the sends that wait for a commit. */

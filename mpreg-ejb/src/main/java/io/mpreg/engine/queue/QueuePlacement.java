@@ -79,6 +79,9 @@ interface QueuePlacement extends QueueOwnership, OrderedSender.Destinations, Aut
     /** Returns the open queue that this node owns or leads; null if there is none. */
     @Nullable LiveQueue servedHere(String name);
 
+    /** Waits until the other members know this node's temporary queues and their bindings. */
+    default void announceTemporaries() {}
+
     /** Waits for a queue that an earlier send is about to create. */
     void awaitCreation(String name);
 

@@ -2,10 +2,12 @@ package io.mpreg.engine.queue;
 
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.Guarantee;
+import io.mpreg.api.Headers;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.Priority;
 import io.mpreg.api.Ulid;
 import io.mpreg.api.queue.Durability;
+import io.mpreg.api.queue.QueueMessage;
 import io.mpreg.api.queue.RoutedReceipt;
 import io.mpreg.api.queue.SendReceipt;
 import io.mpreg.api.queue.SendStrategy;
@@ -68,8 +70,9 @@ final class TopicSender {
             SendStrategy strategy,
             MessageContent content,
             Ulid id,
+            int priority,
             CopySender sender) {
-        return attempt(new Routed(topic, strategy, content, id, sender, false), 0);
+        return attempt(new Routed(topic, strategy, content, id, priority, sender, false), 0);
     }
 
     /** Returns the names of the queues that a send would reach, and sends nothing. */
@@ -78,6 +81,7 @@ final class TopicSender {
             SendStrategy strategy,
             MessageContent content,
             Ulid id,
+            int priority,
             Permissions sender) {
         CompletableFuture<SendReceipt> unsent =
                 CompletableFuture.completedFuture(
@@ -87,7 +91,8 @@ final class TopicSender {
                     sender.authorizeUnlessDenied(Action.SEND, queue);
                     return unsent;
                 };
-        return StoreWait.await(attempt(new Routed(topic, strategy, content, id, check, true), 0))
+        return StoreWait.await(
+                        attempt(new Routed(topic, strategy, content, id, priority, check, true), 0))
                 .queues();
     }
 
@@ -98,17 +103,33 @@ final class TopicSender {
         }
     }
 
-    /** Returns the guarantee of the binding by which a topic reaches a queue. */
-    Optional<Guarantee> guarantee(TopicName topic, String queue) {
-        return candidates(topic).stream()
+    /**
+     * Returns the guarantee of the binding by which a message with a topic and an id reaches a
+     * queue.
+     */
+    Optional<Guarantee> guarantee(QueueMessage message, String queue) {
+        return candidates(
+                        TopicName.of(message.topic().orElseThrow()),
+                        message.messageId().orElseThrow(),
+                        message.priority(),
+                        message.headers())
+                .stream()
                 .filter(one -> one.name().equals(queue))
                 .findAny()
                 .flatMap(one -> one.binding().guarantee());
     }
 
+    /**
+     * Returns whether bindings match the topic of a message, and all their selectors leave it out.
+     */
+    boolean isDeclined(TopicName topic, Ulid id, int priority, Headers headers) {
+        return candidates(topic, id, priority, headers).isEmpty() && isBound(topic);
+    }
+
     private CompletableFuture<RoutedReceipt> attempt(Routed routed, int tries) {
         long began = shared.platform.clock().nanos();
-        List<CandidateQueue> candidates = candidates(routed.topic);
+        List<CandidateQueue> candidates =
+                candidates(routed.topic, routed.id, routed.priority, routed.content.headers());
         if (candidates.isEmpty()) {
             return noMatch(routed, tries);
         }
@@ -120,11 +141,24 @@ final class TopicSender {
         return copies(routed, chosen, Duration.ofNanos(shared.platform.clock().nanos() - began));
     }
 
-    /** Returns the queues bound to a topic, with the highest priority first. */
-    List<CandidateQueue> candidates(TopicName topic) {
+    /** Returns whether a binding matches a topic, whatever its selector. */
+    boolean isBound(TopicName topic) {
+        return shared.router.route(topic, MessageKind.QUEUE).targets().stream()
+                .anyMatch(
+                        target ->
+                                target.interest() instanceof BindingInterest binding
+                                        && binding.enabled());
+    }
+
+    /** Returns the queues whose bindings take a message, with the highest priority first. */
+    List<CandidateQueue> candidates(TopicName topic, Ulid id, int priority, Headers headers) {
         Map<String, CandidateQueue> byQueue = new LinkedHashMap<>();
         for (Target target : shared.router.route(topic, MessageKind.QUEUE).targets()) {
-            if (target.interest() instanceof BindingInterest binding && binding.enabled()) {
+            if (target.interest() instanceof BindingInterest binding
+                    && binding.enabled()
+                    && (binding.selector().isAll()
+                            || binding.selector()
+                                    .matches(id, shared.millis(), priority, headers))) {
                 byQueue.merge(
                         binding.queue(),
                         new CandidateQueue(binding, List.of(binding.pattern())),
@@ -273,7 +307,10 @@ final class TopicSender {
                                         "its queues are excluded by "
                                                 + reason
                                                 + "; change the policy")
-                        .orElse("no binding matches it; bind a queue");
+                        .orElse(
+                                isBound(topic)
+                                        ? "the selectors of its bindings leave this message out; change them"
+                                        : "no binding matches it; bind a queue");
         return MpregException.of(
                 ErrorCode.NOT_FOUND,
                 "a queue for topic '"
@@ -296,6 +333,7 @@ final class TopicSender {
             SendStrategy strategy,
             MessageContent content,
             Ulid id,
+            int priority,
             CopySender sender,
             boolean dryRun) {
 

@@ -40,6 +40,11 @@ public interface Interest {
         return Optional.empty();
     }
 
+    /** Returns whether a binding wants a copy of a publication, as far as its selector decides. */
+    default boolean selects(UnifiedMessage publication) {
+        return true;
+    }
+
     /**
      * Returns whether every node of the cluster registers it and serves it for its own messages, so
      * that it is no receiver of this node in particular.

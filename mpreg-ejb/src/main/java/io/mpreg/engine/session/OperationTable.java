@@ -21,6 +21,7 @@ import io.mpreg.engine.session.queue.MessageOperations;
 import io.mpreg.engine.session.queue.QueueOperations;
 import io.mpreg.engine.session.queue.SendOperations;
 import io.mpreg.engine.session.queue.StreamOperations;
+import io.mpreg.engine.session.queue.TemporaryOperations;
 import io.mpreg.engine.session.queue.TransactionOperations;
 import io.mpreg.engine.session.rpc.CallOperations;
 import io.mpreg.engine.session.rpc.ProviderOperations;
@@ -56,6 +57,7 @@ public final class OperationTable {
         TopicOperations.operations(handlers.on(SessionHandlers::topics));
 
         QueueOperations.operations(client.on(SessionClient::queues));
+        TemporaryOperations.operations(handlers.on(SessionHandlers::temporaries));
         SendOperations.operations(session);
         MessageOperations.operations(all);
         StreamOperations.operations(all);

@@ -6,6 +6,7 @@ import io.mpreg.engine.session.core.SessionCore;
 import io.mpreg.engine.session.core.SessionHost;
 import io.mpreg.engine.session.lock.LockOperations;
 import io.mpreg.engine.session.queue.ConsumerOperations;
+import io.mpreg.engine.session.queue.TemporaryOperations;
 import io.mpreg.engine.session.rpc.ProviderOperations;
 import io.mpreg.engine.session.spi.SessionClient;
 import io.mpreg.engine.session.topic.TopicOperations;
@@ -26,6 +27,7 @@ final class SessionHandlers implements OperationContext {
     private volatile @Nullable ProviderOperations providers;
     private volatile @Nullable CacheOperations cache;
     private volatile @Nullable LockOperations locks;
+    private @Nullable TemporaryOperations temporaries;
 
     SessionHandlers(SessionCore session) {
         this.session = session;
@@ -118,6 +120,13 @@ final class SessionHandlers implements OperationContext {
         }
     }
 
+    synchronized TemporaryOperations temporaries() {
+        if (temporaries == null) {
+            temporaries = new TemporaryOperations(session);
+        }
+        return temporaries;
+    }
+
     /** Ends everything that was registered through the session. */
     synchronized void close() {
         session.client().disconnected();
@@ -126,6 +135,9 @@ final class SessionHandlers implements OperationContext {
         }
         if (consumers != null) {
             consumers.close();
+        }
+        if (temporaries != null) {
+            temporaries.close();
         }
         if (providers != null) {
             providers.close();

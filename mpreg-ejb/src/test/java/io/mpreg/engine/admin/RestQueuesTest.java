@@ -54,6 +54,17 @@ class RestQueuesTest extends RestFixture {
     }
 
     @Test
+    void aBindingIsMadeShownAndRemoved() {
+        send(201, "PUT /queues/q");
+        send(422, "POST /queues/q/bind {'patterns':['a.#'],'selector':'n >'}");
+        send(200, "POST /queues/q/bind {'patterns':['a.#'],'selector':'n > 1','all':true}");
+        assertThat(get("/queues/q").row("selectors")).containsOnly(Map.entry("a.#", "n > 1"));
+        assertThat(send(200, "POST /queues/q/unbind {'patterns':['a.#','b']}"))
+                .containsEntry("removed", 1L);
+        assertThat(get("/queues/q")).doesNotContainKey("selectors");
+    }
+
+    @Test
     void allowNamesHead() {
         send(405, "POST /queues/q");
         assertThat(last.headers()).containsEntry("Allow", "GET, HEAD, PUT, PATCH, DELETE");

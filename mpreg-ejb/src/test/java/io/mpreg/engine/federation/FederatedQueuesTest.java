@@ -18,6 +18,7 @@ import io.mpreg.api.queue.SendReceipt;
 import io.mpreg.api.queue.SendStrategy;
 import io.mpreg.api.queue.WaitingMessage;
 import io.mpreg.api.route.RouteKind;
+import io.mpreg.api.topic.CopyOptions;
 import io.mpreg.api.topic.Publication;
 import io.mpreg.api.transaction.DeferredOperations;
 import io.mpreg.api.transaction.TransactionClient;
@@ -81,6 +82,31 @@ class FederatedQueuesTest extends FederationFixture {
         assertThat(got).isEmpty();
         world.advance(1_000);
         assertThat(got).containsExactly(1);
+    }
+
+    @Test
+    void theSelectorOfAnotherClusterLeavesMessagesOutWithoutDeadLetters() {
+        MpregClient a = chain(JOBS);
+        QueueClient b = world.client("b").queues();
+        b.create(QueueSpec.named("q"));
+        b.bind(QueueBinding.of("q", "jobs.*").selector("kind = 'x'"));
+        world.advance(100);
+        Publication kept = Publication.on("jobs.new").guarantee(Guarantee.AT_LEAST_ONCE);
+
+        a.queues().sendVia("jobs.new", 0);
+        a.queues()
+                .sendVia(
+                        "jobs.new",
+                        QueueMessage.of(1).header("kind", "x"),
+                        SendStrategy.FANOUT_ALL);
+        a.topics().publish(kept.payload(2));
+        a.topics()
+                .publish(kept.payload(3).header("kind", "x").copies(CopyOptions.NONE.priority(7)));
+        world.advance(100);
+
+        assertThat(waiting("b", "q")).containsExactly(1, 3);
+        assertThat(b.browse("q", 9).get(1).priority()).isEqualTo(7);
+        assertThat(a.queues().deadLetters("mpreg.federation.link.b", 9)).isEmpty();
     }
 
     @Test

@@ -13,11 +13,14 @@ import io.mpreg.api.queue.QueueInfo;
 import io.mpreg.api.queue.QueueMessage;
 import io.mpreg.api.queue.QueueSettings;
 import io.mpreg.api.queue.QueueSpec;
+import io.mpreg.api.queue.QueueType;
 import io.mpreg.api.queue.RedriveSpec;
 import io.mpreg.api.queue.RoutedReceipt;
 import io.mpreg.api.queue.SendReceipt;
 import io.mpreg.api.queue.SendStrategy;
 import io.mpreg.api.queue.WaitingMessage;
+import io.mpreg.api.queue.temporary.TemporaryQueue;
+import io.mpreg.api.spi.Identity;
 import io.mpreg.api.stream.StreamPage;
 import io.mpreg.api.stream.StreamPosition;
 import io.mpreg.api.stream.StreamStart;
@@ -42,6 +45,20 @@ final class InjectedQueues implements QueueClient {
         return node.client().queues();
     }
 
+    /* A temporary queue outlives a call, so it belongs to the application and not to its caller. */
+    private QueueClient queues(String queue) {
+        return TemporaryQueue.isTemporary(queue) ? ofApplication() : queues();
+    }
+
+    private QueueClient ofApplication() {
+        return node.clientOf(Identity.NONE).queues();
+    }
+
+    @Override
+    public TemporaryQueue createTemporary(QueueType type) {
+        return ofApplication().createTemporary(type);
+    }
+
     @Override
     public boolean create(QueueSpec spec) {
         return queues().create(spec);
@@ -49,27 +66,27 @@ final class InjectedQueues implements QueueClient {
 
     @Override
     public QueueSettings configure(QueueSpec spec) {
-        return queues().configure(spec);
+        return queues(spec.name()).configure(spec);
     }
 
     @Override
     public boolean delete(String queue) {
-        return queues().delete(queue);
+        return queues(queue).delete(queue);
     }
 
     @Override
     public long purge(String queue) {
-        return queues().purge(queue);
+        return queues(queue).purge(queue);
     }
 
     @Override
     public void pause(String queue) {
-        queues().pause(queue);
+        queues(queue).pause(queue);
     }
 
     @Override
     public void resume(String queue) {
-        queues().resume(queue);
+        queues(queue).resume(queue);
     }
 
     @Override
@@ -79,17 +96,17 @@ final class InjectedQueues implements QueueClient {
 
     @Override
     public Optional<QueueInfo> info(String queue) {
-        return queues().info(queue);
+        return queues(queue).info(queue);
     }
 
     @Override
     public void bind(QueueBinding binding) {
-        queues().bind(binding);
+        queues(binding.queue()).bind(binding);
     }
 
     @Override
     public int unbind(String queue, List<String> patterns) {
-        return queues().unbind(queue, patterns);
+        return queues(queue).unbind(queue, patterns);
     }
 
     @Override
@@ -158,32 +175,32 @@ final class InjectedQueues implements QueueClient {
 
     @Override
     public List<WaitingMessage> browse(String queue, int limit) {
-        return queues().browse(queue, limit);
+        return queues(queue).browse(queue, limit);
     }
 
     @Override
     public List<DeadLetter> deadLetters(String queue, int limit) {
-        return queues().deadLetters(queue, limit);
+        return queues(queue).deadLetters(queue, limit);
     }
 
     @Override
     public Optional<DeadLetter> deadLetter(String queue, Ulid messageId) {
-        return queues().deadLetter(queue, messageId);
+        return queues(queue).deadLetter(queue, messageId);
     }
 
     @Override
     public int redrive(String queue, RedriveSpec spec) {
-        return queues().redrive(queue, spec);
+        return queues(queue).redrive(queue, spec);
     }
 
     @Override
     public CompletionStage<Integer> redriveAsync(String queue, RedriveSpec spec) {
-        return queues().redriveAsync(queue, spec);
+        return queues(queue).redriveAsync(queue, spec);
     }
 
     @Override
     public long purgeDeadLetters(String queue) {
-        return queues().purgeDeadLetters(queue);
+        return queues(queue).purgeDeadLetters(queue);
     }
 
     @Override

@@ -124,6 +124,48 @@ public final class QueueCommands extends BaseCommand {
                 "Configured " + queue + ".");
     }
 
+    @Command(description = "Binds a queue to topic patterns, or replaces their options.")
+    void bind(
+            @Parameters(index = "0", paramLabel = "QUEUE") String queue,
+            @Parameters(index = "1..*", arity = "1..*", paramLabel = "PATTERN")
+                    List<String> patterns,
+            @Option(
+                            names = "--selector",
+                            paramLabel = "CONDITION",
+                            description =
+                                    "Only the messages whose headers match, as in \"region = 'eu'\".")
+                    @Nullable String selector,
+            @Option(names = "--all", description = "Also the publications without a guarantee.")
+                    boolean all) {
+        Map<String, Object> body = new LinkedHashMap<>(Map.of("patterns", patterns));
+        if (selector != null) {
+            if (selector.isBlank()) {
+                throw CommandFailure.wrongUse("--selector is empty; leave it out for all messages");
+            }
+            body.put("selector", selector);
+        }
+        if (all) {
+            body.put("all", true);
+        }
+        terminal.result(
+                rest().send("POST", path("queues", queue, "bind"), new Row(body)),
+                "Bound " + queue + ".");
+    }
+
+    @Command(description = "Removes the bindings of topic patterns.")
+    void unbind(
+            @Parameters(index = "0", paramLabel = "QUEUE") String queue,
+            @Parameters(index = "1..*", arity = "1..*", paramLabel = "PATTERN")
+                    List<String> patterns) {
+        Row reply =
+                rest().send(
+                                "POST",
+                                path("queues", queue, "unbind"),
+                                new Row(Map.of("patterns", patterns)));
+        terminal.result(
+                reply, "Removed " + Formats.count((long) reply.number("removed"), "binding") + ".");
+    }
+
     @Command(description = "Stops deliveries.")
     void pause(@Parameters(paramLabel = "QUEUE") String queue) {
         terminal.result(

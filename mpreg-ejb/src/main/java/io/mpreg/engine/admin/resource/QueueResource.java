@@ -155,6 +155,10 @@ final class QueueResource {
         QueueGauges gauges = queues.gauges(name);
         Row row = row(in, queues, name, gauges);
         gauges.stream().ifPresent(stream -> row.putAll(StreamResource.details(stream.info())));
+        Map<String, String> selectors = queues.selectors(name);
+        if (!selectors.isEmpty()) {
+            row.with("selectors", selectors);
+        }
         return row.with("settings", settings(info))
                 .with("etag", etag(info))
                 .with("bindings", showsPatterns(in, name) ? queues.patterns(name) : List.of())
@@ -227,6 +231,21 @@ final class QueueResource {
                     change.accept(queue);
                     return new Row().with("paused", paused);
                 });
+    }
+
+    static Row bind(Inquiry in) {
+        return in.perform(
+                QueueForms.BIND,
+                binding -> {
+                    in.client().queues().bind(binding);
+                    return new Row().with("bound", binding.patterns());
+                });
+    }
+
+    static Row unbind(Inquiry in) {
+        return in.reply(
+                QueueForms.UNBIND,
+                gone -> in.client().queues().unbind(gone.queue(), gone.patterns()));
     }
 
     private static void checkConditions(Inquiry in) {

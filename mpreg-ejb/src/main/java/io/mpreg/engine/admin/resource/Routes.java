@@ -74,6 +74,8 @@ public final class Routes {
         addAtQueue("DELETE /queues/{queue}", queues::delete);
         add("POST /queues/{queue}/pause", in -> QueueResource.setPaused(in, true));
         add("POST /queues/{queue}/resume", in -> QueueResource.setPaused(in, false));
+        add("POST /queues/{queue}/bind", QueueResource::bind);
+        add("POST /queues/{queue}/unbind", QueueResource::unbind);
         add("GET /queues/{queue}/consumers", consumers::list);
         addAtQueue("DELETE /queues/{queue}/consumers/{consumer}", ConsumerResource::disconnect);
 

@@ -4,6 +4,7 @@ import io.mpreg.api.Guarantee;
 import io.mpreg.api.MpregRequestException;
 import io.mpreg.api.Priority;
 import io.mpreg.api.federation.FederationKind;
+import io.mpreg.api.topic.CopyOptions;
 import io.mpreg.api.topic.Publication;
 import io.mpreg.api.topic.TopicClient;
 import io.mpreg.engine.federation.core.FederationHost;
@@ -120,6 +121,7 @@ public final class TopicCarrier implements PublicationExport {
         if (chosen.isEmpty()) {
             return Optional.empty();
         }
+        chosen.forEach(export -> checkCopyOptions(export, message));
         long weight =
                 chosen.stream()
                         .mapToLong(export -> host.settings.terms(export.cluster()).weight())
@@ -161,6 +163,20 @@ public final class TopicCarrier implements PublicationExport {
                         return quorum;
                     }
                 });
+    }
+
+    private static void checkCopyOptions(Export export, UnifiedMessage message) {
+        if (export.bound()
+                && !export.target().summary().heedsCopies()
+                && message.headers().values().containsKey(CopyOptions.HEADER)) {
+            throw MpregRequestException.field(
+                    CopyOptions.HEADER,
+                    "cluster '"
+                            + export.cluster()
+                            + "' has a queue that is bound to '"
+                            + message.topic()
+                            + "', and is too old for the options of its copies; upgrade that cluster");
+        }
     }
 
     /* The route has applied the policies and the header targetCluster. */

@@ -2,11 +2,11 @@ package io.mpreg.engine.pubsub.publish;
 
 import io.mpreg.api.Guarantee;
 import io.mpreg.api.MpregException;
-import io.mpreg.api.Priority;
 import io.mpreg.api.Ulid;
 import io.mpreg.api.queue.QueueClient;
 import io.mpreg.api.queue.QueueMessage;
 import io.mpreg.api.queue.SendReceipt;
+import io.mpreg.api.topic.CopyOptions;
 import io.mpreg.api.topic.Publication;
 import io.mpreg.api.topic.PublishReceipt;
 import io.mpreg.engine.cluster.spi.DefinitionGate;
@@ -207,6 +207,7 @@ public final class GuaranteedPublisher {
     /* A denied queue does not fail the publication: whoever binds one could then stop a topic. */
     private void recordDenials(UnifiedMessage message, Permissions sender) {
         shared.router.route(message.withKind(MessageKind.QUEUE)).targets().stream()
+                .filter(target -> target.interest().selects(message))
                 .map(target -> target.interest().id())
                 .distinct()
                 .filter(queue -> sender.isDenied(Action.SEND, queue))
@@ -228,7 +229,9 @@ public final class GuaranteedPublisher {
         Set<String> names = new LinkedHashSet<>();
         for (Target target : shared.router.route(message.withKind(MessageKind.QUEUE)).targets()) {
             Interest interest = target.interest();
-            if (interest.kind() == InterestKind.QUEUE_BINDING && !denied.test(interest.id())) {
+            if (interest.kind() == InterestKind.QUEUE_BINDING
+                    && !denied.test(interest.id())
+                    && interest.selects(message)) {
 
                 names.add(interest.id());
             }
@@ -259,18 +262,20 @@ public final class GuaranteedPublisher {
 
     /** Returns the message that a bound queue gets. */
     public static QueueMessage copy(Publication publication, Ulid id) {
+        CopyOptions options = publication.copies();
         return new QueueMessage(
                         publication.payload(),
                         Optional.of(publication.topic()),
-                        publication.headers(),
+                        publication.headers().without(CopyOptions.HEADER),
                         Optional.of(id),
                         publication.guarantee(),
-                        Priority.NORMAL.ordinal() - publication.priority().ordinal(),
+                        options.priorityFor(publication.priority()),
                         Duration.ZERO,
                         publication.timeToLive(),
                         Optional.empty(),
-                        Optional.empty(),
-                        publication.requiredAcks())
+                        options.orderingKey(),
+                        publication.requiredAcks(),
+                        options.deliverAt())
                 .guarantee(publication.guarantee());
     }
 }

@@ -6,7 +6,6 @@ import io.mpreg.api.topic.Publication;
 import io.mpreg.api.topic.PublishReceipt;
 import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.pubsub.deliver.ExchangeContext;
-import io.mpreg.engine.pubsub.deliver.StorageOutcomes;
 import io.mpreg.engine.route.UnifiedMessage;
 import io.mpreg.engine.time.Timers;
 import java.time.Duration;
@@ -117,8 +116,7 @@ public final class HeldPublications {
                                 new PublishReceipt(
                                         message.id(),
                                         message.headers().correlationId(),
-                                        publisher.publish(
-                                                context, message, false, new StorageOutcomes())));
+                                        publisher.publishHeld(context, publication, message)));
         if (add(entry) > MAX_BYTES) {
             refuseBefore(entry);
         } else {

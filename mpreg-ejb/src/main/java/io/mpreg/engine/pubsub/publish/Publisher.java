@@ -266,6 +266,11 @@ public final class Publisher {
         context.permissions().authorize(Action.PUBLISH, topic.value());
         context.gate().admitHeaders(context.caller(), publication.headers());
         check(publication);
+        if (publication.guarantee() != Guarantee.FIRE_AND_FORGET
+                || shared.router.hasBindingsForAll()) {
+            // Wrong options must be refused before the subscribers have the message.
+            var unused = publication.copies();
+        }
         return topic;
     }
 
@@ -337,6 +342,13 @@ public final class Publisher {
             shared.sequencer.unlock();
         }
         complete(blocked);
+        return matched;
+    }
+
+    /** Dispatches a FIRE_AND_FORGET message that has waited behind guaranteed ones. */
+    int publishHeld(ClientContext context, Publication publication, UnifiedMessage message) {
+        int matched = publish(context, message, false, new StorageOutcomes());
+        copies.send(context.permissions(), publication, message);
         return matched;
     }
 

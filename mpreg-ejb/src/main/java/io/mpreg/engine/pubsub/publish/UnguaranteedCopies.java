@@ -1,16 +1,21 @@
 package io.mpreg.engine.pubsub.publish;
 
+import io.mpreg.api.ErrorCode;
 import io.mpreg.api.Guarantee;
+import io.mpreg.api.MpregRequestException;
+import io.mpreg.api.Ulid;
 import io.mpreg.api.queue.QueueClient;
-import io.mpreg.api.queue.QueueMessage;
+import io.mpreg.api.queue.temporary.TemporaryQueue;
 import io.mpreg.api.topic.Publication;
 import io.mpreg.concurrent.Futures;
+import io.mpreg.engine.cluster.spi.ErrorCodec;
 import io.mpreg.engine.gate.Action;
 import io.mpreg.engine.gate.Permissions;
 import io.mpreg.engine.memory.RecentMap;
 import io.mpreg.engine.metric.Metric;
 import io.mpreg.engine.metric.MetricSink;
 import io.mpreg.engine.pubsub.deliver.ExchangeContext;
+import io.mpreg.engine.route.Interest;
 import io.mpreg.engine.route.MessageKind;
 import io.mpreg.engine.route.Target;
 import io.mpreg.engine.route.UnifiedMessage;
@@ -67,9 +72,11 @@ public final class UnguaranteedCopies {
         }
         Map<String, Guarantee> bound = new LinkedHashMap<>();
         for (Target target : shared.router.route(message.withKind(MessageKind.QUEUE)).targets()) {
-            target.interest()
-                    .guaranteeForAll()
-                    .ifPresent(chosen -> bound.putIfAbsent(target.interest().id(), chosen));
+            Interest binding = target.interest();
+            Optional<Guarantee> chosen = binding.guaranteeForAll();
+            if (chosen.isPresent() && selects(binding, message)) {
+                bound.putIfAbsent(binding.id(), chosen.get());
+            }
         }
         bound.forEach(
                 (queue, guarantee) -> {
@@ -80,17 +87,27 @@ public final class UnguaranteedCopies {
                                 given.payload(message.payload())
                                         .headers(message.headers())
                                         .guarantee(guarantee);
-                        send(queue, GuaranteedPublisher.copy(published, message.id()));
+                        send(queue, published, message.id());
                     }
                 });
     }
 
+    /* The options of a message were not checked if the first such binding came after it. */
+    private boolean selects(Interest binding, UnifiedMessage message) {
+        try {
+            return binding.selects(message);
+        } catch (MpregRequestException e) {
+            missed(binding.id(), e);
+            return false;
+        }
+    }
+
     /* Other actions of the sequencer follow, so nothing is thrown. */
-    private void send(String queue, QueueMessage copy) {
+    private void send(String queue, Publication published, Ulid id) {
         try {
             var unused =
                     queues.orElseThrow()
-                            .sendAsync(queue, copy)
+                            .sendAsync(queue, GuaranteedPublisher.copy(published, id))
                             .whenComplete(
                                     (receipt, failure) -> {
                                         if (failure != null) {
@@ -103,6 +120,10 @@ public final class UnguaranteedCopies {
     }
 
     private void missed(String queue, Throwable reason) {
+        if (TemporaryQueue.isTemporary(queue)
+                && ErrorCodec.typed(reason).code() == ErrorCode.NOT_FOUND) {
+            return;
+        }
         missed.increment();
         synchronized (this) {
             missedByQueue.merge(queue, 1L, Long::sum);

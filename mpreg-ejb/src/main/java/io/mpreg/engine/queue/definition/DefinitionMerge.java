@@ -63,8 +63,7 @@ record DefinitionMerge(QueueSettings defaults) implements DefinitionKind.Merger 
                 .forEach(binding -> bindings.putIfAbsent(binding.patterns(), binding));
         return winner.with(retaining(winner.settings(), loser.settings()))
                 .withGroups(loser.groups(), inherit)
-                .withBindings(
-                        bindings.values().stream().limit(QueueBindings.MAX_PATTERNS).toList());
+                .withBindings(QueueBindings.withinLimits(bindings.values()));
     }
 
     /* The two limits of a retention go together: a mix could keep less than either stream. */

@@ -45,6 +45,7 @@ public final class OwnQueues implements AutoCloseable {
 
     private List<StoredNote> notes;
     private int numbers;
+    private int temporaries;
     private volatile boolean closed;
 
     /**
@@ -121,6 +122,20 @@ public final class OwnQueues implements AutoCloseable {
         nameWatcher.accept(name, true);
         shared.definitionChanged(name);
         return true;
+    }
+
+    /** Creates a queue of which neither the store nor the watcher of names learns. */
+    synchronized LiveQueue createTemporary(StoredQueue wanted, Permissions by) {
+        checkOpen();
+        admit(wanted.name(), by);
+        temporaries = (temporaries + 1) % StoredQueue.TEMPORARY;
+        LiveQueue queue =
+                new QueueRecovery(shared)
+                        .created(wanted.numbered(StoredQueue.TEMPORARY + temporaries));
+        shared.account.add(LiveQueue.BYTES);
+        queues.put(queue.name(), queue);
+        shared.definitionChanged(queue.name());
+        return queue;
     }
 
     /** Creates a stream with the messages of a staged copy; empty if the name is taken. */

@@ -6,6 +6,7 @@ import io.mpreg.api.MpregRequestException;
 import io.mpreg.api.queue.Durability;
 import io.mpreg.api.queue.QueueSettings;
 import io.mpreg.api.queue.QueueSpec;
+import io.mpreg.api.queue.temporary.TemporaryQueue;
 import io.mpreg.engine.gate.Permissions;
 import io.mpreg.engine.queue.live.LiveQueue;
 import io.mpreg.engine.queue.live.QueueArguments;
@@ -60,6 +61,9 @@ public record ServedQueues(QueueContext shared, OwnQueues own, QueueReplication 
     /** Checks a new queue and returns its settings. Its maker is null if it is the node. */
     public QueueSettings settings(QueueSpec spec, @Nullable Permissions by) {
         QueueArguments.check(spec.name());
+        if (TemporaryQueue.isTemporary(spec.name())) {
+            throw TemporaryQueues.ended(spec.name());
+        }
         return QueueArguments.settings(spec, shared.settings.queue())
                 .withReplicas(by == null && spec.replicas().isEmpty() ? 1 : replicas(spec));
     }

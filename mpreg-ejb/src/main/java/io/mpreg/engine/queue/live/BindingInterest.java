@@ -2,9 +2,12 @@ package io.mpreg.engine.queue.live;
 
 import io.mpreg.api.Guarantee;
 import io.mpreg.api.queue.QueueBinding;
+import io.mpreg.api.topic.CopyOptions;
 import io.mpreg.engine.route.Interest;
 import io.mpreg.engine.route.InterestKind;
 import io.mpreg.engine.route.Reach;
+import io.mpreg.engine.route.UnifiedMessage;
+import io.mpreg.engine.selector.MessageSelector;
 import java.util.List;
 import java.util.Optional;
 
@@ -17,11 +20,22 @@ public record BindingInterest(
         boolean enabled,
         Optional<Guarantee> guarantee,
         boolean all,
+        MessageSelector selector,
         Reach reach)
         implements Interest {
 
-    /** Creates the interest for one pattern of a binding. */
-    public static BindingInterest of(QueueBinding binding, String pattern, Reach reach) {
+    /**
+     * Creates the interests of a binding, one for each pattern; throws if its selector is wrong.
+     */
+    public static List<BindingInterest> of(QueueBinding binding, Reach reach) {
+        MessageSelector selector = MessageSelector.parse("selector", binding.selector());
+        return binding.patterns().stream()
+                .map(pattern -> of(binding, pattern, selector, reach))
+                .toList();
+    }
+
+    private static BindingInterest of(
+            QueueBinding binding, String pattern, MessageSelector selector, Reach reach) {
         return new BindingInterest(
                 binding.queue(),
                 pattern,
@@ -30,6 +44,7 @@ public record BindingInterest(
                 binding.enabled(),
                 binding.guarantee(),
                 binding.all(),
+                selector,
                 reach);
     }
 
@@ -49,11 +64,34 @@ public record BindingInterest(
     }
 
     @Override
+    public boolean selects(UnifiedMessage publication) {
+        return selector.isAll()
+                || selector.matches(
+                        publication.id(),
+                        publication.timestamp(),
+                        CopyOptions.in(publication.headers()).priorityFor(publication.priority()),
+                        publication.headers());
+    }
+
+    @Override
+    public Optional<String> remark() {
+        return selector.optionalText().map(text -> "only messages with " + text);
+    }
+
+    @Override
     public Optional<String> disabled() {
         return enabled ? Optional.empty() : Optional.of("the binding is disabled");
     }
 
     QueueBinding stored() {
-        return new QueueBinding(queue, List.of(pattern), priority, weight, enabled, guarantee, all);
+        return new QueueBinding(
+                queue,
+                List.of(pattern),
+                priority,
+                weight,
+                enabled,
+                guarantee,
+                all,
+                selector.optionalText());
     }
 }

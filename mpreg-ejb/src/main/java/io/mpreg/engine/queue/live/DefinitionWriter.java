@@ -113,7 +113,7 @@ final class DefinitionWriter {
                 definition = current;
                 shared.definitionChanged(queue.name());
             }
-            if (!queue.isClosed() || queue.isDeposed()) {
+            if (!current.isTemporary() && (!queue.isClosed() || queue.isDeposed())) {
                 shared.store.save(current);
             }
             unsaved = false;

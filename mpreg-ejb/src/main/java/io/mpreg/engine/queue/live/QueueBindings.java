@@ -11,6 +11,7 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,6 +23,9 @@ import org.jspecify.annotations.Nullable;
 public final class QueueBindings {
 
     public static final int MAX_PATTERNS = 1_000;
+
+    /** The limit of the selectors of all patterns together, because a definition is one record. */
+    private static final int MAX_SELECTOR_CHARACTERS = 64 << 10;
 
     private final @Nullable Router router;
     private final String queue;
@@ -39,6 +43,22 @@ public final class QueueBindings {
         return bindings;
     }
 
+    /**
+     * Returns the first of some bindings, each of one pattern, that are within a queue's limits.
+     */
+    public static List<QueueBinding> withinLimits(Collection<QueueBinding> wanted) {
+        List<QueueBinding> kept = new ArrayList<>();
+        long characters = 0;
+        for (QueueBinding binding : wanted) {
+            int length = binding.selector().map(String::length).orElse(0);
+            if (kept.size() < MAX_PATTERNS && characters + length <= MAX_SELECTOR_CHARACTERS) {
+                kept.add(binding);
+                characters += length;
+            }
+        }
+        return kept;
+    }
+
     /** Binds all patterns or none, and replaces their earlier bindings. */
     public synchronized void bind(QueueBinding binding) {
         if (binding.patterns().isEmpty()) {
@@ -46,6 +66,7 @@ public final class QueueBindings {
         }
         QueueArguments.atLeastOne("weight", binding.weight());
         List<TopicPattern> patterns = binding.patterns().stream().map(TopicPattern::of).toList();
+        List<BindingInterest> interests = BindingInterest.of(binding, Reach.LOCAL);
         long more = patterns.stream().distinct().filter(p -> !byPattern.containsKey(p)).count();
         if (byPattern.size() + more > MAX_PATTERNS) {
             throw MpregLimitException.of(
@@ -56,8 +77,9 @@ public final class QueueBindings {
                             + " patterns, which is the limit",
                     MAX_PATTERNS);
         }
-        for (TopicPattern pattern : patterns) {
-            BindingInterest next = BindingInterest.of(binding, pattern.value(), Reach.LOCAL);
+        checkSelectors(binding, patterns);
+        for (BindingInterest next : interests) {
+            TopicPattern pattern = TopicPattern.of(next.pattern());
             BindingInterest before = byPattern.put(pattern, next);
             if (next.equals(before)) {
                 byPattern.put(pattern, before);
@@ -68,6 +90,30 @@ public final class QueueBindings {
                 router.add(pattern, next);
             }
             unregister(pattern, before);
+        }
+    }
+
+    private void checkSelectors(QueueBinding binding, List<TopicPattern> patterns) {
+        if (binding.selector().isEmpty()) {
+            return;
+        }
+        Set<TopicPattern> replaced = Set.copyOf(patterns);
+        long characters = (long) binding.selector().get().length() * replaced.size();
+        for (Map.Entry<TopicPattern, BindingInterest> bound : byPattern.entrySet()) {
+            if (!replaced.contains(bound.getKey())) {
+                characters += bound.getValue().selector().text().length();
+            }
+        }
+        if (characters > MAX_SELECTOR_CHARACTERS) {
+            throw MpregLimitException.of(
+                    "the selectors of the patterns of queue '"
+                            + queue
+                            + "' would have "
+                            + characters
+                            + " characters; the limit is "
+                            + MAX_SELECTOR_CHARACTERS
+                            + ". Bind fewer, wider patterns",
+                    MAX_SELECTOR_CHARACTERS);
         }
     }
 
@@ -107,10 +153,7 @@ public final class QueueBindings {
 
     /** Returns whether binding would change nothing. */
     public synchronized boolean has(QueueBinding binding) {
-        return binding.patterns().stream()
-                .allMatch(
-                        pattern ->
-                                BindingInterest.of(binding, pattern, Reach.LOCAL)
-                                        .equals(byPattern.get(TopicPattern.of(pattern))));
+        return BindingInterest.of(binding, Reach.LOCAL).stream()
+                .allMatch(one -> one.equals(byPattern.get(TopicPattern.of(one.pattern()))));
     }
 }

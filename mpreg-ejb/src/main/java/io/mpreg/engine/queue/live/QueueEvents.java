@@ -5,6 +5,7 @@ import io.mpreg.api.Headers;
 import io.mpreg.api.MpregSystem;
 import io.mpreg.api.Ulid;
 import io.mpreg.api.queue.QueueBinding;
+import io.mpreg.api.queue.temporary.TemporaryQueue;
 import io.mpreg.engine.event.EventSource;
 import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.monitor.Event;
@@ -108,6 +109,7 @@ public final class QueueEvents {
                                 "enabled",
                                 binding.enabled()));
         binding.guarantee().ifPresent(guarantee -> facts.put("guarantee", guarantee));
+        binding.selector().ifPresent(selector -> facts.put("selector", selector));
         if (binding.all()) {
             facts.put("all", true);
         }
@@ -120,7 +122,8 @@ public final class QueueEvents {
     }
 
     private void announce(TopicName topic, String queue, Map<String, Object> facts, Caller by) {
-        if (shared.router.reachesAnyone(topic, MessageKind.CONTROL)) {
+        if (!TemporaryQueue.isTemporary(queue)
+                && shared.router.reachesAnyone(topic, MessageKind.CONTROL)) {
             Map<String, Object> body = new LinkedHashMap<>();
             body.put("queue", queue);
             body.putAll(facts);

@@ -130,7 +130,9 @@ public final class QueueRecovery implements QueueStore.Recovery {
     @Override
     public void mark(StoredMark mark) {
         LiveQueue queue = byNumber.get(mark.queue());
-        highest = Math.max(highest, mark.queue());
+        if (mark.queue() < StoredQueue.TEMPORARY) {
+            highest = Math.max(highest, mark.queue());
+        }
         long left = mark.until() - shared.millis();
         if (queue != null && left > 0) {
             Deduplication.FirstSend first = Deduplication.FirstSend.known(mark.id());

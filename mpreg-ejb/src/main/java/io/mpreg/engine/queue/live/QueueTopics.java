@@ -1,5 +1,6 @@
 package io.mpreg.engine.queue.live;
 
+import io.mpreg.api.queue.temporary.TemporaryQueue;
 import io.mpreg.engine.queue.spi.OwnerSettings;
 import io.mpreg.engine.queue.spi.subscription.QueueSubscription;
 import io.mpreg.engine.route.MessageKind;
@@ -30,8 +31,9 @@ final class QueueTopics {
         this.details = Map.of("queue", queue);
         this.forwardedDetails = Map.of("queue", queue, "forwarded", "true");
         // A durable name may listen to these events, and would feed on those of its own queue.
+        // The name of a temporary queue is the right to send to it.
         Function<TopicName, Topic> events =
-                queue.startsWith(QueueSubscription.QUEUES)
+                queue.startsWith(QueueSubscription.QUEUES) || TemporaryQueue.isTemporary(queue)
                         ? name -> new Topic(name, () -> false)
                         : name -> Topic.of(name, router);
         this.enqueued = events.apply(Taxonomy.QUEUE_ENQUEUED.topic(queue));

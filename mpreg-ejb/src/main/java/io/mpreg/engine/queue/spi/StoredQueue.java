@@ -32,6 +32,12 @@ public record StoredQueue(
         long id,
         Optional<QueueSubscription> subscription) {
 
+    /**
+     * The least number of a temporary queue. No stored definition has such a number, so a start
+     * never finds a queue for the messages of one.
+     */
+    public static final int TEMPORARY = 1 << 30;
+
     /** Creates a queue that collects for no durable name. */
     public StoredQueue(
             int number,
@@ -157,6 +163,11 @@ public record StoredQueue(
         return new StoredQueue(
                 number, name, settings, paused, groups, bindings, owner, created, movedTo, id,
                 changed);
+    }
+
+    /** Returns whether the definition must not be stored. */
+    public boolean isTemporary() {
+        return number >= TEMPORARY;
     }
 
     /** Returns the names of the consumer groups. */

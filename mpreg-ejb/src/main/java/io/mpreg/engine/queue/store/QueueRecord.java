@@ -26,6 +26,12 @@ import java.util.TreeMap;
 final class QueueRecord {
 
     /**
+     * The version with selectors of bindings, which an older node must not ignore. It has the
+     * fields of {@link #THROTTLED} too.
+     */
+    private static final int SELECTING = 6;
+
+    /**
      * The version with limits of the deliveries, which an older node must not ignore. It has the
      * fields of a stream too.
      */
@@ -46,9 +52,10 @@ final class QueueRecord {
 
     static byte[] write(StoredQueue queue) {
         QueueSettings s = queue.settings();
+        int version = version(queue);
         FieldWriter out =
                 new FieldWriter()
-                        .bits8(version(queue))
+                        .bits8(version)
                         .number(queue.number())
                         .text(queue.name())
                         .bits8(queue.paused() ? 1 : 0)
@@ -64,11 +71,11 @@ final class QueueRecord {
                         .text(s.durability().name())
                         .bits8(s.singleActive() ? 1 : 0)
                         .number(s.delay().toMillis());
-        if (s.isStream() || s.isThrottled()) {
+        if (s.isStream() || s.isThrottled() || version == SELECTING) {
             out.number(s.retainTime().map(Duration::toMillis).orElse(-1L))
                     .number(s.retainBytes().orElse(-1));
         }
-        if (s.isThrottled()) {
+        if (s.isThrottled() || version == SELECTING) {
             out.bits64(Double.doubleToLongBits(s.ratePerSecond().orElse(0)))
                     .number(s.maxInFlight().orElse(0));
         }
@@ -83,6 +90,9 @@ final class QueueRecord {
                     .number(binding.priority())
                     .number(binding.weight())
                     .bits8(binding.enabled() ? 1 : 0);
+            if (version == SELECTING) {
+                out.text(binding.selector());
+            }
         }
         // Earlier versions ignore the fields from here on.
         boolean extended =
@@ -109,8 +119,8 @@ final class QueueRecord {
     static StoredQueue read(ByteBuffer record) {
         FieldReader in = new FieldReader(record);
         int version = in.bits8();
-        if (version < EARLIER || version > THROTTLED) {
-            FieldReader.checkVersion("queue", version, THROTTLED);
+        if (version < EARLIER || version > SELECTING) {
+            FieldReader.checkVersion("queue", version, SELECTING);
         }
         int number = (int) in.number();
         String name = in.text();
@@ -134,7 +144,7 @@ final class QueueRecord {
                         Durability.valueOf(in.text()),
                         in.bits8() != 0,
                         Duration.ofMillis(version == EARLIER ? 0 : in.number()));
-        if (version == STREAM || version == THROTTLED) {
+        if (version == STREAM || version == THROTTLED || version == SELECTING) {
             long time = in.number();
             long bytes = in.number();
             settings =
@@ -142,7 +152,7 @@ final class QueueRecord {
                             time < 0 ? Optional.empty() : Optional.of(Duration.ofMillis(time)),
                             bytes < 0 ? OptionalLong.empty() : OptionalLong.of(bytes));
         }
-        if (version == THROTTLED) {
+        if (version == THROTTLED || version == SELECTING) {
             double rate = Double.longBitsToDouble(in.bits64());
             int inFlight = (int) in.number();
             settings =
@@ -163,7 +173,12 @@ final class QueueRecord {
             List<String> patterns = List.of(in.text().split(" "));
             int priority = (int) in.number();
             int weight = (int) in.number();
-            bindings.add(new QueueBinding(name, patterns, priority, weight, in.bits8() != 0));
+            QueueBinding binding =
+                    new QueueBinding(name, patterns, priority, weight, in.bits8() != 0);
+            bindings.add(
+                    version == SELECTING
+                            ? binding.selector(in.optionalText().orElse(""))
+                            : binding);
         }
         String owner = in.hasMore() ? in.text() : "";
         if (!in.hasMore()) {
@@ -198,6 +213,9 @@ final class QueueRecord {
     private static int version(StoredQueue queue) {
         if (queue.subscription().isPresent()) {
             return SUBSCRIPTION;
+        }
+        if (queue.bindings().stream().anyMatch(binding -> binding.selector().isPresent())) {
+            return SELECTING;
         }
         if (queue.settings().isThrottled()) {
             return THROTTLED;

@@ -71,6 +71,7 @@ public final class SessionCore {
     private final AtomicBoolean closed = new AtomicBoolean();
     private volatile boolean endExpected;
     private volatile boolean broken;
+    private volatile boolean closedByClient;
     private final AtomicInteger malformed = new AtomicInteger();
 
     /**
@@ -456,6 +457,7 @@ public final class SessionCore {
      */
     public void closed(String reason, boolean orderly) {
         if (markClosed(reason, !orderly && !endExpected)) {
+            closedByClient = orderly;
             cleanUpLater();
         }
     }
@@ -468,6 +470,11 @@ public final class SessionCore {
     /** Returns whether the session has ended although neither side has asked for that. */
     public boolean isBroken() {
         return broken;
+    }
+
+    /** Returns whether the session has ended in order, and not by a decision of the node. */
+    public boolean isClosedByClient() {
+        return closedByClient;
     }
 
     private boolean markClosed(String reason, boolean unasked) {

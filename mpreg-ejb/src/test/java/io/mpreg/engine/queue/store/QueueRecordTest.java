@@ -3,6 +3,7 @@ package io.mpreg.engine.queue.store;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.mpreg.api.queue.Durability;
+import io.mpreg.api.queue.QueueBinding;
 import io.mpreg.api.queue.QueueSettings;
 import io.mpreg.api.topic.SlowConsumerPolicy;
 import io.mpreg.engine.queue.spi.QueueEngineSettings;
@@ -48,6 +49,21 @@ class QueueRecordTest {
         assertThat(QueueRecord.write(StoredQueue.fresh("q", stream, ""))[0]).isEqualTo((byte) 3);
         QueueSettings limited = PLAIN.withThrottle(OptionalDouble.empty(), OptionalInt.of(1));
         assertThat(QueueRecord.write(StoredQueue.fresh("q", limited, ""))[0]).isEqualTo((byte) 5);
+    }
+
+    @Test
+    void selectorsOfBindingsAreKeptInAVersionThatAReleasedNodeRefuses() {
+        List<QueueBinding> bindings =
+                List.of(
+                        QueueBinding.of("q", "a").all(true),
+                        QueueBinding.of("q", "b").selector("n = 1"));
+        for (QueueSettings settings :
+                List.of(PLAIN, PLAIN.withRetention(Optional.empty(), OptionalLong.of(1)))) {
+            StoredQueue queue = new StoredQueue(3, "q", settings, false, List.of(), bindings, "");
+            byte[] record = QueueRecord.write(queue);
+            assertThat(record[0]).isEqualTo((byte) 6);
+            assertThat(QueueRecord.read(ByteBuffer.wrap(record))).isEqualTo(queue);
+        }
     }
 
     @Test

@@ -1,5 +1,6 @@
 package io.mpreg.engine.queue.cluster.directory;
 
+import io.mpreg.api.queue.temporary.TemporaryQueue;
 import io.mpreg.engine.cluster.Cluster;
 import io.mpreg.engine.cluster.spi.Member;
 import io.mpreg.engine.queue.definition.KnownQueue;
@@ -34,6 +35,7 @@ public final class QueueDirectory {
     private final QueueDefinitions definitions;
     private final SharedRegistry registry;
     private final QueueHosts hosts;
+    private final TemporaryDirectory temporaries;
     private final Map<String, QueuePlace> places = new ConcurrentHashMap<>();
     private final List<Consumer<String>> listeners = new CopyOnWriteArrayList<>();
 
@@ -44,6 +46,7 @@ public final class QueueDirectory {
         this.definitions = context.definitions();
         this.registry = definitions.registry();
         this.hosts = new QueueHosts(cluster);
+        this.temporaries = new TemporaryDirectory(context);
     }
 
     /** Follows the registry, the view and this node's queues. */
@@ -56,6 +59,7 @@ public final class QueueDirectory {
                     }
                 });
         host.replication().watch(this::refresh);
+        temporaries.start(this::refresh);
         hosts.start(this::refreshAt);
         definitions.names().forEach(this::refresh);
     }
@@ -78,10 +82,25 @@ public final class QueueDirectory {
 
     /**
      * Returns whether a name means one queue in the whole cluster. The node's own queues do only if
-     * they are replicated.
+     * they are replicated, and a temporary queue does at all nodes but its own.
      */
     public boolean isShared(String name) {
-        return !QueueSubscription.isNodeLocal(name) || definitions.find(name) != null;
+        return !QueueSubscription.isNodeLocal(name)
+                || definitions.find(name) != null
+                || (TemporaryQueue.isTemporary(name) && temporaries.own(name) == null);
+    }
+
+    /** Returns a queue of the registry, or the temporary one of another member. */
+    public @Nullable KnownQueue find(String name) {
+        KnownQueue defined = definitions.find(name);
+        TemporaryDirectory.Announced temporary =
+                defined == null ? temporaries.elsewhere(name) : null;
+        return temporary == null ? defined : temporary.queue();
+    }
+
+    /** Returns whether {@link #find} knows a name. */
+    public boolean has(String name) {
+        return find(name) != null;
     }
 
     public Set<String> names() {
@@ -90,6 +109,9 @@ public final class QueueDirectory {
 
     public QueueLocation locate(String name) {
         QueuePlace place = places.get(name);
+        if (place == null && TemporaryQueue.isTemporary(name)) {
+            return locateUnannounced(name);
+        }
         QueueLocation known = place == null ? QueueLocation.ABSENT : place.location();
         boolean trusted =
                 switch (known.state()) {
@@ -104,8 +126,29 @@ public final class QueueDirectory {
         return trusted ? known : QueueLocation.unknown(known.node(), registry.obstacle());
     }
 
+    /* A node that may lack a member or its catalog cannot tell that a temporary queue has ended. */
+    private QueueLocation locateUnannounced(String name) {
+        if (temporaries.own(name) != null) {
+            return servedBy(cluster.self());
+        }
+        if (!cluster.standing().isCurrent() && !registry.actsAlone()) {
+            return QueueLocation.unknown("", registry.obstacle());
+        }
+        return hosts.knowsAllMembers()
+                ? QueueLocation.ABSENT
+                : QueueLocation.unknown("", "it waits for the catalog of a new member");
+    }
+
+    private static QueueLocation servedBy(Member owner) {
+        return new QueueLocation(QueueLocation.State.SERVED, owner, owner.node(), false, "");
+    }
+
     /** Returns whether a name is free, or this node may define it provisionally. */
     public boolean mayCreate(String name) {
+        if (TemporaryQueue.isTemporary(name)) {
+            // The attempt then fails with NOT_FOUND.
+            return locate(name).state() == QueueLocation.State.ABSENT;
+        }
         return !places.containsKey(name)
                 && (cluster.standing().isCurrent() || registry.actsAlone());
     }
@@ -123,7 +166,11 @@ public final class QueueDirectory {
      */
     public @Nullable LiveQueue pin(String name) {
         QueuePlace place = places.get(name);
-        return place == null ? null : pin(place);
+        if (place != null) {
+            return pin(place);
+        }
+        LiveQueue temporary = temporaries.own(name);
+        return temporary != null && temporary.pin() ? temporary : null;
     }
 
     /** Pins a queue if it is in this node's own store. */
@@ -209,7 +256,7 @@ public final class QueueDirectory {
         synchronized (this) {
             KnownQueue known = definitions.find(name);
             QueuePlace before = places.get(name);
-            QueuePlace next = known == null ? null : place(known, before);
+            QueuePlace next = known == null ? temporaryPlace(name) : place(known, before);
             // A binding is routed only while its queue has a place.
             if (next != null) {
                 places.put(name, next);
@@ -223,6 +270,23 @@ public final class QueueDirectory {
             }
         }
         listeners.forEach(listener -> listener.accept(name));
+    }
+
+    private @Nullable QueuePlace temporaryPlace(String name) {
+        TemporaryDirectory.Announced at = temporaries.elsewhere(name);
+        return at == null
+                ? null
+                : new QueuePlace(
+                        at.queue(),
+                        servedBy(at.owner()),
+                        null,
+                        null,
+                        false,
+                        QueuePlace.interests(at.queue().definition(), via(at.owner().node())));
+    }
+
+    private static Reach via(String node) {
+        return new Reach(node, "", List.of(node), List.of(), 0, 1, 1);
     }
 
     private QueuePlace place(KnownQueue known, @Nullable QueuePlace before) {
@@ -246,11 +310,10 @@ public final class QueueDirectory {
         if (queue != null && known.definition().isMetBy(queue.definition())) {
             conformed = known;
         }
-        String via = node.isEmpty() ? cluster.self().node() : node;
         Reach reach =
                 context.isSelf(owner)
                         ? Reach.LOCAL
-                        : new Reach(via, "", List.of(via), List.of(), 0, 1, 1);
+                        : via(node.isEmpty() ? cluster.self().node() : node);
         return new QueuePlace(
                 known,
                 new QueueLocation(state, owner, node, home.replicated(), ""),

@@ -53,6 +53,12 @@ public final class QueueHosts {
                 .filter(member -> member.equals(cluster.self()) || others.containsKey(member));
     }
 
+    /** Returns whether the catalogs of all members have arrived. */
+    boolean knowsAllMembers() {
+        return cluster.members().stream()
+                .allMatch(member -> member.equals(cluster.self()) || others.containsKey(member));
+    }
+
     /** Returns the other members that take queues. */
     public List<Member> successors() {
         return cluster.members().stream()

@@ -29,15 +29,7 @@ record QueuePlace(
     /** Returns the interests of a queue that is reached in some way. */
     static Set<BindingInterest> interests(QueueDefinition queue, Reach reach) {
         Set<BindingInterest> all = new LinkedHashSet<>();
-        queue.bindings()
-                .forEach(
-                        binding ->
-                                binding.patterns()
-                                        .forEach(
-                                                pattern ->
-                                                        all.add(
-                                                                BindingInterest.of(
-                                                                        binding, pattern, reach))));
+        queue.bindings().forEach(binding -> all.addAll(BindingInterest.of(binding, reach)));
         return all.isEmpty() ? Set.of() : all;
     }
 

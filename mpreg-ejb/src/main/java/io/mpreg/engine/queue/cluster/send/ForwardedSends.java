@@ -101,7 +101,7 @@ public final class ForwardedSends {
         if (closed) {
             throw OwnerContext.stopping();
         }
-        if (!directory.names().contains(queue)) {
+        if (!directory.has(queue)) {
             QueueArguments.check(queue);
         }
         if (openBytes.isFull() || !context.memory().reserve(bytes)) {
@@ -121,9 +121,7 @@ public final class ForwardedSends {
         context.await(
                 context.workers()
                         .until(
-                                () ->
-                                        directory.names().contains(queue)
-                                                || !lines.containsKey(queue),
+                                () -> directory.has(queue) || !lines.containsKey(queue),
                                 context.settings().ownerWait()));
     }
 

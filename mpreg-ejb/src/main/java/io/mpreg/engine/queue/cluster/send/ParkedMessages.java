@@ -5,6 +5,7 @@ import static io.mpreg.concurrent.TransitionTable.on;
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.queue.SendReceipt;
+import io.mpreg.api.queue.temporary.TemporaryQueue;
 import io.mpreg.concurrent.TransitionTable;
 import io.mpreg.concurrent.TransitionTable.Transition;
 import io.mpreg.engine.cluster.spi.ErrorCodec;
@@ -62,6 +63,8 @@ final class ParkedMessages {
     enum Event {
         OWNER_FOUND,
         MAY_CREATE,
+        /** The target is a temporary queue that has ended. */
+        TARGET_ENDED,
         /** The leading messages are stored elsewhere. */
         CONFIRMED,
         /** The owner has neither confirmed nor refused the oldest message. */
@@ -87,6 +90,7 @@ final class ParkedMessages {
                     List.of(
                             on(State.READY, Event.OWNER_FOUND, State.FORWARDING, Action.FORWARD),
                             on(State.READY, Event.MAY_CREATE, State.CREATING, Action.CREATE),
+                            on(State.READY, Event.TARGET_ENDED, State.REMOVING, Action.REMOVE),
                             on(State.CREATING, Event.DONE, State.READY),
                             on(State.CREATING, Event.FAILED, State.PAUSED, Action.STALL),
                             on(State.FORWARDING, Event.CONFIRMED, State.REMOVING, Action.REMOVE),
@@ -198,7 +202,14 @@ final class ParkedMessages {
     }
 
     boolean isUnused() {
-        return context.now() - usedAt >= UNUSED_MILLIS && !queue.isPinned() && queue.load() == 0;
+        return (context.now() - usedAt >= UNUSED_MILLIS || hasTargetEnded())
+                && !queue.isPinned()
+                && queue.load() == 0;
+    }
+
+    private boolean hasTargetEnded() {
+        return TemporaryQueue.isTemporary(target)
+                && parking.directory.locate(target).state() == QueueLocation.State.ABSENT;
     }
 
     private void step() {
@@ -222,6 +233,8 @@ final class ParkedMessages {
             fire(Event.OWNER_FOUND);
         } else if (creates) {
             fire(Event.MAY_CREATE);
+        } else if (hasTargetEnded()) {
+            fire(Event.TARGET_ENDED, Math.min(size(), SendBatch.MAX_ITEMS), null);
         } else if (location.state() == QueueLocation.State.ABSENT) {
             warn("it does not exist; they are sent when it does");
         }

@@ -4,6 +4,7 @@ import io.mpreg.api.Ulid;
 import io.mpreg.api.queue.ConsumerSpec;
 import io.mpreg.api.queue.DeadLetter;
 import io.mpreg.api.queue.QueueClient;
+import io.mpreg.api.queue.QueueType;
 import io.mpreg.api.queue.WaitingMessage;
 import java.util.Collection;
 import java.util.List;
@@ -17,6 +18,17 @@ import java.util.function.Predicate;
  * <p><b>Threads.</b> Thread-safe.
  */
 public interface NodeQueueClient extends QueueClient {
+
+    /** Creates a temporary queue that ends with a session, not with its application. */
+    SessionQueue createForSession(QueueType type);
+
+    /**
+     * Takes over the temporary queue of an earlier session of the same user.
+     *
+     * @throws io.mpreg.api.MpregRequestException {@code NOT_FOUND} if this node has no such queue
+     *     with that key
+     */
+    SessionQueue takeOver(String queue, String key);
 
     /** Starts a consumer of raw payloads, with the checks of {@code consume}. */
     NodeConsumer attach(ConsumerSpec spec, DeliverySink<NodeDelivery> listener);

@@ -1,0 +1,268 @@
+package io.mpreg.engine.queue.host;
+
+import io.mpreg.api.ErrorCode;
+import io.mpreg.api.MpregException;
+import io.mpreg.api.MpregLimitException;
+import io.mpreg.api.queue.Durability;
+import io.mpreg.api.queue.QueueSettings;
+import io.mpreg.api.queue.QueueSpec;
+import io.mpreg.api.queue.QueueType;
+import io.mpreg.api.queue.temporary.TemporaryQueue;
+import io.mpreg.engine.gate.Action;
+import io.mpreg.engine.gate.ClientContext;
+import io.mpreg.engine.queue.live.Completions;
+import io.mpreg.engine.queue.live.LiveQueue;
+import io.mpreg.engine.queue.live.QueueArguments;
+import io.mpreg.engine.queue.live.QueueContext;
+import io.mpreg.engine.queue.spi.StoredQueue;
+import io.mpreg.engine.queue.spi.client.SessionQueue;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.util.HexFormat;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The temporary queues of this node, each with the client that holds it.
+ *
+ * <p><b>Threads.</b> Thread-safe without a lock, because the end of a queue is reported under that
+ * of {@link OwnQueues}. Whoever takes a hold out of the map ends it.
+ */
+public final class TemporaryQueues {
+    private static final int MAX_PER_CLIENT = 1_000;
+
+    /** The time for which a queue waits for the next session of its client. */
+    private static final Duration GRACE = Duration.ofSeconds(30);
+
+    private static final int SECRET_BYTES = 16;
+
+    private final QueueContext shared;
+    private final OwnQueues own;
+    private final SecureRandom random = new SecureRandom();
+    private final Map<String, Hold> holds = new ConcurrentHashMap<>();
+
+    public TemporaryQueues(ServedQueues served) {
+        this.shared = served.shared();
+        this.own = served.own();
+        shared.watchDefinitions(this::changed);
+    }
+
+    /** Returns the error for a temporary queue that is not found. */
+    public static MpregException ended(String queue) {
+        return MpregException.of(
+                ErrorCode.NOT_FOUND,
+                "temporary queue '"
+                        + queue
+                        + "' does not exist: it has ended, or is on a node that this request cannot use; its client has to create another",
+                Map.of("kind", "queue", "name", queue));
+    }
+
+    /** Creates the access of one client. */
+    public Holder holder(ClientContext client) {
+        return new Holder(client);
+    }
+
+    /** Ends the queues of an application in this JVM that has stopped. */
+    public void left(String application) {
+        holds.values().stream()
+                .filter(hold -> !hold.isOfSession())
+                .filter(hold -> hold.holder.client.caller().application().equals(application))
+                .forEach(Hold::close);
+    }
+
+    private void changed(String name) {
+        Hold hold = holds.get(name);
+        if (hold != null && hold.queue.isClosed() && holds.remove(name, hold)) {
+            // A deleted queue leaves its node's list before it is closed.
+            hold.end(
+                    own.find(name) == null
+                            ? ended(name)
+                            : MpregException.of(
+                                    ErrorCode.UNAVAILABLE,
+                                    "temporary queue '"
+                                            + name
+                                            + "' has ended, because its node stops; create another"));
+        }
+    }
+
+    private String secret() {
+        byte[] bytes = new byte[SECRET_BYTES];
+        random.nextBytes(bytes);
+        return HexFormat.of().formatHex(bytes);
+    }
+
+    /** The temporary queues of one client. */
+    public final class Holder {
+        private final ClientContext client;
+        private final AtomicInteger count = new AtomicInteger();
+
+        private Holder(ClientContext client) {
+            this.client = client;
+        }
+
+        public boolean holds(String queue) {
+            Hold hold = holds.get(queue);
+            return hold != null && hold.holder == this;
+        }
+
+        /** Creates a queue that ends with the client's application. */
+        public TemporaryQueue create(QueueType type) {
+            return create(type, "");
+        }
+
+        /** Creates a queue that a later session can take over. */
+        public SessionQueue createForSession(QueueType type) {
+            return create(type, secret());
+        }
+
+        private Hold create(QueueType type, String key) {
+            String name = TemporaryQueue.PREFIX + secret();
+            client.permissions().authorizeTemporary(Action.CONSUME, name);
+            QueueSettings settings =
+                    QueueArguments.settings(
+                                    QueueSpec.builder(name)
+                                            .type(type)
+                                            .durability(Durability.MEMORY)
+                                            .build(),
+                                    shared.settings.queue())
+                            .withReplicas(1);
+            StoredQueue wanted = StoredQueue.fresh(name, settings, client.caller().owner());
+            reserve();
+            Hold hold;
+            try {
+                hold = new Hold(this, own.createTemporary(wanted, client.permissions()), key);
+            } catch (RuntimeException e) {
+                count.decrementAndGet();
+                throw e;
+            }
+            holds.put(name, hold);
+            changed(name);
+            return hold;
+        }
+
+        /** Takes the queue of an earlier session, whose end the node may not have noticed yet. */
+        public SessionQueue takeOver(String name, String key) {
+            Hold before = holds.get(name);
+            if (before == null || !before.admits(client, key)) {
+                throw ended(name);
+            }
+            if (before.holder == this) {
+                return before;
+            }
+            reserve();
+            Hold hold = new Hold(this, before.queue, key);
+            if (!holds.replace(name, before, hold)) {
+                count.decrementAndGet();
+                throw ended(name);
+            }
+            before.end(ended(name));
+            changed(name);
+            return hold;
+        }
+
+        /** Deletes a queue; returns false if this client does not hold it. */
+        public boolean delete(String queue) {
+            Hold hold = holds.get(queue);
+            return hold != null && hold.holder == this && hold.delete();
+        }
+
+        private void reserve() {
+            if (count.incrementAndGet() > MAX_PER_CLIENT) {
+                count.decrementAndGet();
+                throw MpregLimitException.of(
+                        "this client has "
+                                + MAX_PER_CLIENT
+                                + " temporary queues, which is the limit; close those that it no longer needs",
+                        MAX_PER_CLIENT);
+            }
+        }
+    }
+
+    /** One client's time with a queue. */
+    private final class Hold implements SessionQueue {
+        private final Holder holder;
+        private final LiveQueue queue;
+
+        /** Empty unless the holder is a session. */
+        private final String key;
+
+        private final CompletableFuture<Void> ended = new CompletableFuture<>();
+
+        Hold(Holder holder, LiveQueue queue, String key) {
+            this.holder = holder;
+            this.queue = queue;
+            this.key = key;
+        }
+
+        boolean isOfSession() {
+            return !key.isEmpty();
+        }
+
+        boolean admits(ClientContext next, String given) {
+            return isOfSession()
+                    && queue.owner().equals(next.caller().owner())
+                    && MessageDigest.isEqual(
+                            key.getBytes(StandardCharsets.UTF_8),
+                            given.getBytes(StandardCharsets.UTF_8));
+        }
+
+        @Override
+        public String name() {
+            return queue.name();
+        }
+
+        @Override
+        public String key() {
+            return key;
+        }
+
+        @Override
+        public CompletionStage<Void> ended() {
+            return ended;
+        }
+
+        @Override
+        public void abandon() {
+            shared.workers.after(GRACE, this::close);
+        }
+
+        @Override
+        public void close() {
+            try {
+                var unused = delete();
+            } catch (MpregException e) {
+                // The queue of a stopping node ends anyway.
+                if (e.code() != ErrorCode.UNAVAILABLE) {
+                    throw e;
+                }
+            }
+        }
+
+        boolean delete() {
+            if (!holds.remove(name(), this)) {
+                return false;
+            }
+            try {
+                return own.delete(queue);
+            } finally {
+                end(null);
+            }
+        }
+
+        void end(@Nullable MpregException failure) {
+            holder.count.decrementAndGet();
+            if (failure == null) {
+                ended.complete(null);
+            } else {
+                new Completions(holder.client.callbacks(), shared.batches)
+                        .run(() -> ended.completeExceptionally(failure));
+            }
+        }
+    }
+}

@@ -1,0 +1,220 @@
+package io.mpreg.client;
+
+import static io.mpreg.engine.queue.cluster.OwnerLab.fails;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.mpreg.api.Attachment;
+import io.mpreg.api.ErrorCode;
+import io.mpreg.api.codec.ApplicationCodec;
+import io.mpreg.api.codec.Codecs;
+import io.mpreg.api.queue.Consumer;
+import io.mpreg.api.queue.QueueBinding;
+import io.mpreg.api.queue.QueueClient;
+import io.mpreg.api.queue.QueueType;
+import io.mpreg.api.queue.temporary.TemporaryQueue;
+import io.mpreg.client.connection.ClientSettings;
+import io.mpreg.client.link.Connector;
+import io.mpreg.client.link.Link;
+import io.mpreg.client.request.ClientFailures;
+import io.mpreg.engine.session.Session;
+import io.mpreg.wire.ws.CloseCode;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** The temporary queue of a remote client, whose connection breaks. */
+@Timeout(60)
+class RemoteTemporariesTest {
+    private final RecordedNodes nodes =
+            RecordedNodes.alone(
+                    List.of(
+                            "mpreg.transport.secured=true",
+                            "mpreg.security.default=deny",
+                            "mpreg.security.rule.a=allow subscribe on t.# to user:ann",
+                            "mpreg.security.rule.b=allow consume on work to user:bob",
+                            "mpreg.security.rule.c=allow all on # to application:operator"));
+    private final QueueClient operator = nodes.node().client("operator", Codecs.plain()).queues();
+    private final Line ann = new Line("ann");
+    private final TemporaryQueue queue = ann.client.queues().createTemporary(QueueType.FIFO);
+    private final List<Integer> got = new ArrayList<>();
+    private final Consumer consumer =
+            ann.client
+                    .queues()
+                    .consume(
+                            queue.name(),
+                            Integer.class,
+                            one -> {
+                                got.add(one.body());
+                                one.ack();
+                            });
+    private boolean settling;
+
+    @AfterEach
+    void stop() {
+        ann.client.close();
+        nodes.close();
+    }
+
+    private void pass(Duration time) {
+        if (!settling) {
+            settling = true;
+            nodes.time().advance(time);
+            settling = false;
+        }
+    }
+
+    @Test
+    void itKeepsItsMessagesAndBindingsThroughABreakWhetherOrNotTheNodeHasNoticed() {
+        ann.client.queues().bind(QueueBinding.of(queue.name(), "t.#"));
+        ann.cut();
+        ann.session.closed("cut");
+        pass(Duration.ofSeconds(10));
+        operator.sendVia("t.a", 1);
+        ann.away = false;
+        pass(Duration.ofSeconds(40));
+
+        Session former = ann.session;
+        ann.cut();
+        ann.away = false;
+        pass(Duration.ofSeconds(1));
+        former.closed("cut");
+        pass(Duration.ofSeconds(40));
+        operator.sendVia("t.a", 2);
+        pass(Duration.ofSeconds(1));
+
+        assertThat(got).containsExactly(1, 2);
+        assertThat(queue.ended()).isNotDone();
+    }
+
+    @Test
+    void aClientThatReturnsTooLateLearnsOfTheEnd() {
+        ann.cut();
+        ann.session.closed("cut");
+        pass(Duration.ofSeconds(31));
+        assertThat(operator.list()).isEmpty();
+        ann.away = false;
+        pass(Duration.ofSeconds(15));
+        fails(ErrorCode.NOT_FOUND, () -> queue.ended().toCompletableFuture().getNow(null));
+        fails(ErrorCode.NOT_FOUND, () -> consumer.ended().toCompletableFuture().getNow(null));
+    }
+
+    @Test
+    void itEndsAtOnceWithItsHandleItsClientOrAnOperatorsWord() {
+        TemporaryQueue deleted = ann.client.queues().createTemporary(QueueType.FIFO);
+        TemporaryQueue last = ann.client.queues().createTemporary(QueueType.FIFO);
+        queue.close();
+        operator.delete(deleted.name());
+        pass(Duration.ofMillis(10));
+        assertThat(queue.ended()).isCompleted();
+        assertThat(deleted.ended()).isCompletedExceptionally();
+        assertThat(operator.list()).containsExactly(last.name());
+
+        ann.client.close();
+        pass(Duration.ofMillis(10));
+        assertThat(last.ended()).isCompleted();
+        assertThat(operator.list()).isEmpty();
+    }
+
+    @Test
+    void itsNameIsTheRightToReplyAndToNothingElse() {
+        String name = queue.name();
+        try (RemoteMpregClient bob = new Line("bob").client;
+                RemoteMpregClient eve = new Line("eve").client) {
+            bob.queues().send(name, 1);
+            fails(ErrorCode.FORBIDDEN, () -> bob.queues().consume(name, Integer.class, any -> {}));
+            fails(ErrorCode.FORBIDDEN, () -> bob.queues().browse(name, 1));
+            fails(ErrorCode.FORBIDDEN, () -> bob.queues().purge(name));
+            fails(ErrorCode.FORBIDDEN, () -> bob.queues().delete(name));
+            fails(ErrorCode.FORBIDDEN, () -> eve.queues().send(name, 2));
+            fails(ErrorCode.FORBIDDEN, () -> eve.queues().createTemporary(QueueType.FIFO));
+        }
+        fails(ErrorCode.FORBIDDEN, () -> ann.client.queues().bind(QueueBinding.of(name, "other")));
+        assertThat(ann.client.queues().browse(name, 1)).isEmpty();
+        assertThat(got).containsExactly(1);
+    }
+
+    /** A user's client. The node works while it sends, so that a blocking call needs no thread. */
+    private final class Line implements Connector, ClientThreads {
+        final String user;
+        final RemoteMpregClient client;
+        boolean away;
+        Session session;
+        Link.Inbound inbound;
+
+        Line(String user) {
+            this.user = user;
+            this.client =
+                    new ProtocolClient(
+                                    this,
+                                    ClientSettings.of("test"),
+                                    this,
+                                    new ApplicationCodec.Unbound(Codecs.plain()))
+                            .start();
+        }
+
+        /** Ends the link for the client alone, and refuses new ones. */
+        void cut() {
+            away = true;
+            inbound.closed("cut");
+        }
+
+        @Override
+        public CompletionStage<Link> open(Link.Inbound to) {
+            if (away) {
+                return CompletableFuture.failedFuture(ClientFailures.unavailable("no way"));
+            }
+            Session opened = nodes.connect(user, Set.of(), to::frame);
+            session = opened;
+            inbound = to;
+            return CompletableFuture.completedFuture(
+                    new Link() {
+                        @Override
+                        public void send(byte[] frame) {
+                            opened.frame(frame);
+                            pass(Duration.ofMillis(10));
+                        }
+
+                        @Override
+                        public void close() {
+                            opened.closed("closed", CloseCode.NORMAL);
+                            to.closed("closed");
+                        }
+                    });
+        }
+
+        @Override
+        public Attachment attachment() {
+            return Attachment.REMOTE;
+        }
+
+        @Override
+        public String target() {
+            return "here";
+        }
+
+        @Override
+        public Executor callbacks() {
+            return Runnable::run;
+        }
+
+        @Override
+        public Runnable after(Duration delay, Runnable action) {
+            return nodes.time().schedule(delay, action)::cancel;
+        }
+
+        @Override
+        public long millis() {
+            return Duration.ofNanos(nodes.time().nanos()).toMillis();
+        }
+
+        @Override
+        public void close() {}
+    }
+}
