@@ -287,11 +287,44 @@ class HoldTest {
     void theEndOfAHoldIsForcedInAQueueThatForcesNothingElse() {
         open(QueueSpec.builder("q").durability(Durability.OS), "a");
         HoldPart part = hold(inbox.last());
-        // A new definition forces all that is before it.
-        world.client.create(QueueSpec.named("other"));
         long before = journal.status().forces();
         settle(part, ROLLBACK);
         assertThat(journal.status().forces()).isGreaterThan(before);
+    }
+
+    @Test
+    void theEndOfAHoldIsForcedBehindAnUnforcedChangeOfAnotherGroup() {
+        Inbox other = new Inbox();
+        open(QueueSpec.builder("q").durability(Durability.OS));
+        other.on(world.client, ConsumerSpec.of("q").group("other"));
+        send("a");
+        HoldPart part = hold(inbox.last());
+        long before = journal.status().forces();
+        other.last().nack("no");
+        settle(part, COMMIT);
+        assertThat(journal.status().forces()).isGreaterThan(before);
+    }
+
+    @Test
+    void aHoldWhoseDiskIsSilentTimesOutAndIsRolledBack() {
+        open(QueueSpec.builder("q"), "a");
+        HoldPart part = part(inbox.last());
+        CompletableFuture<Void> held = holds().hold(CALLER, id, part);
+        world.pass(Duration.ofMinutes(1));
+        fails(ErrorCode.TIMED_OUT, () -> held.getNow(null));
+        settle(part, ROLLBACK);
+        assertThat(inbox.bodies()).containsExactly("a", "a");
+    }
+
+    @Test
+    void aDeletionThatIsNotStoredSettlesNoHold() {
+        open(QueueSpec.builder("q"), "a");
+        HoldPart part = hold(inbox.last());
+        journal.crashAfter(0);
+        fails(ErrorCode.STORAGE, () -> world.client.delete("q"));
+        fails(ErrorCode.UNAVAILABLE, () -> holds().settle(CALLER, id, part, COMMIT).getNow(null));
+        losePower();
+        assertThat(world.stats("q").held()).isOne();
     }
 
     @Test
@@ -307,6 +340,18 @@ class HoldTest {
         inbox.on(world.client, ConsumerSpec.of("q").group("leaves"));
         work();
         assertThat(inbox.bodies()).containsExactly("a", "a");
+    }
+
+    @Test
+    void aStreamKeepsAGroupWhoseEarlierMessagesAreHeld() {
+        world.client.create(QueueSpec.named("q"));
+        Consumer consumer = inbox.on(world.client, ConsumerSpec.of("q").group("g"));
+        send("a");
+        hold(inbox.last());
+        consumer.close();
+        world.client.configure(QueueSpec.builder("q").retainBytes(1 << 20).build());
+        assertThat(fails(ErrorCode.CONFLICT, () -> world.client.deleteGroup("q", "g")))
+                .hasMessageContaining("transactions hold");
     }
 
     @Test

@@ -9,6 +9,8 @@ import java.util.Optional;
  * The figures of a queue that cost the same however many messages it has. A message counts once for
  * each group that gets it.
  *
+ * @param unacknowledged the messages that are in flight or held
+ * @param held those of them whose acknowledgements wait for a transaction
  * @param oldestMs the age of the oldest message that is next in a group
  * @param work the times from delivery to acknowledgement
  * @param stream present for a stream, to which no limit of depth applies
@@ -18,6 +20,7 @@ public record QueueGauges(
         boolean paused,
         int ready,
         int unacknowledged,
+        int held,
         int delayed,
         int dead,
         long oldestMs,

@@ -34,14 +34,19 @@ public record QueueContents(List<Held> messages, List<StoredMark> marks) {
     /** A message as recovery would find it. */
     public record Held(long ref, StoredHead head, int size, StoredCopies copies) {}
 
-    /** Takes back all deliveries of a closed queue, and returns its contents, without any hold. */
-    public static QueueContents of(QueueState state, int queue, long millis) {
+    /**
+     * Takes back all deliveries of a closed queue, and returns its contents.
+     *
+     * @param withHeld true to list the held copies as waiting ones, false to leave them out
+     */
+    public static QueueContents of(QueueState state, int queue, long millis, boolean withHeld) {
         state.deliveries().inFlight.select(any -> true).forEach(state.deliveries()::giveBack);
         Map<Copy, DeadLetterCause> causes = new HashMap<>();
         state.deadLetters().all().forEach(dead -> causes.put(dead.copy(), dead.cause()));
         Map<Copy, Long> retryAges = retryAges(state);
         Map<Long, List<Copy>> byMessage =
                 all(state)
+                        .filter(copy -> withHeld || copy.state != Copy.State.HELD)
                         .sorted(Comparator.comparingLong(copy -> copy.order))
                         .collect(
                                 Collectors.groupingBy(

@@ -54,7 +54,8 @@ public final class QueueReadings {
         return new QueueGauges(
                 state.groups.isPaused(),
                 saturated(state.copies.readyCopies() + unloaded(state) + more),
-                state.deliveries().unsettled(),
+                state.deliveries().unsettled() + state.holds().size(),
+                state.holds().size(),
                 state.copies.schedule.delayed(),
                 state.copies.dead.size(),
                 oldest,

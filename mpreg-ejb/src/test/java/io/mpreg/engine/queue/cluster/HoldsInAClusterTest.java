@@ -9,6 +9,7 @@ import io.mpreg.api.ErrorCode;
 import io.mpreg.api.Guarantee;
 import io.mpreg.api.Ulid;
 import io.mpreg.api.queue.Delivery;
+import io.mpreg.api.queue.Durability;
 import io.mpreg.api.queue.QueueMessage;
 import io.mpreg.api.queue.QueueSpec;
 import io.mpreg.api.transaction.Acknowledgement;
@@ -42,7 +43,11 @@ class HoldsInAClusterTest {
 
     /** Delivers the numbers 0 and 1, and holds the first. */
     private HoldPart holdFirst(int replicas) {
-        lab.at("a").create(QueueSpec.builder("q").replicas(replicas).build());
+        return holdFirst(QueueSpec.builder("q").replicas(replicas));
+    }
+
+    private HoldPart holdFirst(QueueSpec.Builder queue) {
+        lab.at("a").create(queue.build());
         lab.send("a", "q", 0, 2);
         lab.at("b").consume("q", Integer.class, got::add);
         lab.pass(100);
@@ -59,7 +64,7 @@ class HoldsInAClusterTest {
         return got.stream().map(Delivery::body).toList();
     }
 
-    private void restartInOrder(String node) {
+    private void stopInOrder(String node) {
         lab.nodes.node(node).prepareToLeave();
         lab.nodes.stop(node);
         lab.pass(2_000);
@@ -72,7 +77,7 @@ class HoldsInAClusterTest {
                 .network()
                 .time()
                 .schedule(Duration.ofSeconds(3), () -> holds("c").settle(CALLER, ID, part, COMMIT));
-        restartInOrder("a");
+        stopInOrder("a");
         assertThat(lab.owner("c", "q")).isNotEqualTo("a");
         assertThat(bodies()).containsExactly(0, 1, 1);
         assertThat(got).extracting(Delivery::redelivered).containsExactly(false, false, true);
@@ -81,7 +86,7 @@ class HoldsInAClusterTest {
     @Test
     void aQueueWithAnUndecidedHoldWaitsForItsNode() {
         HoldPart part = holdFirst(1);
-        restartInOrder("a");
+        stopInOrder("a");
         assertThat(fails(ErrorCode.UNAVAILABLE, () -> settle("c", part, ROLLBACK)))
                 .hasMessageContaining("node 'a'");
 
@@ -91,6 +96,32 @@ class HoldsInAClusterTest {
         settle("c", part, ROLLBACK);
         lab.pass(100);
         assertThat(bodies()).containsExactly(0, 1, 1, 0);
+    }
+
+    @Test
+    void aMemoryQueueMovesWithoutItsHeldMessages() {
+        holdFirst(QueueSpec.builder("q").durability(Durability.MEMORY));
+        stopInOrder("a");
+        assertThat(lab.owner("c", "q")).isNotEqualTo("a");
+        assertThat(bodies()).containsExactly(0, 1, 1);
+    }
+
+    @Test
+    void aHoldAndItsRollbackSurviveSnapshotsAndTheLossOfAllReplicas() {
+        HoldPart part = holdFirst(3);
+        got.get(1).ack();
+        snapshotAndKillAll();
+        assertThat(lab.waiting("a", "q")).isEmpty();
+        settle("c", part, ROLLBACK);
+        snapshotAndKillAll();
+        assertThat(lab.waiting("a", "q")).containsExactly(0);
+    }
+
+    private void snapshotAndKillAll() {
+        lab.pass(35_000);
+        OwnerLab.IDS.forEach(lab.nodes::kill);
+        OwnerLab.IDS.forEach(lab::launch);
+        lab.pass(6_000);
     }
 
     @Test

@@ -2,6 +2,7 @@ package io.mpreg.engine.queue.cluster.move;
 
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
+import io.mpreg.api.queue.Durability;
 import io.mpreg.engine.cluster.spi.ErrorCodec;
 import io.mpreg.engine.queue.cluster.directory.OwnerContext;
 import io.mpreg.engine.queue.cluster.directory.QueueKeeper;
@@ -137,11 +138,16 @@ final class QueueDeparture {
         return !source.home().replicated() && source.queue().call(s -> s.holds().size()) > 0;
     }
 
+    /* The node is about to stop, and a MEMORY queue that stayed would lose all its messages. */
+    private boolean abandonsHeld() {
+        return handOver && queue.settings().durability() == Durability.MEMORY;
+    }
+
     private void close() {
         if (queue.isClosed()) {
             throw MpregException.of(ErrorCode.UNAVAILABLE, "it was deleted or closed meanwhile");
         }
-        if (isTied(source)) {
+        if (isTied(source) && !abandonsHeld()) {
             queue.run(state -> state.holds().refuseNew(false));
             queue.stay();
             throw MpregException.of(
@@ -170,7 +176,8 @@ final class QueueDeparture {
 
     /* One step, so that a dying message is an open offset, a dead letter or both. */
     private QueueContents takeContents(QueueState state) {
-        QueueContents all = QueueContents.of(state, queue.number(), context.shared().millis());
+        QueueContents all =
+                QueueContents.of(state, queue.number(), context.shared().millis(), !abandonsHeld());
         cursors = queue.stream().isPresent() ? state.streamGroups().export() : List.of();
         return all;
     }
