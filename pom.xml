@@ -20,6 +20,7 @@
     <module>liberty-config</module>
     <module>mpreg-ejb/test-kit</module>
     <module>mpreg-ejb/cli</module>
+    <module>mpreg-api/jms</module>
     <module>it</module>
   </modules>
 
@@ -38,6 +39,7 @@
 
     <!-- Provided by the servers -->
     <jakartaee.version>10.0.0</jakartaee.version>
+    <jms.version>3.1.0</jms.version>
     <microprofile.config.version>3.1</microprofile.config.version>
     <microprofile.fault-tolerance.version>4.1</microprofile.fault-tolerance.version>
     <microprofile.health.version>4.0.1</microprofile.health.version>
@@ -73,6 +75,9 @@
     <h2.version>2.3.232</h2.version>
     <mariadb.version>3.5.3</mariadb.version>
     <postgresql.version>42.7.13</postgresql.version>
+    <joram.version>6.2.8</joram.version>
+    <junit4.version>4.13.2</junit4.version>
+    <spring.version>7.1.0</spring.version>
     <jmh.version>1.37</jmh.version>
     <jnats.version>2.21.5</jnats.version>
     <arquillian.version>1.10.2.Final</arquillian.version>

@@ -22,6 +22,11 @@
     </dependency>
     <dependency>
       <groupId>io.mpreg</groupId>
+      <artifactId>mpreg-jms</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>io.mpreg</groupId>
       <artifactId>mpreg-ear</artifactId>
       <type>ear</type>
     </dependency>
@@ -55,6 +60,7 @@
                 <delete file="${folder}.zip"/>
                 <copy file="${io.mpreg:mpreg-ear:ear}" tofile="${folder}/mpreg.ear"/>
                 <copy file="${io.mpreg:mpreg-api:jar}" tofile="${folder}/mpreg-api.jar"/>
+                <copy file="${io.mpreg:mpreg-jms:jar}" tofile="${folder}/mpreg-jms.jar"/>
                 <copy file="${root}/mpreg-api/target/mpreg-api-${project.version}-javadoc.jar" tofile="${folder}/mpreg-api-javadoc.jar"/>
                 <copy todir="${folder}/bin" flatten="true">
                   <fileset dir="${root}/mpreg-ejb/cli" includes="mpreg,mpreg.cmd,target/mpreg-cli.jar"/>

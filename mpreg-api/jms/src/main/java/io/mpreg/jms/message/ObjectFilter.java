@@ -1,0 +1,81 @@
+package io.mpreg.jms.message;
+
+import java.io.ObjectInputFilter;
+import java.io.Serializable;
+import java.util.Objects;
+
+/**
+ * The classes that a received {@code ObjectMessage} may contain, in the syntax of {@link
+ * ObjectInputFilter.Config#createFilter}.
+ *
+ * <pre>{@code
+ * ObjectFilter filter = ObjectFilter.of("com.example.orders.**;maxdepth=100");
+ * }</pre>
+ *
+ * <p>The first pattern that matches a class decides: first the given ones, then those of the system
+ * property {@value #PROPERTY}, then the JDK's value types and collections. Any other class is
+ * refused, and so is what the JVM's own filter refuses. A graph may be 32 objects deep and have a
+ * million references, unless the patterns have other limits.
+ *
+ * <p><b>Threads.</b> Immutable.
+ *
+ * @since 0.1
+ */
+public final class ObjectFilter implements Serializable {
+
+    /** The system property with patterns for all connection factories. */
+    public static final String PROPERTY = "mpreg.jms.object-filter";
+
+    /** The filter without patterns of its own. */
+    public static final ObjectFilter DEFAULT = new ObjectFilter("");
+
+    private static final long serialVersionUID = 1L;
+
+    private static final String LIMITS = "maxdepth=32;maxrefs=1000000";
+    private static final String VALUES =
+            "java.lang.String;java.lang.Boolean;java.lang.Character;java.lang.Number;"
+                    + "java.lang.Byte;java.lang.Short;java.lang.Integer;java.lang.Long;"
+                    + "java.lang.Float;java.lang.Double;java.lang.Enum;java.lang.Object;"
+                    + "java.lang.StringBuffer;java.lang.StringBuilder;"
+                    + "java.math.*;java.time.*;java.util.*;java.net.URI;"
+                    + "java.sql.Date;java.sql.Time;java.sql.Timestamp;"
+                    + "io.mpreg.jms.destination.*";
+
+    private final String patterns;
+
+    private ObjectFilter(String patterns) {
+        this.patterns = patterns;
+    }
+
+    /**
+     * Creates a filter.
+     *
+     * @param patterns patterns and limits, separated by semicolons; {@code *} allows every class
+     * @throws IllegalArgumentException if a pattern is malformed
+     */
+    public static ObjectFilter of(String patterns) {
+        ObjectFilter filter = new ObjectFilter(withoutBlanks(patterns));
+        ObjectInputFilter unused = filter.compile();
+        return filter;
+    }
+
+    /** Returns the JDK's filter for these rules. */
+    ObjectInputFilter compile() {
+        String global = withoutBlanks(System.getProperty(PROPERTY, ""));
+        // The first pattern of a class counts, but the last value of a limit.
+        return Objects.requireNonNull(
+                ObjectInputFilter.Config.createFilter(
+                        String.join(";", LIMITS, patterns, global, VALUES, "!*", patterns)));
+    }
+
+    /* For the JDK a blank is a part of a class's name, so that its pattern never matches. */
+    private static String withoutBlanks(String patterns) {
+        return patterns.replaceAll("\\s+", "");
+    }
+
+    /** Returns the given patterns. */
+    @Override
+    public String toString() {
+        return patterns;
+    }
+}
