@@ -46,7 +46,7 @@ public final class ConsumerForms {
                             .rename("id", "consumer")
                             .atLeast("prefetch", 1)
                             .as("from", StreamForms.POSITION.optional())
-                            .omitPreset("prefetch", "exclusive")
+                            .omitPreset("prefetch", "exclusive", "keyAffinity")
                             .order("consumer queue group autoAck exclusive")
                             .build(),
                     Form.builder(Started.class)

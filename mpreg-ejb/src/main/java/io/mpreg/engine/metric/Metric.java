@@ -21,6 +21,10 @@ public enum Metric {
     QUEUE_REDELIVERED(Type.COUNTER, "Deliveries returned for redelivery", "queue"),
     QUEUE_DEAD(Type.COUNTER, "Messages that became dead letters", "queue"),
     QUEUE_EXPIRED(Type.COUNTER, "Messages that expired", "queue"),
+    QUEUE_EXAMINED(
+            Type.COUNTER, "Waiting messages examined by the selectors of consumers", "queue"),
+    QUEUE_RESCANS(Type.COUNTER, "Times that a selector had to examine messages again", "queue"),
+    QUEUE_FORGOTTEN_KEYS(Type.COUNTER, "Resting ordering keys taken from their consumers", "queue"),
     QUEUE_MISSED_PUBLICATIONS(
             Type.COUNTER,
             "Publications without a guarantee that a bound queue did not take",

@@ -82,6 +82,11 @@ final class SystemMetrics {
         out.value(Metric.QUEUE_REDELIVERED, queue.counts().redelivered(), name);
         out.value(Metric.QUEUE_DEAD, queue.counts().dead(), name);
         out.value(Metric.QUEUE_EXPIRED, queue.counts().expired(), name);
+        if (queue.counts().examined() > 0 || queue.counts().forgottenKeys() > 0) {
+            out.value(Metric.QUEUE_EXAMINED, queue.counts().examined(), name);
+            out.value(Metric.QUEUE_RESCANS, queue.counts().rescans(), name);
+            out.value(Metric.QUEUE_FORGOTTEN_KEYS, queue.counts().forgottenKeys(), name);
+        }
         out.histogram(Metric.QUEUE_WORK_SECONDS, queue.work(), name);
         queue.throttling()
                 .ifPresent(

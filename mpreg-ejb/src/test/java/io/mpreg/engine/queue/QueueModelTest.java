@@ -3,6 +3,7 @@ package io.mpreg.engine.queue;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.mpreg.api.Guarantee;
+import io.mpreg.api.Headers;
 import io.mpreg.api.MpregLimitException;
 import io.mpreg.api.Ulid;
 import io.mpreg.api.queue.Consumer;
@@ -63,21 +64,28 @@ class QueueModelTest {
         final boolean priority;
         final int maxRetries;
         final boolean deadLetter;
+        final boolean singleActive;
+
+        /** True if consumers have selectors and key affinity. */
+        final boolean choosy;
+
         int number;
 
         Run(long seed) {
             random = new Random(seed);
             world = new QueueFixture(QueueEngineSettings.defaults(), seed, new MemoryStore());
+            choosy = seed % 2 == 1;
             priority = random.nextInt(4) == 0;
             maxRetries = random.nextInt(3);
             deadLetter = random.nextInt(5) > 0;
+            singleActive = random.nextInt(5) == 0;
             world.client.create(
                     QueueSpec.builder(QUEUE)
                             .type(priority ? QueueType.PRIORITY : QueueType.FIFO)
                             .maxDepth(30)
                             .maxRetries(maxRetries)
                             .deadLetter(deadLetter)
-                            .singleActive(random.nextInt(5) == 0)
+                            .singleActive(singleActive)
                             .backoff(Duration.ofMillis(random.nextInt(2) * 100L))
                             .ackTimeout(Duration.ofSeconds(2))
                             .build());
@@ -112,7 +120,8 @@ class QueueModelTest {
 
         private void send() {
             QueueMessage message = QueueMessage.of("m" + number++).priority(random.nextInt(3));
-            if (random.nextInt(4) == 0) {
+            message = message.headers(Headers.of("colour", "c" + random.nextInt(3)));
+            if (random.nextInt(choosy ? 2 : 4) == 0) {
                 message = message.orderingKey("k" + random.nextInt(2));
             }
             if (random.nextInt(5) == 0) {
@@ -148,7 +157,12 @@ class QueueModelTest {
             String group = random.nextInt(3) == 0 ? "g" + random.nextInt(2) : "";
             groups.add(group);
             log.add("join " + group);
-            members.add(new Member(group, 1 + random.nextInt(4)));
+            members.add(
+                    new Member(
+                            group,
+                            1 + random.nextInt(4),
+                            choosy && random.nextBoolean() ? "c" + random.nextInt(3) : "",
+                            choosy && random.nextBoolean()));
         }
 
         private void leave() {
@@ -235,6 +249,10 @@ class QueueModelTest {
         private void drain() {
             log.add("drain");
             world.client.resume(QUEUE);
+            // A selector at the single active consumer would keep skipped messages for ever.
+            members.stream()
+                    .filter(member -> singleActive && !member.skips.isEmpty())
+                    .forEach(member -> member.consumer.close());
             groups.add("");
             groups.forEach(group -> members.add(new Member(group, 100)));
             members.add(new Member("", 100));
@@ -262,8 +280,20 @@ class QueueModelTest {
             final List<Delivery<String>> open = new ArrayList<>();
             final Consumer consumer;
 
+            /** The colour that its selector skips; empty without a selector. */
+            final String skips;
+
             Member(String group, int prefetch) {
-                ConsumerSpec spec = ConsumerSpec.of(QUEUE).prefetch(prefetch);
+                this(group, prefetch, "", false);
+            }
+
+            Member(String group, int prefetch, String skips, boolean affinity) {
+                this.skips = skips;
+                ConsumerSpec spec =
+                        ConsumerSpec.of(QUEUE)
+                                .prefetch(prefetch)
+                                .selector(skips.isEmpty() ? "" : "colour <> '" + skips + "'")
+                                .keyAffinity(affinity);
                 consumer =
                         world.client.<String>consume(
                                 group.isEmpty() ? spec : spec.group(group),
@@ -276,6 +306,7 @@ class QueueModelTest {
                 Sent message = sent.get(delivery.messageId());
                 assertThat(message).isNotNull();
                 assertThat(delivery.attempt()).isBetween(1, maxRetries + 1);
+                assertThat(delivery.headers().values().get("colour")).isNotEqualTo(skips);
                 open.add(delivery);
             }
         }

@@ -102,6 +102,11 @@ public final class GroupFeed {
         return stored && !loading && !resting && nextToLoad() < end && hasRoom();
     }
 
+    /** Returns whether messages may enter the window although no load can begin now. */
+    public boolean isPending() {
+        return !stored || loading || (resting && nextToLoad() < end);
+    }
+
     private boolean hasRoom() {
         if (window >= WINDOW) {
             return false;

@@ -12,13 +12,16 @@ import io.mpreg.api.stream.StreamStart;
 import io.mpreg.engine.monitor.Activity;
 import io.mpreg.engine.queue.capacity.QueueCapacity;
 import io.mpreg.engine.queue.dedupe.Deduplication;
+import io.mpreg.engine.queue.dispatch.DispatchOptions;
 import io.mpreg.engine.queue.record.RecordHost;
 import io.mpreg.engine.queue.record.RecordTable;
 import io.mpreg.engine.queue.spi.MessageContent;
 import io.mpreg.engine.queue.spi.QueueGauges;
 import io.mpreg.engine.queue.spi.QueueStore;
+import io.mpreg.engine.queue.spi.StoredMessage;
 import io.mpreg.engine.queue.spi.StoredQueue;
 import io.mpreg.engine.queue.spi.StreamStore;
+import io.mpreg.engine.queue.spi.client.ConsumerEnd;
 import io.mpreg.engine.queue.spi.client.DeliverySink;
 import io.mpreg.engine.queue.spi.subscription.QueueSubscription;
 import io.mpreg.engine.queue.state.ConsumerState;
@@ -40,6 +43,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.ReentrantLock;
@@ -47,6 +51,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -433,6 +438,18 @@ public final class LiveQueue implements StreamHost, RecordHost {
         }
     }
 
+    /** Offers a FIRE_AND_FORGET message to the consumers. Selectors run before the lock. */
+    void deliverUrgent(StoredMessage message) {
+        List<ConsumerState> selecting = state.groups().selecting();
+        Set<ConsumerState> selected =
+                selecting.isEmpty()
+                        ? Set.of()
+                        : selecting.stream()
+                                .filter(consumer -> consumer.options().matches(message))
+                                .collect(Collectors.toSet());
+        run(s -> s.deliveries().deliverUrgent(message, selected));
+    }
+
     @Override
     public void save() {
         definition.save();
@@ -477,11 +494,20 @@ public final class LiveQueue implements StreamHost, RecordHost {
         if (stream == null && !from.equals(StreamPosition.NEXT)) {
             throw QueueArguments.noStream("from", name, "a start at " + from);
         }
-        LocalConsumer.Request request = new LocalConsumer.Request(spec, id, client, type, listener);
+        DispatchOptions options = DispatchOptions.of(spec, client.pulls());
+        checkSelector(options);
+        LocalConsumer.Request request =
+                new LocalConsumer.Request(spec, options, id, client, type, listener);
         // The group is stored before it gets a delivery.
         return joinOrdinary(group)
                 .map(live -> live.attach(group, from, start -> seat(request, Optional.of(start))))
                 .orElseGet(() -> seat(request, Optional.empty()));
+    }
+
+    private void checkSelector(DispatchOptions options) {
+        if (stream != null && options.selects()) {
+            throw QueueArguments.noSelector(name);
+        }
     }
 
     private LocalConsumer seat(LocalConsumer.Request request, Optional<StreamStart> start) {
@@ -490,6 +516,7 @@ public final class LiveQueue implements StreamHost, RecordHost {
                 call(
                         s -> {
                             checkOpen();
+                            checkSelector(request.options());
                             LocalConsumer consumer = new LocalConsumer(this, s, request, start);
                             s.attach(consumer, request.client().seat()).ifPresent(earlier::add);
                             return consumer;
@@ -505,7 +532,7 @@ public final class LiveQueue implements StreamHost, RecordHost {
         }
         beginStep();
         try {
-            return state.deliveries().take(consumer, into);
+            return state.dispatcher().take(consumer, into);
         } finally {
             endStep(QueueStore.Progress.IGNORED);
         }
@@ -576,13 +603,19 @@ public final class LiveQueue implements StreamHost, RecordHost {
         beforeSave.run();
         save();
         if (log != null) {
-            run(
-                    s -> {
-                        beginStream(log);
-                        s.streamGroups().beginAtZero();
-                    });
+            call(s -> becomeStream(s, log))
+                    .forEach(ended -> local(ended).reportEnd(QueueArguments.noSelector(name)));
         }
         stream().ifPresent(LiveStream::watch);
+    }
+
+    /** Returns the consumers that have ended, because a stream serves no selector. */
+    private List<ConsumerState> becomeStream(QueueState s, StreamStore log) {
+        List<ConsumerState> selecting = s.groups().selecting();
+        selecting.forEach(consumer -> s.detach(consumer, ConsumerEnd.CLOSED));
+        beginStream(log);
+        s.streamGroups().beginAtZero();
+        return selecting;
     }
 
     public void pause(boolean paused) {

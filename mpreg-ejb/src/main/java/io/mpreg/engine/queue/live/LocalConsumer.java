@@ -12,6 +12,10 @@ import io.mpreg.concurrent.CooperativeTask;
 import io.mpreg.engine.gate.Action;
 import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.gate.ClientContext;
+import io.mpreg.engine.queue.dispatch.Candidate;
+import io.mpreg.engine.queue.dispatch.Candidate.Verdict;
+import io.mpreg.engine.queue.dispatch.DispatchOptions;
+import io.mpreg.engine.queue.dispatch.ScanReader;
 import io.mpreg.engine.queue.spi.ConsumerIdKind;
 import io.mpreg.engine.queue.spi.ConsumerName;
 import io.mpreg.engine.queue.spi.MessageContent;
@@ -19,18 +23,21 @@ import io.mpreg.engine.queue.spi.QueueEngineSettings;
 import io.mpreg.engine.queue.spi.StoredMessage;
 import io.mpreg.engine.queue.spi.client.ConsumerEnd;
 import io.mpreg.engine.queue.spi.client.DeliverySink;
+import io.mpreg.engine.queue.spi.client.Grant;
 import io.mpreg.engine.queue.spi.client.NodeConsumer;
 import io.mpreg.engine.queue.state.ConsumerState;
 import io.mpreg.engine.queue.state.ConsumerState.Seat;
 import io.mpreg.engine.queue.state.Copy;
-import io.mpreg.engine.queue.state.Deliveries;
+import io.mpreg.engine.queue.state.Dispatcher;
 import io.mpreg.engine.queue.state.QueueState;
 import io.mpreg.engine.route.TrafficClass;
 import io.mpreg.engine.time.Deadlines;
 import io.mpreg.wire.text.LogText;
 import java.lang.System.Logger;
 import java.lang.reflect.Type;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -67,12 +74,22 @@ public final class LocalConsumer extends ConsumerState implements NodeConsumer, 
     private final LocalDelivery[] batch = new LocalDelivery[BATCH];
     private final ReadAhead ahead;
     private int handed;
+
+    /** True once a message that the selector could not read may be delivered. */
+    private boolean verifies;
+
     private final Object quiet = new Object();
 
     @SuppressWarnings("UnnecessaryLambda") // Saves an allocation per wake-up.
     private final Runnable waking = () -> resume(this);
 
     private @Nullable Thread runner;
+
+    /** The limit of a grant's bytes. */
+    private final long maxBytes;
+
+    /** The open grant of a pull consumer. It is set within the step that opens it. */
+    private volatile @Nullable OpenGrant open;
 
     /** Creates a consumer within a step. It joins its group, and is not attached yet. */
     LocalConsumer(LiveQueue live, QueueState state, Request request, Optional<StreamStart> start) {
@@ -82,9 +99,11 @@ public final class LocalConsumer extends ConsumerState implements NodeConsumer, 
                         new ConsumerName(request.group(), request.id), request.client.idOwner()),
                 request.spec.id().map(ConsumerIdKind::of).orElse(ConsumerIdKind.NONE),
                 request.spec.exclusive(),
-                prefetch(request.spec, live.shared().settings));
+                prefetch(request.spec, live.shared().settings),
+                request.options);
         this.live = live;
-        this.bytesLeft = request.client.maxUnsettledBytes();
+        this.maxBytes = request.client.maxUnsettledBytes();
+        this.bytesLeft = maxBytes;
         this.id = request.id;
         this.spec = request.spec;
         this.start = start;
@@ -100,6 +119,7 @@ public final class LocalConsumer extends ConsumerState implements NodeConsumer, 
     /** The arguments of {@link LiveQueue#attach}. */
     record Request(
             ConsumerSpec spec,
+            DispatchOptions options,
             String id,
             Client client,
             Type type,
@@ -109,13 +129,28 @@ public final class LocalConsumer extends ConsumerState implements NodeConsumer, 
         }
     }
 
-    /** The client that owns a consumer. */
+    /**
+     * The client that owns a consumer.
+     *
+     * @param pulls true if the consumer has credit only during a {@link #grant}
+     */
     public record Client(
             ClientContext context,
             Completions completions,
             long maxUnsettledBytes,
             Optional<String> otherNode,
-            Seat seat) {
+            Seat seat,
+            boolean pulls) {
+        /** Creates the client of a consumer whose settlements renew its credit. */
+        public Client(
+                ClientContext context,
+                Completions completions,
+                long maxUnsettledBytes,
+                Optional<String> otherNode,
+                Seat seat) {
+            this(context, completions, maxUnsettledBytes, otherNode, seat, false);
+        }
+
         /** Creates a client on this node, whose deliveries only the prefetch limits. */
         public Client(ClientContext context, Completions completions) {
             this(context, completions, Long.MAX_VALUE, Optional.empty(), Seat.NONE);
@@ -123,7 +158,12 @@ public final class LocalConsumer extends ConsumerState implements NodeConsumer, 
 
         /** Returns this client for a consumer that follows its queue. */
         public Client at(Seat place) {
-            return new Client(context, completions, maxUnsettledBytes, otherNode, place);
+            return new Client(context, completions, maxUnsettledBytes, otherNode, place, pulls);
+        }
+
+        /** Returns this client for a pull consumer. */
+        public Client pulling() {
+            return new Client(context, completions, maxUnsettledBytes, otherNode, seat, true);
         }
 
         /**
@@ -156,6 +196,21 @@ public final class LocalConsumer extends ConsumerState implements NodeConsumer, 
     public void request(int deliveries) {
         QueueArguments.atLeastOne("n", deliveries);
         live.run(s -> s.groups().addCredit(this, deliveries));
+    }
+
+    /** Gives a pull consumer credit for some deliveries, once. Its former grant must have ended. */
+    public Grant grant(int max) {
+        QueueArguments.atLeastOne("max", max);
+        OpenGrant next = new OpenGrant();
+        live.run(
+                s -> {
+                    if (open != null) {
+                        throw new IllegalStateException("the former grant has not ended");
+                    }
+                    s.dispatcher().grant(this, max, maxBytes);
+                    open = next;
+                });
+        return next;
     }
 
     @Override
@@ -279,10 +334,21 @@ public final class LocalConsumer extends ConsumerState implements NodeConsumer, 
             if (count == 0) {
                 return false;
             }
-            if (count == Deliveries.LOAD) {
+            if (count == Dispatcher.GRANT_ENDED) {
+                Objects.requireNonNull(open).end();
+                return false;
+            }
+            if (count == Dispatcher.LOAD) {
                 live.stream().orElseThrow().load(this);
                 left -= BATCH;
                 continue;
+            }
+            if (count == Dispatcher.SCAN) {
+                left -= Math.max(1, scan());
+                continue;
+            }
+            if (options().pulls()) {
+                Objects.requireNonNull(open).given += count;
             }
             setRunner(Thread.currentThread());
             try {
@@ -301,6 +367,23 @@ public final class LocalConsumer extends ConsumerState implements NodeConsumer, 
             markAvailable(live.shared().now());
         }
         return true;
+    }
+
+    /** Shows the selector the next messages, and returns their number. */
+    private int scan() {
+        List<Candidate> batch = live.call(s -> s.dispatcher().beginScan(this));
+        List<Verdict> verdicts =
+                new ScanReader(live.shared().store, live.shared().readAhead)
+                        .examine(batch, options().selector());
+        verifies |= !live.call(s -> s.dispatcher().endScan(this, batch, verdicts));
+        return batch.size();
+    }
+
+    private boolean isSelected(LocalDelivery delivery, MessageContent content) {
+        Copy copy = delivery.copy();
+        return options()
+                .selector()
+                .matches(copy.id(), copy.sentAt(), copy.terms().priority(), content.headers());
     }
 
     private void setRunner(@Nullable Thread thread) {
@@ -333,6 +416,10 @@ public final class LocalConsumer extends ConsumerState implements NodeConsumer, 
             } else {
                 live.run(s -> s.deliveries().postpone(delivery, POSTPONE_MS));
             }
+            return;
+        }
+        if (verifies && delivery.hasCopy() && !isSelected(delivery, content)) {
+            live.run(s -> s.deliveries().release(delivery));
             return;
         }
         delivery.handed(live.shared().platform.clock().nanos());
@@ -425,6 +512,38 @@ public final class LocalConsumer extends ConsumerState implements NodeConsumer, 
         }
         if (interrupted) {
             Thread.currentThread().interrupt();
+        }
+    }
+
+    private final class OpenGrant implements Grant {
+        private final CompletableFuture<Integer> result = new CompletableFuture<>();
+
+        /** Used only by the delivering task. */
+        private int given;
+
+        @Override
+        public void drain() {
+            live.run(
+                    s -> {
+                        if (open == this) {
+                            s.dispatcher().drain(LocalConsumer.this);
+                        }
+                    });
+        }
+
+        @Override
+        public CompletableFuture<Integer> ended() {
+            return result;
+        }
+
+        void end() {
+            open = null;
+            // Such a queue is paused, and its messages wait at the next owner.
+            if (given == 0 && (live.isLeaving() || live.isClosed())) {
+                result.completeExceptionally(live.moving());
+            } else {
+                result.complete(given);
+            }
         }
     }
 }

@@ -185,6 +185,16 @@ public final class QueueArguments {
                         + "' keeps no acknowledged messages; configure it with retainMs or retainBytes");
     }
 
+    /** Returns the refusal of a consumer's selector at a stream. */
+    static MpregRequestException noSelector(String stream) {
+        return MpregRequestException.field(
+                "selector",
+                "queue '"
+                        + stream
+                        + "' is a stream, whose groups cannot leave messages behind; skip them in"
+                        + " the listener, or use an ordinary queue");
+    }
+
     /** Validates a time to live; zero means no expiry. */
     public static Optional<Duration> lifetime(Duration time) {
         return time.isZero() ? Optional.empty() : Optional.of(positive("ttlMs", time));

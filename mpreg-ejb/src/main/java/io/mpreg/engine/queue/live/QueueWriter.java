@@ -264,7 +264,7 @@ public final class QueueWriter {
             throw shared.memory.refusal("the message");
         }
         shared.events.enqueued(queue.topics(), message);
-        queue.run(s -> s.deliveries().deliverUrgent(message));
+        queue.deliverUrgent(message);
         return outcome;
     }
 

@@ -49,13 +49,24 @@ public record QueueGauges(
      */
     public record Stream(StreamInfo info, Map<String, Long> missedHere, long fullWindows) {}
 
-    /** The counts since the node's start, and the rates of the last ten seconds. */
+    /**
+     * The counts since the node's start, and the rates of the last ten seconds.
+     *
+     * @param examined the waiting messages that the selectors of consumers have examined
+     * @param rescans the times that a selector's bookkeeping was full, so that it examines messages
+     *     again
+     * @param forgottenKeys the ordering keys without messages that their bound has taken from their
+     *     consumers
+     */
     public record Counts(
             long sent,
             long acknowledged,
             long redelivered,
             long dead,
             long expired,
+            long examined,
+            long rescans,
+            long forgottenKeys,
             double sentPerSecond,
             double acknowledgedPerSecond) {}
 }

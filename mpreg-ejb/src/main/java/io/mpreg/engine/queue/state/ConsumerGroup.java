@@ -4,6 +4,7 @@ import io.mpreg.engine.queue.cursor.GroupFeed;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,8 +18,11 @@ public final class ConsumerGroup {
     final ReadyCopies ready;
     final List<ConsumerState> consumers = new ArrayList<>(1);
 
-    /** The consumers that have credit and wait for a message. */
+    /** The consumers without a selector that have credit and wait for a message. */
     final ArrayDeque<ConsumerState> idle = new ArrayDeque<>(1);
+
+    /** The number of consumers that pull. */
+    int pulling;
 
     @Nullable String name;
 
@@ -67,12 +71,14 @@ public final class ConsumerGroup {
      * Returns the next consumer, round robin, that can take a FIRE_AND_FORGET message.
      *
      * @param active the number of active consumers
+     * @param selected the consumers with a selector that the message matches
      */
-    @Nullable ConsumerState nextForUrgent(int active) {
+    @Nullable ConsumerState nextForUrgent(int active, Set<ConsumerState> selected) {
         for (int i = 0; i < active; i++) {
             turn = (turn + 1) % active;
             ConsumerState consumer = consumers.get(turn);
-            if (consumer.acceptsUrgent()) {
+            if (consumer.acceptsUrgent()
+                    && (!consumer.options.selects() || selected.contains(consumer))) {
                 return consumer;
             }
         }

@@ -12,12 +12,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The consumer groups of a queue, at least one, and the rules for waking their consumers. Guarded
- * by the queue's lock, except for {@link #mask()}.
+ * by the queue's lock, except for {@link #mask()} and {@link #selecting()}.
  *
  * <p>A <i>roll call</i> lasts from the moment a node takes a queue over until the consumers of the
  * former owner have returned. Meanwhile the attached consumers are not all, so nothing is concluded
@@ -35,6 +36,7 @@ public final class ConsumerGroups {
     private final @Nullable ConsumerGroup[] byBit = new @Nullable ConsumerGroup[MAX_GROUPS];
     private final List<ConsumerGroup> all = new ArrayList<>(1);
     private volatile long mask;
+    private volatile List<ConsumerState> selecting = List.of();
     private boolean paused;
     private boolean stream;
     private long highestRank;
@@ -62,6 +64,11 @@ public final class ConsumerGroups {
     /** Returns the current groups, one bit each. */
     public long mask() {
         return mask;
+    }
+
+    /** Returns the attached consumers that have a selector. */
+    public List<ConsumerState> selecting() {
+        return selecting;
     }
 
     List<ConsumerGroup> all() {
@@ -218,13 +225,21 @@ public final class ConsumerGroups {
                         && consumer.group.consumers.get(0) == consumer);
     }
 
+    /** Returns whether a consumer that finds no copy cannot know yet that none waits for it. */
+    boolean isUndecided(ConsumerState consumer) {
+        GroupFeed feed = consumer.group.feed;
+        return !paused
+                && ((singleActive && consumer.provisional)
+                        || (feed != null && feed.isPending() && isActive(consumer)));
+    }
+
     /** Returns the next active consumer that can take a FIRE_AND_FORGET message. */
-    @Nullable ConsumerState nextForUrgent(ConsumerGroup group) {
+    @Nullable ConsumerState nextForUrgent(ConsumerGroup group, Set<ConsumerState> selected) {
         int there = group.consumers.size();
         if (paused || there == 0 || !isActive(group.consumers.get(0))) {
             return null;
         }
-        return group.nextForUrgent(singleActive ? 1 : there);
+        return group.nextForUrgent(singleActive ? 1 : there, selected);
     }
 
     /** Makes a consumer wait for a message or for credit. */
@@ -237,7 +252,8 @@ public final class ConsumerGroups {
             return;
         }
         consumer.activity = ConsumerState.Activity.IDLE;
-        if (isActive(consumer)) {
+        // A selector might skip the copy for which one consumer is woken; it watches the line.
+        if (isActive(consumer) && !consumer.options.selects()) {
             consumer.group.idle.addLast(consumer);
         }
     }
@@ -249,7 +265,7 @@ public final class ConsumerGroups {
         }
         consumer.markAvailable(step.now());
         boolean work = consumer.group.hasWork() && isActive(consumer);
-        if (!paused && (work || consumer.ready.deliverable() > 0)) {
+        if (!paused && (work || consumer.hasOwnWork())) {
             consumer.activity = ConsumerState.Activity.BUSY;
             step.effects().wake(consumer);
         } else {
@@ -260,7 +276,9 @@ public final class ConsumerGroups {
     /** Wakes a consumer if it is idle. */
     void wake(ConsumerState consumer) {
         if (consumer.activity == ConsumerState.Activity.IDLE) {
-            consumer.group.idle.remove(consumer);
+            if (!consumer.options.selects()) {
+                consumer.group.idle.remove(consumer);
+            }
             consumer.activity = ConsumerState.Activity.BUSY;
             step.effects().wake(consumer);
         }
@@ -281,10 +299,16 @@ public final class ConsumerGroups {
         }
     }
 
-    /** Wakes an idle consumer if its group can load messages from the stream. */
+    /**
+     * Wakes an idle consumer if its group can load messages from the stream, and the pull consumers
+     * that may have waited for the end of a load.
+     */
     void wakeToLoad(ConsumerGroup group) {
         if (group.feed != null && !group.idle.isEmpty() && group.feed.canLoad()) {
             wakeOne(group);
+        }
+        if (group.feed != null && group.pulling > 0) {
+            group.consumers.stream().filter(ConsumerState::isDraining).forEach(this::wake);
         }
     }
 
@@ -300,7 +324,7 @@ public final class ConsumerGroups {
         for (ConsumerGroup group : all) {
             wakeAll(group);
             for (ConsumerState consumer : group.consumers) {
-                if (consumer.ready.deliverable() > 0) {
+                if (consumer.hasOwnWork() || (consumer.options.selects() && group.hasWork())) {
                     wake(consumer);
                 }
             }
@@ -348,7 +372,15 @@ public final class ConsumerGroups {
             at--;
         }
         there.add(at, consumer);
+        count(consumer, 1);
         consumer.markAvailable(step.now());
+    }
+
+    private void count(ConsumerState consumer, int change) {
+        consumer.group.pulling += consumer.grant == null ? 0 : change;
+        if (consumer.options.selects()) {
+            selecting = consumers().stream().filter(one -> one.options.selects()).toList();
+        }
     }
 
     long highestRank() {
@@ -374,7 +406,7 @@ public final class ConsumerGroups {
         for (ConsumerState consumer : consumers()) {
             if (consumer.provisional) {
                 consumer.provisional = false;
-                if (singleActive && isActive(consumer)) {
+                if (singleActive && (isActive(consumer) || consumer.isDraining())) {
                     wake(consumer);
                 }
             }
@@ -387,6 +419,7 @@ public final class ConsumerGroups {
         boolean first = group.consumers.indexOf(consumer) == 0;
         consumer.activity = ConsumerState.Activity.BUSY;
         group.consumers.remove(consumer);
+        count(consumer, -1);
         group.idle.remove(consumer);
         if (group.consumers.isEmpty()) {
             group.emptySince = step.now();

@@ -1,11 +1,14 @@
 package io.mpreg.engine.queue.state;
 
+import io.mpreg.engine.queue.counters.QueueCounters.EventRate;
+import io.mpreg.engine.queue.dispatch.Choice;
+import io.mpreg.engine.queue.dispatch.DispatchOptions;
+import io.mpreg.engine.queue.dispatch.OneShotCredit;
 import io.mpreg.engine.queue.spi.ConsumerGauges;
 import io.mpreg.engine.queue.spi.ConsumerIdKind;
 import io.mpreg.engine.queue.spi.ConsumerName;
 import io.mpreg.engine.queue.spi.StoredMessage;
 import io.mpreg.engine.queue.spi.subscription.Tenancy;
-import io.mpreg.engine.queue.state.QueueCounters.EventRate;
 import java.util.ArrayDeque;
 import java.util.LinkedHashSet;
 import java.util.Set;
@@ -57,6 +60,16 @@ public abstract class ConsumerState {
     final ConsumerName name;
     final ConsumerIdKind idKind;
     final boolean exclusive;
+    final DispatchOptions options;
+
+    /** Null unless the consumer pulls. */
+    final @Nullable OneShotCredit grant;
+
+    /** Null unless the consumer is attached, and has a selector or key affinity. */
+    @Nullable Choice choice;
+
+    /** Null unless the consumer is attached, and has key affinity. */
+    ReadyCopies.@Nullable Owner keys;
 
     /** The consumer's copies of BROADCAST and QUORUM messages. */
     final Set<Copy.Directed> copies = new LinkedHashSet<>(0);
@@ -102,7 +115,10 @@ public abstract class ConsumerState {
             ConsumerName name,
             ConsumerIdKind idKind,
             boolean exclusive,
-            int prefetch) {
+            int prefetch,
+            DispatchOptions options) {
+        this.options = options;
+        this.grant = options.pulls() ? new OneShotCredit() : null;
         this.group = group;
         this.name = name;
         this.idKind = idKind;
@@ -118,7 +134,7 @@ public abstract class ConsumerState {
     protected abstract DeliveryState newUrgentDelivery(
             StoredMessage message, long number, long now);
 
-    /** Arranges for {@link Deliveries#take} to be called soon. Called after the lock. */
+    /** Arranges for {@link Dispatcher#take} to be called soon. Called after the lock. */
     protected abstract void wake();
 
     /** Returns the key of the consumer's {@link Seat}. */
@@ -176,7 +192,33 @@ public abstract class ConsumerState {
 
     /** Returns the number of further deliveries that the consumer may have. */
     final int credit() {
+        if (grant != null) {
+            return grant.left();
+        }
         return bytesLeft > 0 ? limit - unsettled : 0;
+    }
+
+    final boolean isDraining() {
+        return grant != null && grant.isDraining();
+    }
+
+    /** Returns the next copy by the consumer's {@link Choice}; null without either. */
+    final Choice.@Nullable Next next(boolean active) {
+        return choice == null ? null : choice.next(active, isDraining());
+    }
+
+    /** Returns the number of deliverable copies of the consumer's ordering keys. */
+    final int keyed() {
+        return keys == null ? 0 : keys.line.deliverable();
+    }
+
+    /** Returns whether a copy is deliverable that no other consumer can take. */
+    final boolean hasOwnWork() {
+        return ready.deliverable() > 0 || keyed() > 0;
+    }
+
+    public final DispatchOptions options() {
+        return options;
     }
 
     final void addCredit(int more) {
@@ -184,7 +226,7 @@ public abstract class ConsumerState {
     }
 
     final boolean acceptsUrgent() {
-        return urgent.size() < limit;
+        return urgent.size() < (grant == null ? limit : grant.left());
     }
 
     final void countAcknowledgement(long now) {
@@ -199,7 +241,7 @@ public abstract class ConsumerState {
         return new ConsumerGauges(
                 name.group(),
                 unsettled,
-                limit,
+                grant == null ? limit : unsettled + grant.left(),
                 acknowledged,
                 acknowledging == null ? 0 : acknowledging.perSecond(now));
     }

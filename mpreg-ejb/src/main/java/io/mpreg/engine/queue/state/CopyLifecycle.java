@@ -54,6 +54,7 @@ import io.mpreg.api.queue.QueueSettings;
 import io.mpreg.concurrent.TransitionTable;
 import io.mpreg.concurrent.TransitionTable.Transition;
 import io.mpreg.engine.queue.capacity.QueueCapacity;
+import io.mpreg.engine.queue.counters.QueueCounters;
 import io.mpreg.engine.queue.dedupe.Deduplication;
 import io.mpreg.engine.queue.spi.ConsumerName;
 import io.mpreg.engine.queue.spi.DeadLetterCause;

@@ -2,7 +2,7 @@ package io.mpreg.engine.queue.state;
 
 import io.mpreg.api.queue.QueueSettings;
 import io.mpreg.engine.queue.capacity.QueueMemory;
-import io.mpreg.engine.queue.cursor.GroupFeed;
+import io.mpreg.engine.queue.counters.QueueCounters;
 import io.mpreg.engine.queue.retry.RedeliveryPolicy;
 import io.mpreg.engine.queue.spi.DeadLetterCause;
 import io.mpreg.engine.queue.spi.StoredMessage;
@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -25,9 +26,6 @@ public final class Deliveries {
 
     /** The pause that stands for the queue's own backoff. */
     public static final long DEFAULT_PAUSE = -1;
-
-    /** The result of a {@link #take} after which the consumer has to load from its stream. */
-    public static final int LOAD = -1;
 
     final AckTimeouts inFlight = new AckTimeouts();
 
@@ -72,11 +70,15 @@ public final class Deliveries {
         redelivery = new RedeliveryPolicy(changed, maxBackoff);
     }
 
-    /** Gives a FIRE_AND_FORGET message to one consumer in each group that can take it now. */
-    public void deliverUrgent(StoredMessage message) {
+    /**
+     * Gives a FIRE_AND_FORGET message to one consumer in each group that can take it now.
+     *
+     * @param selected the consumers with a selector that the message matches
+     */
+    public void deliverUrgent(StoredMessage message, Set<ConsumerState> selected) {
         counters.sent(step.now());
         for (ConsumerGroup group : groups.all()) {
-            ConsumerState consumer = groups.nextForUrgent(group);
+            ConsumerState consumer = groups.nextForUrgent(group, selected);
             if (consumer != null) {
                 DeliveryState delivery =
                         consumer.newUrgentDelivery(message, nextNumber++, step.now());
@@ -88,64 +90,7 @@ public final class Deliveries {
         }
     }
 
-    /**
-     * Fills a consumer's batch, within its credit and its fair share of the group's copies.
-     *
-     * @return the number of deliveries, or {@link #LOAD}; after 0 the consumer waits until it is
-     *     woken
-     */
-    public int take(ConsumerState consumer, DeliveryState[] into) {
-        return throttle == null ? take(consumer, into, into.length) : throttle.take(consumer, into);
-    }
-
-    /** Takes up to a number of deliveries, whatever the throttle says. */
-    int take(ConsumerState consumer, DeliveryState[] into, int limit) {
-        int count = 0;
-        DeliveryState urgent;
-        while (count < limit && (urgent = pollUrgent(consumer)) != null) {
-            counters.delivered(step.now());
-            into[count++] = urgent;
-        }
-        ConsumerGroup group = consumer.group;
-        if (!groups.isPaused() && !consumer.gone) {
-            boolean active = groups.isActive(consumer);
-            int members = group.consumers.size();
-            int max = Math.min(limit, count + consumer.credit());
-            int fair = members == 1 ? max : count + group.ready.deliverable() / (2 * members) + 1;
-            while (count < max && consumer.bytesLeft > 0) {
-                Copy copy = consumer.ready.take();
-                if (copy == null && active && count < fair) {
-                    copy = group.ready.take();
-                }
-                if (copy == null) {
-                    break;
-                }
-                if (step.hasExpired(copy)) {
-                    expire(copy, Event.SKIP);
-                } else {
-                    into[count++] = deliver(copy, consumer);
-                }
-            }
-            if (count == 0 && active && group.feed != null && mustLoad(consumer, group.feed)) {
-                return LOAD;
-            }
-        }
-        if (count == 0) {
-            groups.suspend(consumer);
-        } else if (group.hasWork()) {
-            groups.wakeOne(group);
-        }
-        return count;
-    }
-
-    private boolean mustLoad(ConsumerState consumer, GroupFeed feed) {
-        if (consumer.credit() > 0 && feed.beginsToWait()) {
-            counters.fullWindows++;
-        }
-        return consumer.credit() > 0 && feed.canLoad();
-    }
-
-    private @Nullable DeliveryState pollUrgent(ConsumerState consumer) {
+    @Nullable DeliveryState pollUrgent(ConsumerState consumer) {
         DeliveryState next = consumer.urgent.pollFirst();
         if (next != null) {
             memory.releaseUrgent(next.heapBytes());
@@ -153,7 +98,7 @@ public final class Deliveries {
         return next;
     }
 
-    private DeliveryState deliver(Copy copy, ConsumerState consumer) {
+    DeliveryState deliver(Copy copy, ConsumerState consumer) {
         copies.fire(copy, Event.DELIVER);
         if (copy instanceof Copy.Streamed streamed) {
             streamed.tellMissed();
@@ -229,7 +174,7 @@ public final class Deliveries {
         if (step.hasExpired(copy)) {
             expire(copy, Event.DISCARD);
         } else if (wait > 0) {
-            copies.fire(copy, Event.BACK_OFF, Deadlines.after(step.now(), wait));
+            pause(copy, Event.BACK_OFF, wait);
         } else {
             requeue(copy, Event.RETRY);
         }
@@ -284,7 +229,14 @@ public final class Deliveries {
         if (delivery.copy() instanceof Copy.Directed copy && copy.fanOut().hasEnded()) {
             fanOut.cancel(copy);
         } else {
-            copies.fire(delivery.copy(), Event.POSTPONE, Deadlines.after(step.now(), pause));
+            pause(delivery.copy(), Event.POSTPONE, pause);
+        }
+    }
+
+    private void pause(Copy copy, Event event, long millis) {
+        copies.fire(copy, event, Deadlines.after(step.now(), millis));
+        if (!(copy instanceof Copy.Directed)) {
+            groups.at(copy.group).ready.recall(copy);
         }
     }
 

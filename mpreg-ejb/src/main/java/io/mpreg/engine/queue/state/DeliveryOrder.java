@@ -1,7 +1,8 @@
 package io.mpreg.engine.queue.state;
 
+import io.mpreg.engine.queue.dispatch.CopyPosition;
+import io.mpreg.engine.queue.dispatch.OrderedRing;
 import io.mpreg.engine.queue.spi.BrowsePosition;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -10,36 +11,43 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** The deliverable copies, in the order of the queue's type. */
+/**
+ * The deliverable copies, in the order of the queue's type. A selector takes copies from the
+ * middle, and they return there, so no change may cost more in a deeper queue.
+ */
 abstract sealed class DeliveryOrder {
 
     static DeliveryOrder of(boolean byPriority) {
-        return byPriority ? new ByPriority() : new ByOrder();
+        return byPriority ? new ByPriority() : new ByOrder(true);
     }
 
+    abstract CopyPosition positionOf(Copy copy);
+
     abstract void insert(Copy copy);
+
+    /** Returns the first copy, even an ended one. */
+    abstract @Nullable Copy peek();
 
     /** Removes and returns the first copy. */
     abstract @Nullable Copy poll();
 
+    /** Removes and returns the ready copy at a position. */
+    abstract @Nullable Copy remove(CopyPosition position);
+
     /** Removes the copies that are no longer ready. The others keep their identity. */
     abstract void removeEnded();
-
-    private static void removeEnded(CopyRing ring) {
-        List<Copy> live = new ArrayList<>();
-        for (Copy copy = ring.poll(); copy != null; copy = ring.poll()) {
-            if (copy.state == Copy.State.READY) {
-                live.add(copy);
-            }
-        }
-        live.forEach(ring::insert);
-    }
 
     /** Visits the copies in order, including ended ones, until the sink returns false. */
     abstract boolean forEach(Predicate<Copy> sink);
 
     /** Visits the copies after a position until the sink returns false. */
     abstract void after(BrowsePosition place, Predicate<Copy> sink);
+
+    /**
+     * Shows the copies from a position on until the sink returns false. Packed copies stay packed,
+     * so the sink must not change or keep what it gets.
+     */
+    abstract boolean show(CopyPosition from, Predicate<Copy> sink);
 
     /**
      * First in, first out. The first copies lie in a ring, and the rest of a deep queue in blocks.
@@ -49,68 +57,140 @@ abstract sealed class DeliveryOrder {
         private static final int RING_COPIES = 1024;
 
         private final CopyRing ring = new CopyRing();
-        private final ArrayDeque<Block> blocks = new ArrayDeque<>(0);
+        private final BlockRing blocks = new BlockRing();
+        private final boolean packs;
+
+        ByOrder(boolean packs) {
+            this.packs = packs;
+        }
+
+        boolean isEmpty() {
+            return ring.size() == 0 && blocks.size() == 0;
+        }
+
+        @Override
+        CopyPosition positionOf(Copy copy) {
+            return new CopyPosition(0, copy.order);
+        }
 
         @Override
         void insert(Copy copy) {
-            if (belongsInLastBlock(copy)) {
-                if (blocks.isEmpty() || blocks.getLast().isFull()) {
-                    blocks.addLast(new Block(copy));
+            int count = blocks.size();
+            if (count == 0
+                    ? ring.size() < RING_COPIES || !ring.isLast(copy.order)
+                    : copy.order < blocks.get(0).firstOrder) {
+                insertInRing(copy);
+            } else if (blocks.isLast(copy.order)) {
+                if (count == 0 || blocks.get(count - 1).isFull()) {
+                    blocks.insert(count++, new Block(copy, packs));
                 }
-                blocks.getLast().add(copy);
-                return;
+                blocks.get(count - 1).add(copy);
+            } else {
+                insertInBlock(copy);
             }
-            while (!blocks.isEmpty() && blocks.getFirst().firstOrder <= copy.order) {
-                moveBlockToRing();
-            }
+        }
+
+        private void insertInRing(Copy copy) {
             ring.insert(copy);
+            if (ring.size() >= 2 * RING_COPIES) {
+                Block tail = new Block(ring.get(ring.size() - Block.COPIES), false);
+                for (int left = Block.COPIES; left > 0; left--) {
+                    tail.add(ring.remove(ring.size() - left));
+                }
+                blocks.insert(0, tail);
+            }
         }
 
-        private boolean belongsInLastBlock(Copy copy) {
-            return blocks.isEmpty()
-                    ? ring.size() >= RING_COPIES && ring.isLast(copy.order)
-                    : blocks.getLast().lastOrder <= copy.order;
+        private void insertInBlock(Copy copy) {
+            int at = blocks.after(copy.order);
+            Block block = blocks.get(at);
+            block.insert(copy);
+            if (block.size() >= 2 * Block.COPIES) {
+                blocks.insert(at, block.splitOffFront());
+            }
         }
 
-        private void moveBlockToRing() {
-            // Not visit(): a dead block in the old generation would keep its young copies alive.
-            blocks.removeFirst().unpack().forEach(ring::insert);
+        @Override
+        @Nullable Copy peek() {
+            return fillRing() ? ring.get(0) : null;
         }
 
         @Override
         @Nullable Copy poll() {
-            if (ring.size() == 0 && !blocks.isEmpty()) {
-                moveBlockToRing();
+            return fillRing() ? ring.remove(0) : null;
+        }
+
+        private boolean fillRing() {
+            if (ring.size() == 0 && blocks.size() > 0) {
+                // Not visit(): a dead block in the old generation would keep its young copies
+                // alive.
+                blocks.remove(0).unpack().forEach(ring::insert);
             }
-            return ring.poll();
+            return ring.size() > 0;
+        }
+
+        /* An ended copy may have the order number of a ready one. */
+        @Override
+        @Nullable Copy remove(CopyPosition position) {
+            long order = position.order();
+            for (int i = ring.after(order - 1);
+                    i < ring.size() && ring.get(i).order == order;
+                    i++) {
+                if (ring.get(i).state == Copy.State.READY) {
+                    return ring.remove(i);
+                }
+            }
+            for (int i = blocks.after(order - 1);
+                    i < blocks.size() && blocks.get(i).firstOrder <= order;
+                    i++) {
+                Copy copy = blocks.get(i).remove(order);
+                if (copy != null) {
+                    if (blocks.get(i).size() == 0) {
+                        blocks.remove(i);
+                    }
+                    return copy;
+                }
+            }
+            return null;
         }
 
         @Override
         void removeEnded() {
-            DeliveryOrder.removeEnded(ring);
+            ring.removeIf(copy -> copy.state != Copy.State.READY);
             blocks.removeIf(Block::removeEnded);
         }
 
         @Override
         boolean forEach(Predicate<Copy> sink) {
-            return after(-1, sink);
+            return after(-1, true, sink);
         }
 
         @Override
         void after(BrowsePosition place, Predicate<Copy> sink) {
-            after(place.order(), sink);
+            after(place.order(), true, sink);
         }
 
-        private boolean after(long order, Predicate<Copy> sink) {
-            if (!ring.after(order, sink)) {
-                return false;
+        @Override
+        boolean show(CopyPosition from, Predicate<Copy> sink) {
+            return from.priority() < 0
+                    || after(from.priority() > 0 ? -1 : from.order() - 1, false, sink);
+        }
+
+        /** Visits the copies after an order number. With {@code kept} the sink may keep them. */
+        boolean after(long order, boolean kept, Predicate<Copy> sink) {
+            for (int i = ring.after(order); i < ring.size(); i++) {
+                if (!sink.test(ring.get(i))) {
+                    return false;
+                }
             }
-            for (Block block : blocks) {
-                if (block.lastOrder > order) {
-                    for (Copy copy : block.visit()) {
-                        if (copy.order > order && !sink.test(copy)) {
-                            return false;
-                        }
+            for (int i = blocks.after(order); i < blocks.size(); i++) {
+                Block block = blocks.get(i);
+                if (kept) {
+                    block.visit();
+                }
+                for (int at = block.after(order); at < block.size(); at++) {
+                    if (!sink.test(block.get(at))) {
+                        return false;
                     }
                 }
             }
@@ -119,209 +199,53 @@ abstract sealed class DeliveryOrder {
     }
 
     /**
-     * Consecutive copies of one group. A full block of packable copies becomes one array of
-     * numbers. The copies of a deep queue outlive several collections, and the collector would
-     * otherwise move and mark each of them.
+     * Consecutive copies of one group, at least one. A full block of packable copies becomes one
+     * array of numbers. The copies of a deep queue outlive several collections, and the collector
+     * would otherwise move and mark each of them.
      */
     private static final class Block {
 
         private static final int COPIES = 256;
 
-        private final long firstOrder;
         private final byte group;
+
+        // The bounds of the order numbers.
+        private long firstOrder;
         private long lastOrder;
-        private List<Copy> copies = new ArrayList<>(COPIES);
+
+        private final ArrayList<Copy> copies = new ArrayList<>(COPIES);
         private long @Nullable [] packed;
 
-        /** True once a caller may hold the objects, which must then keep their identity. */
-        private boolean visited;
+        /** False once a caller may hold the objects, which must then keep their identity. */
+        private boolean packs;
 
-        Block(Copy first) {
+        Block(Copy first, boolean packs) {
             this.firstOrder = first.order;
             this.group = first.group;
+            this.packs = packs;
+        }
+
+        int size() {
+            return packed != null ? COPIES : copies.size();
         }
 
         boolean isFull() {
-            return packed != null || copies.size() == COPIES;
+            return size() >= COPIES;
         }
 
-        void add(Copy copy) {
-            copies.add(copy);
-            lastOrder = copy.order;
-            if (copies.size() == COPIES && !visited && copies.stream().allMatch(Copy::isPackable)) {
-                long[] numbers = new long[COPIES * Copy.PACKED_LONGS];
-                for (int i = 0; i < COPIES; i++) {
-                    copies.get(i).pack(numbers, i * Copy.PACKED_LONGS);
-                }
-                packed = numbers;
-                copies = List.of();
-            }
+        Copy get(int at) {
+            return packed != null
+                    ? new Copy(packed, at * Copy.PACKED_LONGS, group)
+                    : copies.get(at);
         }
 
-        /** Returns whether the block is empty afterwards. Packed copies are ready. */
-        boolean removeEnded() {
-            if (packed != null) {
-                return false;
-            }
-            copies.removeIf(copy -> copy.state != Copy.State.READY);
-            return copies.isEmpty();
-        }
-
-        /** Returns the copies, which stay unpacked from now on. */
-        List<Copy> visit() {
-            copies = unpack();
-            packed = null;
-            visited = true;
-            return copies;
-        }
-
-        /** Returns the copies without changing the block. */
-        List<Copy> unpack() {
-            long[] numbers = packed;
-            if (numbers == null) {
-                return copies;
-            }
-            List<Copy> unpacked = new ArrayList<>(COPIES);
-            for (int at = 0; at < numbers.length; at += Copy.PACKED_LONGS) {
-                unpacked.add(new Copy(numbers, at, group));
-            }
-            return unpacked;
-        }
-    }
-
-    /** Higher priority first. */
-    private static final class ByPriority extends DeliveryOrder {
-        private final TreeMap<Integer, CopyRing> rings = new TreeMap<>(Comparator.reverseOrder());
-
-        @Override
-        void insert(Copy copy) {
-            rings.computeIfAbsent(copy.terms.priority(), p -> new CopyRing()).insert(copy);
-        }
-
-        @Override
-        @Nullable Copy poll() {
-            var first = rings.firstEntry();
-            if (first == null) {
-                return null;
-            }
-            Copy copy = first.getValue().poll();
-            if (first.getValue().size() == 0) {
-                rings.remove(first.getKey());
-            }
-            return copy;
-        }
-
-        @Override
-        void removeEnded() {
-            rings.values().forEach(ring -> DeliveryOrder.removeEnded(ring));
-            rings.values().removeIf(ring -> ring.size() == 0);
-        }
-
-        @Override
-        boolean forEach(Predicate<Copy> sink) {
-            for (CopyRing ring : rings.values()) {
-                if (!ring.forEach(sink)) {
-                    return false;
-                }
-            }
-            return true;
-        }
-
-        @Override
-        void after(BrowsePosition place, Predicate<Copy> sink) {
-            boolean[] more = {true};
-            Predicate<Copy> noting = copy -> more[0] = sink.test(copy);
-            for (Map.Entry<Integer, CopyRing> ring : rings.entrySet()) {
-                if (ring.getKey() <= place.rank() && more[0]) {
-                    ring.getValue()
-                            .after(ring.getKey() == place.rank() ? place.order() : -1, noting);
-                }
-            }
-        }
-    }
-
-    /**
-     * A ring buffer of copies in delivery order. New copies join at the tail; returned ones go to
-     * their old position, which is near the head.
-     */
-    private static final class CopyRing {
-
-        private static final int MIN_CAPACITY = 16;
-
-        private @Nullable Copy[] slots = new @Nullable Copy[MIN_CAPACITY];
-        private int head;
-        private int size;
-
-        int size() {
-            return size;
-        }
-
-        void insert(Copy copy) {
-            if (size == slots.length) {
-                resize(slots.length * 2);
-            }
-            int at = place(copy.order);
-            if (at < size / 2) {
-                head = index(-1);
-                size++;
-                for (int i = 0; i < at; i++) {
-                    slots[index(i)] = slots[index(i + 1)];
-                }
-            } else {
-                for (int i = size; i > at; i--) {
-                    slots[index(i)] = slots[index(i - 1)];
-                }
-                size++;
-            }
-            slots[index(at)] = copy;
-        }
-
-        @Nullable Copy poll() {
-            Copy copy = slots[head];
-            if (copy != null) {
-                slots[head] = null;
-                head = index(1);
-                size--;
-                if (slots.length > 1024 && size < slots.length / 8) {
-                    resize(slots.length / 2);
-                }
-            }
-            return copy;
-        }
-
-        /** Visits the copies in order until the sink returns false. */
-        boolean forEach(Predicate<Copy> sink) {
-            return after(-1, sink);
-        }
-
-        /** Visits the copies after an order number until the sink returns false. */
-        boolean after(long order, Predicate<Copy> sink) {
-            for (int i = place(order); i < size; i++) {
-                Copy copy = slots[index(i)];
-                if (copy != null && !sink.test(copy)) {
-                    return false;
-                }
-            }
-            return true;
-        }
-
-        /** Returns whether a copy with an order number would join at the tail. */
-        boolean isLast(long order) {
-            return size == 0 || orderAt(size - 1) <= order;
-        }
-
-        /*
-         * Returns the insertion index for an order number.
-         */
-        private int place(long order) {
-            if (isLast(order)) {
-                return size;
-            }
+        /** Returns the index of the first copy after an order number, or else the size. */
+        int after(long order) {
             int low = 0;
-            int high = size - 1;
+            int high = order < firstOrder ? 0 : size();
             while (low < high) {
                 int middle = (low + high) >>> 1;
-                if (orderAt(middle) <= order) {
+                if (get(middle).order <= order) {
                     low = middle + 1;
                 } else {
                     high = middle;
@@ -330,22 +254,188 @@ abstract sealed class DeliveryOrder {
             return low;
         }
 
-        private long orderAt(int at) {
-            Copy copy = slots[index(at)];
-            return copy == null ? Long.MAX_VALUE : copy.order;
-        }
-
-        private int index(int at) {
-            return head + at & slots.length - 1;
-        }
-
-        private void resize(int capacity) {
-            @Nullable Copy[] other = new @Nullable Copy[capacity];
-            for (int i = 0; i < size; i++) {
-                other[i] = slots[index(i)];
+        void add(Copy copy) {
+            copies.add(copy);
+            lastOrder = copy.order;
+            if (copies.size() == COPIES && packs && copies.stream().allMatch(Copy::isPackable)) {
+                long[] numbers = new long[COPIES * Copy.PACKED_LONGS];
+                for (int i = 0; i < COPIES; i++) {
+                    copies.get(i).pack(numbers, i * Copy.PACKED_LONGS);
+                }
+                packed = numbers;
+                copies.clear();
+                copies.trimToSize();
             }
-            slots = other;
-            head = 0;
+        }
+
+        /** Adds a copy that is not the last. */
+        void insert(Copy copy) {
+            visit();
+            copies.add(after(copy.order), copy);
+            firstOrder = Math.min(firstOrder, copy.order);
+        }
+
+        Block splitOffFront() {
+            List<Copy> first = copies.subList(0, COPIES);
+            Block front = new Block(first.get(0), false);
+            first.forEach(front::add);
+            first.clear();
+            firstOrder = copies.get(0).order;
+            return front;
+        }
+
+        @Nullable Copy remove(long order) {
+            visit();
+            for (int at = after(order - 1); at < size() && get(at).order == order; at++) {
+                if (get(at).state == Copy.State.READY) {
+                    Copy copy = copies.remove(at);
+                    // A selector may leave a few copies in each of many blocks.
+                    if (Integer.bitCount(copies.size()) == 1) {
+                        copies.trimToSize();
+                    }
+                    return copy;
+                }
+            }
+            return null;
+        }
+
+        /** Returns whether the block is empty afterwards. Packed copies are ready. */
+        boolean removeEnded() {
+            copies.removeIf(copy -> copy.state != Copy.State.READY);
+            return size() == 0;
+        }
+
+        /** Keeps the copies unpacked from now on. */
+        void visit() {
+            if (packed != null) {
+                copies.addAll(unpack());
+                packed = null;
+            }
+            packs = false;
+        }
+
+        /** Returns the copies without changing the block. */
+        List<Copy> unpack() {
+            if (packed == null) {
+                return copies;
+            }
+            List<Copy> unpacked = new ArrayList<>(COPIES);
+            for (int at = 0; at < COPIES; at++) {
+                unpacked.add(get(at));
+            }
+            return unpacked;
+        }
+    }
+
+    /** Higher priority first. Its copies are never packed. */
+    private static final class ByPriority extends DeliveryOrder {
+        private final TreeMap<Integer, ByOrder> levels = new TreeMap<>(Comparator.reverseOrder());
+
+        /** The level that became empty last, for the next new one. */
+        private @Nullable ByOrder spare;
+
+        @Override
+        CopyPosition positionOf(Copy copy) {
+            return new CopyPosition(copy.terms.priority(), copy.order);
+        }
+
+        @Override
+        void insert(Copy copy) {
+            Integer priority = copy.terms.priority();
+            ByOrder level = levels.get(priority);
+            if (level == null) {
+                level = spare == null ? new ByOrder(false) : spare;
+                spare = null;
+                levels.put(priority, level);
+            }
+            level.insert(copy);
+        }
+
+        @Override
+        @Nullable Copy peek() {
+            return levels.isEmpty() ? null : levels.firstEntry().getValue().peek();
+        }
+
+        @Override
+        @Nullable Copy poll() {
+            var first = levels.firstEntry();
+            if (first == null) {
+                return null;
+            }
+            Copy copy = first.getValue().poll();
+            if (first.getValue().isEmpty()) {
+                spare = levels.remove(first.getKey());
+            }
+            return copy;
+        }
+
+        @Override
+        @Nullable Copy remove(CopyPosition position) {
+            ByOrder level = levels.get(position.priority());
+            if (level == null) {
+                return null;
+            }
+            Copy copy = level.remove(position);
+            if (level.isEmpty()) {
+                spare = levels.remove(position.priority());
+            }
+            return copy;
+        }
+
+        @Override
+        void removeEnded() {
+            levels.values().forEach(ByOrder::removeEnded);
+            levels.values().removeIf(ByOrder::isEmpty);
+        }
+
+        @Override
+        boolean forEach(Predicate<Copy> sink) {
+            return show(CopyPosition.START, sink);
+        }
+
+        @Override
+        void after(BrowsePosition place, Predicate<Copy> sink) {
+            after(levels, place.rank(), place.order(), sink);
+        }
+
+        @Override
+        boolean show(CopyPosition from, Predicate<Copy> sink) {
+            return after(levels.tailMap(from.priority()), from.priority(), from.order() - 1, sink);
+        }
+
+        private static boolean after(
+                Map<Integer, ByOrder> levels, long rank, long order, Predicate<Copy> sink) {
+            for (Map.Entry<Integer, ByOrder> level : levels.entrySet()) {
+                int priority = level.getKey();
+                if (priority <= rank
+                        && !level.getValue().after(priority == rank ? order : -1, false, sink)) {
+                    return false;
+                }
+            }
+            return true;
+        }
+    }
+
+    /** New copies join at the tail; returned ones go to their old position. */
+    private static final class CopyRing extends OrderedRing<Copy> {
+        CopyRing() {
+            super(16);
+        }
+
+        @Override
+        protected long orderOf(Copy copy) {
+            return copy.order;
+        }
+    }
+
+    private static final class BlockRing extends OrderedRing<Block> {
+        BlockRing() {
+            super(1);
+        }
+
+        @Override
+        protected long orderOf(Block block) {
+            return block.lastOrder;
         }
     }
 }

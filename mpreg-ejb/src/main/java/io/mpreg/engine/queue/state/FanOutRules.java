@@ -257,6 +257,16 @@ final class FanOutRules {
         cancel(copy);
     }
 
+    /** Ends a copy that its consumer's selector skips. The message goes on without the consumer. */
+    void decline(Copy.Directed copy) {
+        Addressee addressee = copy.addressee;
+        copy.fanOut().declined(copy.target);
+        cancel(copy);
+        if (addressee != null && !copy.fanOut().hasEnded()) {
+            step.effects().left(copy.ref, addressee.name());
+        }
+    }
+
     /** Ends a copy whose consumer no longer takes part. */
     void cancel(Copy.Personal copy) {
         end(copy, Event.DISCARD);

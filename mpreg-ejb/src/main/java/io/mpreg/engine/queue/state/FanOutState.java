@@ -23,6 +23,8 @@ final class FanOutState extends Copy.Siblings {
     /** The limit of addressees, and of consumers whose failures outlast their stay. */
     static final int MAX_NAMES = 1024;
 
+    private static final int SWEEP_EVERY = 64;
+
     final Copy original;
 
     /** True if the message was sent with addressees. */
@@ -42,7 +44,7 @@ final class FanOutState extends Copy.Siblings {
     private final Map<ConsumerState, Copy.Directed> directed = new LinkedHashMap<>(0);
     private final Map<ConsumerName, Integer> copiesByName = new HashMap<>(0);
 
-    /** The consumers that have acknowledged since the node started. */
+    /** The consumers that have acknowledged or declined since the node started. */
     private final Set<ConsumerState> done = new HashSet<>(0);
 
     private final Set<ConsumerName> acknowledged = new HashSet<>(0);
@@ -122,7 +124,16 @@ final class FanOutState extends Copy.Siblings {
                 || copiesByName.getOrDefault(name, 0) > 1;
     }
 
-    /** Returns whether the consumer has acknowledged the message. */
+    /** Records that a consumer's selector skips the message. */
+    void declined(ConsumerState consumer) {
+        done.add(consumer);
+        // A message that nobody wants outlasts any number of consumers.
+        if (done.size() % SWEEP_EVERY == 0) {
+            done.removeIf(ConsumerState::isGone);
+        }
+    }
+
+    /** Returns whether the consumer has acknowledged or declined the message. */
     boolean isDone(ConsumerState consumer) {
         return done.contains(consumer) || acknowledged.contains(consumer.name);
     }

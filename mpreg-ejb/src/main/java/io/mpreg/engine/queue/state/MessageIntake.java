@@ -1,6 +1,7 @@
 package io.mpreg.engine.queue.state;
 
 import io.mpreg.engine.queue.capacity.QueueCapacity;
+import io.mpreg.engine.queue.counters.QueueCounters;
 import io.mpreg.engine.queue.cursor.GroupFeed;
 import io.mpreg.engine.queue.spi.Addressee;
 import io.mpreg.engine.queue.spi.ConsumerName;

@@ -2,6 +2,7 @@ package io.mpreg.engine.queue.state;
 
 import io.mpreg.api.queue.QueueSettings;
 import io.mpreg.engine.queue.capacity.QueueCapacity;
+import io.mpreg.engine.queue.counters.QueueCounters;
 import io.mpreg.engine.queue.dedupe.Deduplication;
 import io.mpreg.engine.queue.retry.RedeliveryPolicy;
 import io.mpreg.engine.queue.spi.ConsumerName;
@@ -23,9 +24,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The state machine of one queue. It takes the commands about consumers, time and the queue as a
- * whole; {@link MessageIntake} and {@link Deliveries} take those about single messages. Each
- * command chooses events for the copies that it concerns, and the table in {@link CopyLifecycle}
- * applies them.
+ * whole; {@link MessageIntake}, {@link Dispatcher} and {@link Deliveries} take those about single
+ * messages. Each command chooses events for the copies that it concerns, and the table in {@link
+ * CopyLifecycle} applies them.
  *
  * <p>The machine is deterministic: the same seed, times and commands give the same deliveries and
  * effects. It reads no clock, draws no random number and iterates no collection in hash order. The
@@ -55,6 +56,7 @@ public final class QueueState {
     private final MessageIntake intake;
     private final Deliveries deliveries;
     private final HeldCopies holds;
+    private final Dispatcher dispatcher;
 
     /**
      * Creates a queue without messages.
@@ -98,6 +100,7 @@ public final class QueueState {
                         capacity.memory(),
                         new RedeliveryPolicy(settings, limits.maxBackoff()),
                         seed);
+        this.dispatcher = new Dispatcher(deliveries, groups, fanOut, step, counters);
         copies.subscription =
                 queue.subscription()
                         .map(terms -> new SubscriptionRules(name, terms, this, capacity))
@@ -139,6 +142,10 @@ public final class QueueState {
 
     public HeldCopies holds() {
         return holds;
+    }
+
+    public Dispatcher dispatcher() {
+        return dispatcher;
     }
 
     public ConsumerGroups groups() {
@@ -198,6 +205,7 @@ public final class QueueState {
             }
         }
         groups.attach(consumer);
+        dispatcher.attached(consumer);
         fanOut.attached(consumer);
         step.effects().wake(consumer);
         return earlier;
@@ -249,6 +257,7 @@ public final class QueueState {
         consumer.gone = true;
         consumer.mayReturn = end.mayReturn;
         groups.detach(consumer);
+        dispatcher.detached(consumer);
         if (deliveries.throttle != null) {
             deliveries.throttle.leave(consumer);
         }
@@ -321,7 +330,10 @@ public final class QueueState {
     private void limit(QueueSettings settings) {
         Throttle throttle = deliveries.throttle;
         if (settings.isThrottled()) {
-            throttle = throttle == null ? new Throttle(groups, deliveries, step) : throttle;
+            throttle =
+                    throttle == null
+                            ? new Throttle(groups, deliveries, dispatcher, step)
+                            : throttle;
             throttle.configure(settings);
             deliveries.throttle = throttle;
         } else if (throttle != null) {

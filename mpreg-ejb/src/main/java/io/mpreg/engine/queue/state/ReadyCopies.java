@@ -1,11 +1,20 @@
 package io.mpreg.engine.queue.state;
 
+import io.mpreg.engine.queue.dispatch.Candidate;
+import io.mpreg.engine.queue.dispatch.CopyPosition;
+import io.mpreg.engine.queue.dispatch.Line;
+import io.mpreg.engine.queue.dispatch.RestingKeys;
 import io.mpreg.engine.queue.spi.BrowsePosition;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -13,8 +22,12 @@ import org.jspecify.annotations.Nullable;
 /**
  * The ready copies of a group or of one consumer. Only the first copy of each ordering key is
  * deliverable; the others wait until it has ended. Guarded by the queue's lock.
+ *
+ * <p>A consumer with key affinity is the {@link Owner} of the keys that it takes. The copies of an
+ * owned key wait here, and the next one is listed in the owner's line as soon as the one before is
+ * in flight.
  */
-final class ReadyCopies {
+final class ReadyCopies implements Line {
 
     /** The number of ended copies that are never worth a pass over the queue. */
     private static final int FEW_ENDED = 1024;
@@ -36,7 +49,14 @@ final class ReadyCopies {
     /** False in a subscription queue, where a key replaces messages instead. */
     private final boolean ordersByKey;
 
+    private final boolean byPriority;
+
+    // Null while no consumer needs them.
+    private @Nullable Map<ConsumerState, Watcher> watchers;
+    private @Nullable RestingKeys<Owner> resting;
+
     ReadyCopies(boolean byPriority, boolean ordersByKey) {
+        this.byPriority = byPriority;
         this.ordersByKey = ordersByKey;
         ready = DeliveryOrder.of(byPriority);
     }
@@ -51,14 +71,18 @@ final class ReadyCopies {
 
     /** Adds a copy for the first time. */
     void add(Copy copy) {
-        // Without consumers nothing takes the expired copies from the head.
-        if (held - deliverable > deliverable + FEW_ENDED) {
-            removeEnded();
-        }
+        sweep();
         if (claimKey(copy)) {
-            insert(copy);
+            insert(copy, true);
         } else {
             behind++;
+        }
+    }
+
+    /* Without consumers nothing takes the expired copies from the head. */
+    private void sweep() {
+        if (held - deliverable > deliverable + FEW_ENDED) {
+            removeEnded();
         }
     }
 
@@ -76,20 +100,29 @@ final class ReadyCopies {
         String key = copy.terms.orderingKey().get();
         KeyQueue sameKey = byKey.get(key);
         if (sameKey == null) {
-            byKey.put(key, new KeyQueue(copy));
-        } else {
-            sameKey.waiting.addLast(copy);
+            Owner owner = resting == null ? null : resting.remove(key);
+            sameKey = new KeyQueue(owner == null ? copy : null);
+            byKey.put(key, sameKey);
+            if (owner == null) {
+                return true;
+            }
+            sameKey.loan = new Loan(key, sameKey, owner);
         }
-        return sameKey == null;
+        sameKey.waiting.addLast(copy);
+        if (sameKey.loan != null) {
+            advance(sameKey.loan);
+        }
+        return false;
     }
 
     /** Adds a copy that has claimed its ordering key before. */
     void putBack(Copy copy) {
         KeyQueue sameKey = copy.terms.orderingKey().map(byKey::get).orElse(null);
         if (sameKey == null || sameKey.current == copy) {
-            insert(copy);
+            insert(copy, false);
         } else {
             behind++;
+            recall(copy);
         }
     }
 
@@ -109,6 +142,14 @@ final class ReadyCopies {
         return null;
     }
 
+    /** Removes and returns the deliverable copy at a position, which keeps its ordering key. */
+    Copy take(CopyPosition position) {
+        Copy copy = Objects.requireNonNull(ready.remove(position), "no copy at the position");
+        held--;
+        deliverable--;
+        return copy;
+    }
+
     /**
      * Removes a copy that has ended, and passes its ordering key on.
      *
@@ -123,21 +164,32 @@ final class ReadyCopies {
         KeyQueue sameKey = byKey.get(key);
         if (sameKey == null || sameKey.current != copy) {
             behind -= waited ? 1 : 0;
+            if (sameKey != null && sameKey.loan != null) {
+                sameKey.loan.forget(copy);
+                advance(sameKey.loan);
+            }
             return;
         }
         deliverable -= waited ? 1 : 0;
+        if (!passOn(sameKey)) {
+            byKey.remove(key);
+        }
+    }
+
+    /** Gives a key to its next copy; returns false if it has none. */
+    private boolean passOn(KeyQueue sameKey) {
         Copy next;
         while ((next = sameKey.waiting.pollFirst()) != null) {
             if (!next.state.hasEnded()) {
                 sameKey.current = next;
                 if (next.state == Copy.State.READY) {
                     behind--;
-                    insert(next);
+                    insert(next, false);
                 }
-                return;
+                return true;
             }
         }
-        byKey.remove(key);
+        return false;
     }
 
     /** Visits the copies, deliverable ones first, until the sink returns false. */
@@ -145,7 +197,7 @@ final class ReadyCopies {
         Predicate<Copy> waiting = e -> e.state != Copy.State.READY || sink.test(e);
         if (ready.forEach(waiting)) {
             for (KeyQueue sameKey : byKey.values()) {
-                for (Copy copy : sameKey.waiting) {
+                for (Copy copy : sameKey.all()) {
                     if (!waiting.test(copy)) {
                         return;
                     }
@@ -163,7 +215,7 @@ final class ReadyCopies {
     void after(BrowsePosition place, Predicate<Copy> sink, Consumer<Copy> behind) {
         ready.after(place, e -> e.state != Copy.State.READY || sink.test(e));
         for (KeyQueue sameKey : byKey.values()) {
-            for (Copy copy : sameKey.waiting) {
+            for (Copy copy : sameKey.all()) {
                 if (copy.state == Copy.State.READY) {
                     behind.accept(copy);
                 }
@@ -178,19 +230,265 @@ final class ReadyCopies {
         return all;
     }
 
-    private void insert(Copy copy) {
+    private void insert(Copy copy, boolean newest) {
         ready.insert(copy);
         deliverable++;
         held++;
+        if (watchers != null) {
+            CopyPosition position = ready.positionOf(copy);
+            watchers.values().forEach(watcher -> watcher.entered(position, newest));
+        }
+    }
+
+    // The deliverable copies by their positions
+
+    void watch(ConsumerState consumer, Watcher watcher) {
+        watchers = watchers == null ? new LinkedHashMap<>() : watchers;
+        watchers.put(consumer, watcher);
+    }
+
+    void unwatch(ConsumerState consumer) {
+        if (watchers != null && watchers.remove(consumer) != null && watchers.isEmpty()) {
+            watchers = null;
+        }
+    }
+
+    @Override
+    public @Nullable CopyPosition first(CopyPosition from, CopyPosition to) {
+        Copy first = firstCopy(from, to);
+        return first == null ? null : ready.positionOf(first);
+    }
+
+    /** Returns the deliverable copy at a position. It must be one that is never packed. */
+    Copy at(CopyPosition position) {
+        return Objects.requireNonNull(firstCopy(position, CopyPosition.END));
+    }
+
+    private @Nullable Copy firstCopy(CopyPosition from, CopyPosition to) {
+        Copy head;
+        while (held > deliverable && (head = ready.peek()) != null && head.state.hasEnded()) {
+            ready.poll();
+            held--;
+        }
+        @Nullable Copy[] first = {null};
+        show(
+                from,
+                to,
+                copy -> {
+                    first[0] = copy;
+                    return false;
+                });
+        return first[0];
+    }
+
+    @Override
+    public void visit(CopyPosition from, CopyPosition to, Predicate<Candidate> sink) {
+        show(from, to, copy -> sink.test(candidate(copy)));
+    }
+
+    private Candidate candidate(Copy copy) {
+        return new Candidate(
+                ready.positionOf(copy),
+                copy.ref,
+                copy.id(),
+                copy.sentAt,
+                copy.terms.priority(),
+                copy.size,
+                copy.cached);
+    }
+
+    private void show(CopyPosition from, CopyPosition to, Predicate<Copy> sink) {
+        ready.show(
+                from,
+                copy ->
+                        ready.positionOf(copy).isBefore(to)
+                                && (copy.state != Copy.State.READY || sink.test(copy)));
+    }
+
+    // Key affinity
+
+    Owner newOwner(Runnable onForgottenKey) {
+        resting = resting == null ? new RestingKeys<>(onForgottenKey) : resting;
+        return new Owner(new ReadyCopies(byPriority, false));
+    }
+
+    /** Records that an owner has taken a copy with a key, from here or from its own line. */
+    void lend(Copy copy, Owner owner) {
+        String key = copy.terms.orderingKey().orElseThrow();
+        KeyQueue sameKey = Objects.requireNonNull(byKey.get(key));
+        if (sameKey.loan == null) {
+            sameKey.current = null;
+            sameKey.loan = new Loan(key, sameKey, owner);
+        } else {
+            sameKey.loan.takeListed();
+            behind--;
+        }
+        sameKey.loan.lent.add(copy);
+        advance(sameKey.loan);
+    }
+
+    /** Records that a copy is no longer in flight, so that the later ones of its key wait. */
+    void recall(Copy copy) {
+        Loan loan = resting == null ? null : loanOf(copy);
+        if (loan != null) {
+            if (loan.lent.remove(copy)) {
+                loan.returned.add(copy);
+            }
+            advance(loan);
+        }
+    }
+
+    /** Frees the keys of an owner. Each goes to the group when none of its copies is in flight. */
+    void disown(Owner owner) {
+        List.copyOf(owner.loans).forEach(this::disown);
+        Objects.requireNonNull(resting).removeAll(owner);
+    }
+
+    /** Frees the owned key of a copy in the same way. */
+    void disown(Copy copy) {
+        disown(Objects.requireNonNull(loanOf(copy)));
+    }
+
+    private void disown(Loan loan) {
+        loan.end();
+        advance(loan);
+    }
+
+    private @Nullable Loan loanOf(Copy copy) {
+        KeyQueue sameKey = copy.terms.orderingKey().map(byKey::get).orElse(null);
+        return sameKey == null ? null : sameKey.loan;
+    }
+
+    /** Lists the next copy of a key at its owner, or ends the loan if nothing is in flight. */
+    private void advance(Loan loan) {
+        Copy next = loan.next();
+        Owner owner = loan.owner;
+        if (!loan.lent.isEmpty() || (next != null && owner != null)) {
+            // A returned copy waits for the later ones in flight, which it would otherwise follow.
+            boolean due =
+                    next != null
+                            && next.state == Copy.State.READY
+                            && (loan.lent.isEmpty() || loan.lent.last().order < next.order);
+            loan.list(due ? next : null);
+            return;
+        }
+        loan.end();
+        KeyQueue sameKey = loan.sameKey;
+        sameKey.loan = null;
+        loan.returned.descendingSet().forEach(sameKey.waiting::addFirst);
+        if (!passOn(sameKey)) {
+            byKey.remove(loan.key);
+            if (owner != null) {
+                Objects.requireNonNull(resting).add(loan.key, owner);
+            }
+        }
     }
 
     /** The copies of one ordering key. */
     private static final class KeyQueue {
-        private Copy current;
+        /** The copy that has the key; null during a loan. */
+        private @Nullable Copy current;
+
+        private @Nullable Loan loan;
         private final ArrayDeque<Copy> waiting = new ArrayDeque<>(1);
 
-        KeyQueue(Copy first) {
+        KeyQueue(@Nullable Copy first) {
             current = first;
+        }
+
+        /** Returns the copies that wait for their turn. */
+        Iterable<Copy> all() {
+            if (loan == null || loan.returned.isEmpty()) {
+                return waiting;
+            }
+            List<Copy> all = new ArrayList<>(loan.returned);
+            all.addAll(waiting);
+            return all;
+        }
+    }
+
+    /** A consumer with key affinity. */
+    static final class Owner {
+        /** The copies of its keys that it may take now. The group counts them as waiting ones. */
+        final ReadyCopies line;
+
+        private final Set<Loan> loans = new LinkedHashSet<>();
+
+        private Owner(ReadyCopies line) {
+            this.line = line;
+        }
+    }
+
+    /** The stay of a key with an owner, for as long as the key has copies. */
+    private static final class Loan {
+        private static final Comparator<Copy> IN_ORDER = Comparator.comparingLong(c -> c.order);
+
+        private final String key;
+        private final KeyQueue sameKey;
+
+        /** The copies that the owner has taken and not given back. */
+        private final TreeSet<Copy> lent = new TreeSet<>(IN_ORDER);
+
+        /** The copies that it has given back. They precede those that it has never had. */
+        private final TreeSet<Copy> returned = new TreeSet<>(IN_ORDER);
+
+        /** Null once the key only waits for the lent copies. */
+        private @Nullable Owner owner;
+
+        /** The copy in the owner's line. */
+        private @Nullable Copy listed;
+
+        Loan(String key, KeyQueue sameKey, Owner owner) {
+            this.key = key;
+            this.sameKey = sameKey;
+            this.owner = owner;
+            owner.loans.add(this);
+        }
+
+        /** Returns the first copy that is not lent. */
+        @Nullable Copy next() {
+            ArrayDeque<Copy> waiting = sameKey.waiting;
+            while (!waiting.isEmpty() && waiting.getFirst().state.hasEnded()) {
+                waiting.removeFirst();
+            }
+            return returned.isEmpty() ? waiting.peekFirst() : returned.first();
+        }
+
+        void list(@Nullable Copy copy) {
+            if (owner == null || copy == listed) {
+                return;
+            }
+            ReadyCopies line = owner.line;
+            if (listed != null && listed.state == Copy.State.READY) {
+                line.take(line.ready.positionOf(listed));
+            } else if (listed != null) {
+                line.leave(listed, true);
+            }
+            listed = copy;
+            if (copy != null) {
+                line.sweep();
+                line.insert(copy, false);
+            }
+        }
+
+        void takeListed() {
+            if (returned.pollFirst() == null) {
+                sameKey.waiting.removeFirst();
+            }
+            listed = null;
+        }
+
+        void forget(Copy ended) {
+            lent.remove(ended);
+            returned.remove(ended);
+        }
+
+        void end() {
+            list(null);
+            if (owner != null) {
+                owner.loans.remove(this);
+                owner = null;
+            }
         }
     }
 }

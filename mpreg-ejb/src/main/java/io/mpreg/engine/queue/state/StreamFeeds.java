@@ -1,5 +1,6 @@
 package io.mpreg.engine.queue.state;
 
+import io.mpreg.engine.queue.counters.QueueCounters;
 import io.mpreg.engine.queue.cursor.GroupFeed;
 import io.mpreg.engine.queue.spi.DeadLetterCause;
 import io.mpreg.engine.queue.spi.MessageContent;
@@ -136,7 +137,7 @@ public final class StreamFeeds {
 
     // Loading
 
-    /** Begins the load that {@link Deliveries#take} has asked for, unless it is no longer due. */
+    /** Begins the load that {@link Dispatcher#take} has asked for, unless it is no longer due. */
     public Optional<Load> beginLoad(ConsumerState consumer) {
         GroupFeed feed = consumer.group.feed;
         return feed == null || !feed.canLoad()

@@ -1,6 +1,7 @@
 package io.mpreg.engine.queue.state;
 
 import io.mpreg.api.queue.QueueSettings;
+import io.mpreg.engine.queue.dispatch.Choice;
 import io.mpreg.engine.queue.spi.QueueGauges;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -36,6 +37,7 @@ final class Throttle {
 
     private final ConsumerGroups groups;
     private final Deliveries deliveries;
+    private final Dispatcher dispatcher;
     private final QueueStep step;
 
     /** The group that was served last is at the end. */
@@ -57,7 +59,8 @@ final class Throttle {
     private long heldUntil = Long.MIN_VALUE;
     private long heldMs;
 
-    Throttle(ConsumerGroups groups, Deliveries deliveries, QueueStep step) {
+    Throttle(ConsumerGroups groups, Deliveries deliveries, Dispatcher dispatcher, QueueStep step) {
+        this.dispatcher = dispatcher;
         this.groups = groups;
         this.deliveries = deliveries;
         this.step = step;
@@ -75,11 +78,11 @@ final class Throttle {
         usedUntil = (double) step.now();
     }
 
-    /** Works like {@link Deliveries#take}, but only in the consumer's turn. */
+    /** Works like {@link Dispatcher#take}, but only in the consumer's turn. */
     int take(ConsumerState consumer, DeliveryState[] into) {
         if (!hasDeliverable(consumer)) {
             leave(consumer);
-            return deliveries.take(consumer, into, 0);
+            return dispatcher.take(consumer, into, 0);
         }
         int allowed = admit(consumer);
         if (allowed == 0) {
@@ -90,7 +93,7 @@ final class Throttle {
             }
             return 0;
         }
-        int count = deliveries.take(consumer, into, Math.min(allowed, into.length));
+        int count = dispatcher.take(consumer, into, Math.min(allowed, into.length));
         if (count > 0) {
             took(consumer.group, count);
         }
@@ -98,10 +101,15 @@ final class Throttle {
     }
 
     private boolean hasDeliverable(ConsumerState consumer) {
+        boolean active = groups.isActive(consumer);
+        Choice.Next next = consumer.next(active);
+        // A scan needs no turn.
         boolean copy =
-                consumer.ready.deliverable() > 0
-                        || (groups.isActive(consumer) && consumer.group.ready.deliverable() > 0);
-        return !consumer.urgent.isEmpty()
+                consumer.choice != null
+                        ? next != null && next.seen()
+                        : consumer.ready.deliverable() > 0
+                                || (active && consumer.group.ready.deliverable() > 0);
+        return (!consumer.urgent.isEmpty() && (consumer.grant == null || consumer.credit() > 0))
                 || (copy && !groups.isPaused() && !consumer.gone && consumer.credit() > 0);
     }
 
@@ -174,7 +182,8 @@ final class Throttle {
         }
     }
 
-    private void wake(ConsumerState consumer) {
+    /** Wakes a consumer if it waits for its turn. */
+    void wake(ConsumerState consumer) {
         if (consumer.activity == ConsumerState.Activity.HELD) {
             consumer.activity = ConsumerState.Activity.BUSY;
             step.effects().wake(consumer);
@@ -262,11 +271,15 @@ final class Throttle {
     /** Returns the number of further deliveries that a group could take within its share. */
     private int claim(ConsumerGroup group, int share) {
         long credit = 0;
+        int copies = group.ready.deliverable();
         for (ConsumerState consumer : group.consumers) {
-            credit += groups.isActive(consumer) ? Math.max(0, consumer.credit()) : 0;
+            boolean skipsAll =
+                    consumer.options.selects() && consumer.activity == ConsumerState.Activity.IDLE;
+            credit += groups.isActive(consumer) && !skipsAll ? Math.max(0, consumer.credit()) : 0;
+            copies += consumer.keyed();
         }
         int unused = Math.max(0, share - unsettled(group));
-        return (int) Math.min(Math.min(unused, group.ready.deliverable()), credit);
+        return (int) Math.min(Math.min(unused, copies), credit);
     }
 
     private static int unsettled(ConsumerGroup group) {

@@ -6,12 +6,14 @@ import io.mpreg.api.Guarantee;
 import io.mpreg.api.Headers;
 import io.mpreg.api.Payload;
 import io.mpreg.api.Ulid;
+import io.mpreg.engine.queue.dispatch.CopyPosition;
 import io.mpreg.engine.queue.spi.BrowsePosition;
 import io.mpreg.engine.queue.spi.DeliveryTerms;
 import io.mpreg.engine.queue.spi.MessageContent;
 import io.mpreg.engine.queue.spi.StoredHead;
 import java.lang.ref.WeakReference;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
@@ -164,5 +166,56 @@ class DeliveryOrderTest {
         }
         assertThat(all(queue).stream().map(copy -> copy.order).toList())
                 .isEqualTo(List.copyOf(model));
+    }
+
+    @Test
+    void staysSortedWhenCopiesLeaveTheMiddleAndComeBack() {
+        for (boolean byPriority : List.of(false, true)) {
+            DeliveryOrder queue = DeliveryOrder.of(byPriority);
+            TreeSet<Long> model = new TreeSet<>();
+            // The gaps let the ring and the blocks grow beyond their sizes.
+            List<Copy> outside = new ArrayList<>();
+            for (long order = 0; order < 6 * DEPTH; order++) {
+                if (order % 4 == 0) {
+                    queue.insert(copy(order));
+                    model.add(order);
+                } else {
+                    outside.add(copy(order));
+                }
+            }
+            Random random = new Random(1);
+            for (int round = 0; round < 3; round++) {
+                Collections.shuffle(outside, random);
+                outside.forEach(queue::insert);
+                outside.forEach(copy -> model.add(copy.order));
+                outside.clear();
+                long from = random.nextInt(3 * DEPTH);
+                for (long order = from; order < from + 2 * DEPTH; order += 1 + round) {
+                    outside.add(queue.remove(new CopyPosition(0, order)));
+                    model.remove(order);
+                }
+                assertThat(queue.remove(new CopyPosition(0, from))).isNull();
+                List<Long> shown = new ArrayList<>();
+                queue.show(new CopyPosition(0, from - 9), copy -> shown.add(copy.order));
+                assertThat(shown).isEqualTo(List.copyOf(model.tailSet(from - 9)));
+            }
+            assertThat(model).allMatch(order -> queue.poll().order == order);
+            assertThat(queue.peek()).isNull();
+        }
+    }
+
+    @Test
+    void neitherAScanNorAChangeAtTheEndUnpacksTheCopiesBefore() {
+        DeliveryOrder queue = DeliveryOrder.of(false);
+        for (int i = 0; i < 2 * DEPTH; i++) {
+            queue.insert(copy(i));
+        }
+        queue.show(CopyPosition.START, copy -> true);
+        queue.insert(queue.remove(new CopyPosition(0, 2 * DEPTH - 300)));
+
+        List<Copy> twice = new ArrayList<>();
+        queue.show(new CopyPosition(0, IN_FULL_BLOCK), copy -> !twice.add(copy));
+        queue.show(new CopyPosition(0, IN_FULL_BLOCK), copy -> !twice.add(copy));
+        assertThat(twice.get(0)).isNotSameAs(twice.get(1));
     }
 }

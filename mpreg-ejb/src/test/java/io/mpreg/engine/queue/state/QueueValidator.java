@@ -88,9 +88,23 @@ public final class QueueValidator {
                         .forEach(d -> unsettled[0] += d.consumer() == consumer ? 1 : 0);
                 assertThat(consumer.unsettled).isEqualTo(unsettled[0]);
                 if (consumer.activity == ConsumerState.Activity.IDLE && !state.groups.isPaused()) {
-                    assertThat(consumer.ready.deliverable())
+                    assertThat(consumer.hasOwnWork())
                             .as("own copies of an idle consumer")
-                            .isZero();
+                            .isFalse();
+                    if (consumer.options.selects()) {
+                        assertThat(consumer.next(state.groups.isActive(consumer)))
+                                .as("the next copy of an idle consumer with a selector")
+                                .isNull();
+                    }
+                    assertThat(consumer.isDraining() && !state.groups.isUndecided(consumer))
+                            .as("an idle consumer owes the answer to a drain")
+                            .isFalse();
+                }
+                if (consumer.keys != null) {
+                    List<Copy> listed = consumer.keys.line.all();
+                    assertThat(listed).hasSize(consumer.keyed()).allMatch(places::containsKey);
+                    assertThat(listed.stream().map(copy -> copy.terms.orderingKey()))
+                            .doesNotHaveDuplicates();
                 }
                 boolean idle = group.idle.contains(consumer);
                 if (idle) {
@@ -104,6 +118,7 @@ public final class QueueValidator {
             }
             boolean atWork =
                     group.consumers.stream()
+                            .filter(c -> !c.options.selects())
                             .anyMatch(c -> c.activity == ConsumerState.Activity.BUSY);
             if (!state.groups.isPaused() && !group.idle.isEmpty() && !atWork) {
                 assertThat(group.ready.deliverable())

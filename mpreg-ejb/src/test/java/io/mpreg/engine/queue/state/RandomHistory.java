@@ -14,6 +14,9 @@ import io.mpreg.engine.memory.MemoryBudget;
 import io.mpreg.engine.queue.QueueTestSettings;
 import io.mpreg.engine.queue.capacity.QueueCapacity;
 import io.mpreg.engine.queue.capacity.QueueMemory;
+import io.mpreg.engine.queue.dispatch.Candidate;
+import io.mpreg.engine.queue.dispatch.Candidate.Verdict;
+import io.mpreg.engine.queue.dispatch.DispatchOptions;
 import io.mpreg.engine.queue.spi.ConsumerIdKind;
 import io.mpreg.engine.queue.spi.ConsumerName;
 import io.mpreg.engine.queue.spi.DeliveryTerms;
@@ -28,6 +31,7 @@ import io.mpreg.engine.queue.spi.hold.HoldId;
 import io.mpreg.engine.queue.spi.hold.HoldOutcome;
 import io.mpreg.engine.queue.state.ConsumerState.Seat;
 import io.mpreg.engine.queue.state.MessageIntake.PendingAddressees;
+import io.mpreg.engine.selector.MessageSelector;
 import io.mpreg.engine.time.Deadlines;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
@@ -35,6 +39,8 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.OptionalInt;
 import java.util.Random;
 import java.util.Set;
 import java.util.function.UnaryOperator;
@@ -55,6 +61,9 @@ final class RandomHistory {
 
     private static final List<ConsumerEnd> ENDS =
             List.of(ConsumerEnd.CLOSED, ConsumerEnd.LOST, ConsumerEnd.CRASHED);
+
+    /** Only its presence counts: each member gives its own verdicts. */
+    private static final MessageSelector SOME = MessageSelector.parse("selector", "a = 1");
 
     final QueueState state;
     private final Random random;
@@ -81,6 +90,9 @@ final class RandomHistory {
     private long nextTick = Deadlines.NEVER;
     private long refs;
 
+    /** True if consumers have selectors, key affinity or one-shot credit. */
+    private final boolean choosy;
+
     RandomHistory(long history, long seed, String salt) {
         this.random = new Random(history);
         this.salt = salt;
@@ -97,6 +109,10 @@ final class RandomHistory {
                         random.nextInt(4) > 0,
                         Durability.DISK,
                         random.nextInt(4) == 0);
+        choosy = history % 3 > 0;
+        if (choosy && random.nextInt(4) == 0) {
+            settings = settings.withThrottle(OptionalDouble.empty(), OptionalInt.of(3));
+        }
         StoredQueue queue =
                 new StoredQueue(
                         1,
@@ -143,13 +159,14 @@ final class RandomHistory {
         nextTick = Math.min(nextTick, effects.nextTick());
         outputs.add("tick by " + nextTick + ", save " + effects.savesQueue());
         QueueValidator.check("q", state, capacity.messages().taken());
+        members.forEach(member -> member.oracle.afterStep());
         assertThat(nextTick)
                 .isLessThanOrEqualTo(
                         Math.min(state.deliveries().inFlight.next(), state.copies.schedule.next()));
     }
 
     private void command() {
-        switch (random.nextInt(17)) {
+        switch (random.nextInt(choosy ? 36 : 17)) {
             case 0, 1, 2 -> send();
             case 3 -> attach();
             case 4 ->
@@ -185,7 +202,9 @@ final class RandomHistory {
                 }
             }
             case 11 -> rollCall();
-            default -> removeAny(awake).ifPresent(this::take);
+            case 33, 34, 35 -> pull();
+            case 31, 32 -> send();
+            default -> removeAny(awake).ifPresent(this::work);
         }
     }
 
@@ -227,7 +246,7 @@ final class RandomHistory {
         long millis = EPOCH + now;
         DeliveryTerms terms =
                 new DeliveryTerms(
-                        GUARANTEES.get(random.nextInt(4)),
+                        GUARANTEES.get(random.nextInt(choosy && random.nextBoolean() ? 2 : 4)),
                         random.nextInt(3),
                         random.nextInt(4) == 0 ? millis + 500 : 0,
                         random.nextInt(3) == 0
@@ -263,16 +282,69 @@ final class RandomHistory {
 
     private void attach() {
         Member member =
-                new Member(new ConsumerName(random.nextInt(3) + salt, random.nextInt(3) + salt));
+                new Member(
+                        new ConsumerName(
+                                random.nextInt(choosy ? 2 : 3) + salt, random.nextInt(3) + salt),
+                        new DispatchOptions(
+                                choosy && random.nextBoolean() ? SOME : MessageSelector.ALL,
+                                choosy && random.nextBoolean(),
+                                choosy && random.nextInt(3) == 0));
         members.add(member);
         state.attach(
                 member,
                 new Seat(random.nextInt(8) + salt, 1 + random.nextInt(5), random.nextInt(5_000)));
     }
 
+    private void pull() {
+        List<Member> pulling = new ArrayList<>(members);
+        pulling.removeIf(member -> member.grant == null);
+        Member member = removeAny(pulling).orElse(null);
+        if (member != null && !member.grant.isOpen()) {
+            member.granted = 1 + random.nextInt(4);
+            state.dispatcher().grant(member, member.granted, Long.MAX_VALUE);
+        }
+        if (member != null && !member.isDraining() && random.nextBoolean()) {
+            member.oracle.lookAgain();
+            state.dispatcher().drain(member);
+        }
+    }
+
+    /* Other commands come between the two halves of a scan. */
+    private void work(Member member) {
+        List<Candidate> scanned = member.scanning;
+        if (scanned == null) {
+            take(member);
+            return;
+        }
+        member.scanning = null;
+        List<Verdict> verdicts =
+                scanned.stream()
+                        .map(copy -> member.wants(copy.ref()) ? Verdict.MATCHES : Verdict.SKIPPED)
+                        .toList();
+        state.dispatcher().endScan(member, scanned, verdicts);
+        awake.add(member);
+    }
+
     private void take(Member member) {
         DeliveryState[] batch = new DeliveryState[3];
-        int count = state.deliveries().take(member, batch);
+        boolean unserved = member.grant != null && !member.grant.hasServed();
+        member.oracle.beforeTake();
+        int count = state.dispatcher().take(member, batch);
+        member.oracle.afterTake(
+                batch,
+                count,
+                count == Dispatcher.GRANT_ENDED && unserved && state.deliveries().throttle == null);
+        if (count == Dispatcher.SCAN) {
+            member.scanning = state.dispatcher().beginScan(member);
+            outputs.add(member.name + " scans " + member.scanning.size());
+            awake.add(member);
+        } else if (count == Dispatcher.GRANT_ENDED) {
+            member.granted = 0;
+            outputs.add(member.name + " has ended its grant");
+        } else if (member.grant != null) {
+            member.granted -= count;
+            assertThat(member.granted).as("the rest of the grant").isNotNegative();
+        }
         for (int i = 0; i < count; i++) {
             batch[i].handed(now * 1_000_000);
             open.add(batch[i]);
@@ -292,13 +364,23 @@ final class RandomHistory {
     }
 
     private final class Member extends ConsumerState {
-        Member(ConsumerName name) {
+        final DispatchOracle oracle = new DispatchOracle(state, this, this::wants);
+        final int skips = random.nextInt(3);
+        List<Candidate> scanning;
+        int granted;
+
+        Member(ConsumerName name, DispatchOptions options) {
             super(
                     state.groups().join(name.group()),
                     name,
                     ConsumerIdKind.values()[random.nextInt(3)],
                     false,
-                    4);
+                    4,
+                    options);
+        }
+
+        boolean wants(long ref) {
+            return !options.selects() || ref % 3 != skips;
         }
 
         @Override
@@ -324,6 +406,7 @@ final class RandomHistory {
         @Override
         protected void wake() {
             outputs.add("wake " + name);
+            assertThat(gone || !awake.contains(this)).as("a consumer has one task").isTrue();
             awake.add(this);
         }
     }

@@ -1,4 +1,4 @@
-package io.mpreg.engine.queue.state;
+package io.mpreg.engine.queue.counters;
 
 import io.mpreg.api.queue.QueueStats;
 import io.mpreg.engine.queue.spi.QueueGauges;
@@ -10,43 +10,48 @@ import org.HdrHistogram.Histogram;
  * The statistics of a queue since its node started. {@code now} is in monotonic milliseconds.
  * Guarded by the queue's lock.
  */
-final class QueueCounters {
+public final class QueueCounters {
 
     private static final int DIGITS = 2;
     private static final long NANOS_PER_MICRO = 1_000;
     private static final double MICROS_PER_MILLI = 1_000;
 
-    long sent;
-    long delivered;
-    long acknowledged;
-    long failed;
-    long expired;
-    long requeued;
-    long deadLettered;
+    public long sent;
+    public long delivered;
+    public long acknowledged;
+    public long failed;
+    public long expired;
+    public long requeued;
+    public long deadLettered;
 
     /** The number of times that a stream's group began to wait for room in its window. */
-    long fullWindows;
+    public long fullWindows;
 
-    final EventRate sending;
-    final EventRate delivering;
-    final EventRate acknowledging;
-    final DurationHistogram work = new DurationHistogram();
+    // See QueueGauges.Counts.
+    public long examined;
+    public long rescans;
+    public long forgottenKeys;
+
+    private final EventRate sending;
+    private final EventRate delivering;
+    private final EventRate acknowledging;
+    public final DurationHistogram work = new DurationHistogram();
 
     /** The processing times of acknowledged deliveries in microseconds; grows as needed. */
     private final Histogram processing = new Histogram(DIGITS);
 
-    QueueCounters(long now) {
+    public QueueCounters(long now) {
         sending = new EventRate(now);
         delivering = new EventRate(now);
         acknowledging = new EventRate(now);
     }
 
-    void sent(long now) {
+    public void sent(long now) {
         sent++;
         sending.count(now);
     }
 
-    void delivered(long now) {
+    public void delivered(long now) {
         delivered++;
         delivering.count(now);
     }
@@ -55,7 +60,7 @@ final class QueueCounters {
      * Counts an acknowledgement. {@code handedAt} is negative if the listener never got the
      * delivery.
      */
-    void acknowledged(long now, long nanos, long handedAt) {
+    public void acknowledged(long now, long nanos, long handedAt) {
         acknowledged++;
         acknowledging.count(now);
         if (handedAt >= 0) {
@@ -64,7 +69,7 @@ final class QueueCounters {
         }
     }
 
-    QueueStats stats(long now, int depth, int inFlight, long oldestAge, int held) {
+    public QueueStats stats(long now, int depth, int inFlight, long oldestAge, int held) {
         return new QueueStats(
                 sent,
                 delivered,
@@ -86,22 +91,25 @@ final class QueueCounters {
                 held);
     }
 
-    double processingMs(double percentile) {
+    private double processingMs(double percentile) {
         return processing.getValueAtPercentile(percentile) / MICROS_PER_MILLI;
     }
 
-    double successRate() {
+    private double successRate() {
         long ended = acknowledged + deadLettered;
         return ended == 0 ? 1 : acknowledged / (double) ended;
     }
 
-    QueueGauges.Counts counts(long now) {
+    public QueueGauges.Counts counts(long now) {
         return new QueueGauges.Counts(
                 sent,
                 acknowledged,
                 requeued,
                 deadLettered,
                 expired,
+                examined,
+                rescans,
+                forgottenKeys,
                 sending.perSecond(now),
                 acknowledging.perSecond(now));
     }
@@ -110,7 +118,7 @@ final class QueueCounters {
      * The rate of an event over the last ten full seconds. Times are monotonic milliseconds.
      * Guarded by the queue's lock.
      */
-    static final class EventRate {
+    public static final class EventRate {
 
         private static final int SECONDS = 10;
         private static final int SLOTS = SECONDS + 1;
@@ -121,11 +129,11 @@ final class QueueCounters {
         private int slot;
         private final long began;
 
-        EventRate(long now) {
+        public EventRate(long now) {
             began = now;
         }
 
-        void count(long now) {
+        public void count(long now) {
             if (Math.floorDiv(now, MILLIS) != second) {
                 turn(Math.floorDiv(now, MILLIS));
             }
@@ -133,7 +141,7 @@ final class QueueCounters {
         }
 
         /** Returns the rate; during the first ten seconds, the rate since the start. */
-        double perSecond(long now) {
+        public double perSecond(long now) {
             turn(Math.floorDiv(now, MILLIS));
             long sum = -counts[slot];
             for (int count : counts) {
