@@ -167,6 +167,23 @@ class OlderNodeTest {
     }
 
     @Test
+    void aSubscriptionWithASelectorIsNeitherMadeNorRestoredAtANodeThatWouldIgnoreIt() {
+        SubscriptionSpec large = SubscriptionSpec.of("t").selector("n > 1");
+        try (RemoteMpregClient client = connect(ClientSettings.of("test"))) {
+            assertThatThrownBy(() -> client.topics().subscribe(large, Payload.class, any -> {}))
+                    .hasMessageStartingWith("selector: the node is too old");
+            assertThat(asked).containsOnly("hello", "ping");
+
+            features = List.of("selectors");
+            client.topics().subscribe(large, Payload.class, any -> {});
+            features = List.of("shared");
+            assertThat(reconnection(client)).doesNotContain("subscribe");
+            features = List.of("selectors");
+            assertThat(reconnection(client)).contains("subscribe");
+        }
+    }
+
+    @Test
     void aLimitOfDeliveriesIsNotAskedOfANodeThatWouldIgnoreIt() {
         try (RemoteMpregClient client = connect(ClientSettings.of("test"))) {
             QueueSpec rate = QueueSpec.builder("q").ratePerSecond(0.5).build();

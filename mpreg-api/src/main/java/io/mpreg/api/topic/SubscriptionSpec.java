@@ -32,6 +32,9 @@ import java.util.function.Consumer;
  *     GroupChoice#STICKY} use as the key
  * @param shared whether the subscribers under a persistent name get each message once among them:
  *     the oldest one gets all, and the next one takes over when it ends
+ * @param selector a condition that a message must meet beside the filter, such as {@code amount >
+ *     100}; empty for none. The node refuses a wrong one with {@link
+ *     io.mpreg.api.ErrorCode#BAD_SELECTOR}
  * @since 0.1
  */
 public record SubscriptionSpec(
@@ -47,7 +50,8 @@ public record SubscriptionSpec(
         OptionalInt credit,
         Optional<SlowConsumerPolicy> slowPolicy,
         Optional<String> keyHeader,
-        boolean shared) {
+        boolean shared,
+        Optional<String> selector) {
 
     public SubscriptionSpec {
         Objects.requireNonNull(id, "id");
@@ -61,6 +65,39 @@ public record SubscriptionSpec(
         Objects.requireNonNull(credit, "credit");
         Objects.requireNonNull(slowPolicy, "slowPolicy");
         Objects.requireNonNull(keyHeader, "keyHeader");
+        selector = selector.filter(text -> !text.isBlank());
+    }
+
+    /** Creates a specification without a selector. */
+    public SubscriptionSpec(
+            Optional<String> id,
+            List<String> patterns,
+            Optional<String> group,
+            GroupChoice choice,
+            Map<String, String> filter,
+            Duration backlog,
+            Optional<Ulid> since,
+            Optional<String> durable,
+            boolean persistent,
+            OptionalInt credit,
+            Optional<SlowConsumerPolicy> slowPolicy,
+            Optional<String> keyHeader,
+            boolean shared) {
+        this(
+                id,
+                patterns,
+                group,
+                choice,
+                filter,
+                backlog,
+                since,
+                durable,
+                persistent,
+                credit,
+                slowPolicy,
+                keyHeader,
+                shared,
+                Optional.empty());
     }
 
     /** Creates a specification that does not share its name. */
@@ -162,6 +199,11 @@ public record SubscriptionSpec(
         return with(next -> next.filter = headers);
     }
 
+    /** Returns this specification with a selector; a blank text is none. */
+    public SubscriptionSpec selector(String condition) {
+        return with(next -> next.selector = Optional.of(condition));
+    }
+
     public SubscriptionSpec backlog(Duration back) {
         return with(next -> next.backlog = back);
     }
@@ -214,7 +256,8 @@ public record SubscriptionSpec(
                 next.credit,
                 next.slowPolicy,
                 next.keyHeader,
-                next.shared);
+                next.shared,
+                next.selector);
     }
 
     /** A mutable copy of the components that the copy methods change. */
@@ -231,5 +274,6 @@ public record SubscriptionSpec(
         Optional<SlowConsumerPolicy> slowPolicy = slowPolicy();
         Optional<String> keyHeader = keyHeader();
         boolean shared = shared();
+        Optional<String> selector = selector();
     }
 }

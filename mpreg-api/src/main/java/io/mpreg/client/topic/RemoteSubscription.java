@@ -152,7 +152,7 @@ final class RemoteSubscription<T> implements Subscription, Restorable {
         if (spec.credit().isEmpty()) {
             granted.set(window);
         }
-        return new SharingCheck(connection, spec)
+        return new OptionCheck(connection, spec)
                 .before(() -> connection.requestEarly(request()))
                 .thenAccept(this::restored);
     }

@@ -103,7 +103,7 @@ public final class RemoteTopics implements TopicClient {
     @Override
     public <T> Subscription subscribe(
             SubscriptionSpec spec, Type type, MessageListener<T> listener) {
-        UnaryOperator<Request> bound = new SharingCheck(connection, spec).now();
+        UnaryOperator<Request> bound = new OptionCheck(connection, spec).now();
         String id = ids.of(spec.id(), "c");
         RemoteSubscription<T> made =
                 new RemoteSubscription<>(

@@ -67,6 +67,11 @@ public final class MessageSelector {
         }
     }
 
+    /** Returns whether the text names a header. */
+    public boolean names(String header) {
+        return slots.containsKey(header);
+    }
+
     /** Returns whether this is {@link #ALL}. */
     public boolean isAll() {
         return condition == null;

@@ -107,7 +107,9 @@ final class TrackedRegistrations {
 
     /** Returns whether a retry at the same node would fail again. */
     private static boolean isFinal(RuntimeException failure) {
-        return failure instanceof MpregException known && known.code() == ErrorCode.BAD_REQUEST;
+        return failure instanceof MpregException known
+                && (known.code() == ErrorCode.BAD_REQUEST
+                        || known.code() == ErrorCode.BAD_SELECTOR);
     }
 
     private void logOnce(TrackedRegistration<?> tracked, RuntimeException failure) {

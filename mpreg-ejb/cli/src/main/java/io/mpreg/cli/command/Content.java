@@ -60,8 +60,12 @@ record Content(Payload payload, Map<String, String> headers) {
     /* The node's own headers describe the first sending. */
     private static Content of(Fields message, Payload payload) {
         Map<String, String> headers = new HashMap<>(message.headers().values());
-        headers.keySet()
-                .removeIf(name -> name.startsWith("mpreg.") || name.equals(Headers.PRINCIPAL));
+        headers.keySet().removeIf(Content::isOfTheNode);
         return new Content(payload, headers);
+    }
+
+    private static boolean isOfTheNode(String name) {
+        return name.equals(Headers.PRINCIPAL)
+                || (name.startsWith("mpreg.") && !name.equals(Headers.TYPES));
     }
 }

@@ -43,7 +43,7 @@ final class MessageOptions {
     @Option(
             names = {"-H", "--header"},
             paramLabel = "NAME=VALUE",
-            description = "A header.")
+            description = "A header. -H mpreg.types=amount=int makes the header amount a number.")
     Map<String, String> headers = new LinkedHashMap<>();
 
     @Option(names = "--guarantee", description = "One of ${COMPLETION-CANDIDATES}.")

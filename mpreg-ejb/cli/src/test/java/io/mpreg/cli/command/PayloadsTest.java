@@ -93,13 +93,15 @@ class PayloadsTest {
     void whatJsonPrintedIsSentBack() throws IOException {
         String printed =
                 """
-                {"headers":{"a":"1","b":"1","principal":"ann","mpreg.roles":"x"},"payload":[ 1e2 ]}
+                {"headers":{"a":"1","b":"1","principal":"ann","mpreg.roles":"x","mpreg.types":"a=int"},"payload":[ 1e2 ]}
                 {"items":[{"payload":{"contentType":"image/png","base64":"/w=="}}]}
                 """;
         send("f", printed, "--from-json", "-H", "b=2");
         assertThat(sent)
                 .containsExactly(
-                        new Content(Payload.json("[ 1e2 ]"), Map.of("a", "1", "b", "2")),
+                        new Content(
+                                Payload.json("[ 1e2 ]"),
+                                Map.of("a", "1", "b", "2", "mpreg.types", "a=int")),
                         new Content(new Payload("image/png", new byte[] {-1}), Map.of("b", "2")));
         String cut = "{\"items\":[{\"messageId\":\"m\",\"payload\":{\"truncated\":true}}]}";
         assertThatThrownBy(() -> send("f", cut, "--from-json"))

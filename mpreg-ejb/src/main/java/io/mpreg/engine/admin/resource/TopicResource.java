@@ -48,19 +48,26 @@ final class TopicResource {
     }
 
     private static Row row(SubscriptionView view) {
-        return new Row()
-                .with("subscription", view.id())
-                .with("patterns", patterns(view))
-                .with("filter", view.terms().filter())
-                .with("group", view.terms().group())
-                .with("onSlow", view.terms().onSlow())
-                .with("attached", view.attached())
-                .with("persistent", view.persistent())
-                .with("application", view.application())
-                .with("address", view.address())
-                .with("user", view.user())
-                .with("pending", view.pending())
-                .with("pendingBytes", view.pendingBytes());
+        Row row =
+                new Row()
+                        .with("subscription", view.id())
+                        .with("patterns", patterns(view))
+                        .with("filter", view.terms().filter().headers())
+                        .with("group", view.terms().group())
+                        .with("onSlow", view.terms().onSlow())
+                        .with("attached", view.attached())
+                        .with("persistent", view.persistent())
+                        .with("application", view.application())
+                        .with("address", view.address())
+                        .with("user", view.user())
+                        .with("pending", view.pending())
+                        .with("pendingBytes", view.pendingBytes());
+        return view.terms()
+                .filter()
+                .selector()
+                .optionalText()
+                .map(text -> row.with("selector", text))
+                .orElse(row);
     }
 
     static Stream<Row> drops(Inquiry in) {

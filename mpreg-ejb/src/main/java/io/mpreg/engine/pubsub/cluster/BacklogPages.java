@@ -81,7 +81,7 @@ final class BacklogPages {
         found.removeIf(
                 entry ->
                         now - entry.message.timestamp() > query.extent()
-                                || !entry.message.headers().contains(query.filter())
+                                || !query.filter().passes(entry.message)
                                 || (entry instanceof BacklogEntry.Received copy
                                         && members.contains(copy.origin)));
         return found;

@@ -16,6 +16,7 @@ import io.mpreg.engine.pubsub.deliver.SubscriberGroup;
 import io.mpreg.engine.pubsub.deliver.SubscriptionHandle;
 import io.mpreg.engine.pubsub.durable.DurableNames;
 import io.mpreg.engine.pubsub.publish.Forwarder;
+import io.mpreg.engine.pubsub.spi.MessageFilter;
 import io.mpreg.engine.pubsub.spi.PatternSet;
 import io.mpreg.engine.pubsub.spi.SubscriptionTerms;
 import io.mpreg.engine.route.ClusterRouting;
@@ -127,7 +128,7 @@ public final class ClusterTopics implements ClusterRouting, OtherNodes, AutoClos
     /** Returns the newest message of each matching topic on all nodes that answer, newest first. */
     public List<UnifiedMessage> latest(TopicPattern pattern, int limit) {
         BacklogQuery query =
-                BacklogQuery.first(new PatternSet(List.of(pattern)), Map.of(), limit, 0);
+                BacklogQuery.first(new PatternSet(List.of(pattern)), MessageFilter.NONE, limit, 0);
         CompletableFuture<BacklogPages.Fetched> fetched =
                 pages.fetch(peers.others(), TopicQuestions.LATEST, query, silent -> {});
         peers.await(fetched);

@@ -63,7 +63,7 @@ sealed class RemoteInterest implements Interest {
         }
 
         boolean wants(UnifiedMessage message) {
-            return share.filter().isEmpty() || message.headers().contains(share.filter());
+            return share.filter().passes(message);
         }
     }
 }

@@ -84,9 +84,7 @@ public final class Subscriber implements RouteReceiver, PendingDrops.Source {
     @Override
     public Optional<String> remark() {
         List<String> remarks = new ArrayList<>(2);
-        if (!terms().filter().isEmpty()) {
-            remarks.add("if its headers have " + terms().filter());
-        }
+        terms().filter().remark().ifPresent(remarks::add);
         if (isDetached()) {
             remarks.add("kept until somebody subscribes under the durable name");
         }

@@ -162,6 +162,7 @@ final class InternalName implements TopicCollector {
                 name.name(),
                 patterns.stream().map(TopicPattern::value).distinct().sorted().toList(),
                 Map.of(),
+                "",
                 SlowConsumerPolicy.DROP_OLDEST,
                 Optional.empty(),
                 shared.node.node(),

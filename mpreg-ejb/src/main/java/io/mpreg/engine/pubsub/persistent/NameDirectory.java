@@ -156,7 +156,7 @@ final class NameDirectory implements SubscriptionQueues.Watcher {
 
     private static boolean includes(SubscriptionTerms collected, SubscriptionTerms wanted) {
         return collected.patterns().patterns().containsAll(wanted.patterns().patterns())
-                && wanted.filter().entrySet().containsAll(collected.filter().entrySet());
+                && collected.filter().includes(wanted.filter());
     }
 
     /**

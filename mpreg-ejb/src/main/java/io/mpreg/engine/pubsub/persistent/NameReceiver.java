@@ -20,6 +20,7 @@ import io.mpreg.engine.pubsub.event.DropChunk;
 import io.mpreg.engine.pubsub.event.PendingDrops;
 import io.mpreg.engine.pubsub.event.SubscriptionOwner;
 import io.mpreg.engine.pubsub.spi.DropReason;
+import io.mpreg.engine.pubsub.spi.MessageFilter;
 import io.mpreg.engine.pubsub.spi.PatternSet;
 import io.mpreg.engine.pubsub.spi.SubscriptionTerms;
 import io.mpreg.engine.queue.spi.client.SubscriptionQueues;
@@ -89,7 +90,7 @@ public final class NameReceiver implements RouteReceiver {
     private static SubscriptionTerms terms(QueueSubscription of) {
         return new SubscriptionTerms(
                 new PatternSet(of.patterns().stream().map(TopicPattern::of).toList()),
-                of.filter(),
+                MessageFilter.of(of.filter(), of.selector()),
                 Optional.empty(),
                 of.onSlow(),
                 of.keyHeader().orElse(null),
@@ -137,8 +138,7 @@ public final class NameReceiver implements RouteReceiver {
 
     @Override
     public Optional<String> remark() {
-        String filter =
-                terms.filter().isEmpty() ? "" : "if its headers have " + terms.filter() + ", ";
+        String filter = terms.filter().remark().map(text -> text + ", ").orElse("");
         return Optional.of(filter + REMARK + " '" + name.name() + "'");
     }
 

@@ -22,13 +22,12 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The format of a publication in a subscription queue. One further header has what a queue does not
- * deliver: the timestamp, the guarantee, the time to live in milliseconds (0 for none) and the
- * publisher's node, separated by blanks.
+ * deliver, separated by blanks: the timestamp, the guarantee, the time to live in milliseconds (0
+ * for none), the publisher's node, and for selectors a priority that is not normal.
  */
 final class QueuedPublication {
 
     private static final String HEADER = "mpreg.publication";
-    private static final int FIELDS = 4;
 
     private QueuedPublication() {}
 
@@ -42,6 +41,9 @@ final class QueuedPublication {
         boolean expires = message.deadline() != UnifiedMessage.NO_DEADLINE;
         long life = expires ? Math.max(1, message.deadline() - message.timestamp()) : 0;
         String fields = message.timestamp() + " " + message.guarantee() + " " + life + " " + node;
+        if (message.priority() != Priority.NORMAL) {
+            fields += " " + message.priority();
+        }
         // A later subscriber may coalesce by another header, which has the same values.
         Optional<String> key =
                 keyHeader == null
@@ -74,7 +76,7 @@ final class QueuedPublication {
 
     /** Returns the publication that a message of a subscription queue stands for. */
     static UnifiedMessage message(ExchangeContext shared, Ulid id, MessageContent content) {
-        String[] fields = content.headers().get(HEADER).orElseThrow().split(" ", FIELDS);
+        String[] fields = content.headers().get(HEADER).orElseThrow().split(" ");
         long timestamp = Long.parseLong(fields[0]);
         long life = Long.parseLong(fields[2]);
         boolean here = fields[3].equals(shared.node.node());
@@ -87,7 +89,7 @@ final class QueuedPublication {
                 topic,
                 topic.isControl() ? MessageKind.CONTROL : MessageKind.PUBSUB,
                 Guarantee.valueOf(fields[1]),
-                Priority.NORMAL,
+                fields.length > 4 ? Priority.valueOf(fields[4]) : Priority.NORMAL,
                 content.payload(),
                 topic.isControl() && !here
                         ? headers.with(OtherNodes.NODE_HEADER, fields[3])

@@ -1,5 +1,8 @@
 package io.mpreg.engine.pubsub.spi;
 
+import io.mpreg.api.ErrorCode;
+import io.mpreg.api.Headers;
+import io.mpreg.api.MpregException;
 import io.mpreg.api.MpregRequestException;
 import io.mpreg.api.topic.GroupChoice;
 import io.mpreg.api.topic.SlowConsumerPolicy;
@@ -17,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 /** The validated options of a subscription. */
 public record SubscriptionTerms(
         PatternSet patterns,
-        Map<String, String> filter,
+        MessageFilter filter,
         Optional<String> group,
         SlowConsumerPolicy onSlow,
         @Nullable String coalesceBy,
@@ -75,7 +78,7 @@ public record SubscriptionTerms(
         List<TopicPattern> patterns = spec.patterns().stream().map(TopicPattern::of).toList();
         return new SubscriptionTerms(
                 new PatternSet(patterns),
-                spec.filter(),
+                MessageFilter.of(spec.filter(), spec.selector().orElse("")),
                 spec.group(),
                 spec.onSlow(),
                 spec.onSlow() == SlowConsumerPolicy.COALESCE
@@ -103,19 +106,28 @@ public record SubscriptionTerms(
         if (!permissions.isUnrestricted()) {
             patterns.patterns().forEach(permissions::authorizeSubscription);
             group.ifPresent(permissions::authorizeGroup);
+            checkHiddenSenders();
+        }
+    }
+
+    /* The sender of an event may be hidden from the subscriber, and LIKE could spell it out. */
+    private void checkHiddenSenders() {
+        if (patterns.seesControl() && filter.selector().names(Headers.PRINCIPAL)) {
+            throw MpregException.of(
+                    ErrorCode.FORBIDDEN,
+                    "selector: on the node's own topics it may not name 'principal'; compare that header in the listener",
+                    Map.of("field", "selector"));
         }
     }
 
     /** Returns whether a message on a matching topic is meant for the subscriber. */
     public boolean wants(UnifiedMessage message) {
-        return patterns.sees(message.topic())
-                && (filter.isEmpty() || message.headers().contains(filter));
+        return patterns.sees(message.topic()) && filter.passes(message);
     }
 
     /** Returns whether a message on any topic is meant for the subscriber. */
     public boolean covers(UnifiedMessage message) {
-        return patterns.matches(message.topic())
-                && (filter.isEmpty() || message.headers().contains(filter));
+        return patterns.matches(message.topic()) && filter.passes(message);
     }
 
     /** Returns the credit that a subscriber asks for, if it is valid. */

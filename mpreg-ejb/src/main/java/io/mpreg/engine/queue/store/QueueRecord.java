@@ -25,6 +25,9 @@ import java.util.TreeMap;
 /** The record format of a queue definition. */
 final class QueueRecord {
 
+    /** The version with a durable name that has a selector, which an older node must not ignore. */
+    private static final int SELECTING_SUBSCRIPTION = 7;
+
     /**
      * The version with selectors of bindings, which an older node must not ignore. It has the
      * fields of {@link #THROTTLED} too.
@@ -119,8 +122,8 @@ final class QueueRecord {
     static StoredQueue read(ByteBuffer record) {
         FieldReader in = new FieldReader(record);
         int version = in.bits8();
-        if (version < EARLIER || version > SELECTING) {
-            FieldReader.checkVersion("queue", version, SELECTING);
+        if (version < EARLIER || version > SELECTING_SUBSCRIPTION) {
+            FieldReader.checkVersion("queue", version, SELECTING_SUBSCRIPTION);
         }
         int number = (int) in.number();
         String name = in.text();
@@ -161,8 +164,8 @@ final class QueueRecord {
                             inFlight == 0 ? OptionalInt.empty() : OptionalInt.of(inFlight));
         }
         Optional<QueueSubscription> subscription =
-                version == SUBSCRIPTION
-                        ? Optional.of(subscription(in, settings))
+                version == SUBSCRIPTION || version == SELECTING_SUBSCRIPTION
+                        ? Optional.of(subscription(in, version, settings))
                         : Optional.empty();
         List<StoredQueue.StoredGroup> groups = new ArrayList<>();
         for (long i = in.number(); i > 0; i--) {
@@ -212,7 +215,9 @@ final class QueueRecord {
 
     private static int version(StoredQueue queue) {
         if (queue.subscription().isPresent()) {
-            return SUBSCRIPTION;
+            return queue.subscription().get().selector().isEmpty()
+                    ? SUBSCRIPTION
+                    : SELECTING_SUBSCRIPTION;
         }
         if (queue.bindings().stream().anyMatch(binding -> binding.selector().isPresent())) {
             return SELECTING;
@@ -231,6 +236,9 @@ final class QueueRecord {
         out.number(subscription.filter().size());
         // Sorted, because the registry compares definitions by their bytes.
         new TreeMap<>(subscription.filter()).forEach((name, value) -> out.text(name).text(value));
+        if (!subscription.selector().isEmpty()) {
+            out.text(subscription.selector());
+        }
         SubscriptionLimits limits = subscription.limits();
         out.text(subscription.onSlow().name())
                 .text(subscription.keyHeader())
@@ -241,7 +249,8 @@ final class QueueRecord {
                 .text(limits.durability().name());
     }
 
-    private static QueueSubscription subscription(FieldReader in, QueueSettings settings) {
+    private static QueueSubscription subscription(
+            FieldReader in, int version, QueueSettings settings) {
         String owner = in.text();
         String name = in.text();
         List<String> patterns = new ArrayList<>();
@@ -257,6 +266,7 @@ final class QueueRecord {
                 name,
                 patterns,
                 filter,
+                version == SELECTING_SUBSCRIPTION ? in.text() : "",
                 SlowConsumerPolicy.valueOf(in.text()),
                 in.optionalText(),
                 in.text(),

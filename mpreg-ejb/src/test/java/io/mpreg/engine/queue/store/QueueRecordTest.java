@@ -20,6 +20,8 @@ import java.util.OptionalDouble;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class QueueRecordTest {
     private static final QueueSettings PLAIN = QueueEngineSettings.defaults().queue();
@@ -66,14 +68,16 @@ class QueueRecordTest {
         }
     }
 
-    @Test
-    void theQueueOfAPersistentNameHasTheseBytes() {
+    @ParameterizedTest
+    @CsvSource({"'', 04, ''", "a, 07, 0261"})
+    void theQueueOfAPersistentNameHasTheseBytes(String selector, String version, String stored) {
         QueueSubscription name =
                 new QueueSubscription(
                         "user ann",
                         "d",
                         List.of("a.#", "b"),
                         Map.of("k", "2", "j", "1"),
+                        selector,
                         SlowConsumerPolicy.COALESCE,
                         Optional.of("key"),
                         "n1",
@@ -81,10 +85,13 @@ class QueueRecordTest {
                                 10, 2000, 30, 4000, Durability.OS, Duration.ofSeconds(5)));
         StoredQueue queue = StoredQueue.fresh("mpreg.durable.q", name, 1).numbered(3).identified(9);
         String settings =
-                "04061e6d707265672e64757261626c652e7100105052494f52495459141480c0"
+                version
+                        + "061e6d707265672e64757261626c652e7100105052494f52495459141480c0"
                         + "a993c8b7010100064f4646904e01084449534b0100";
         String subscription =
-                "107573657220616e6e02640406612e23026204026a0231026b023210434f414c"
+                "107573657220616e6e02640406612e23026204026a0231026b0232"
+                        + stored
+                        + "10434f414c"
                         + "4553434501066b6579046e31a01f3cc03e044f53";
         String groupsAndId = "020001000000000012";
         byte[] record = HexFormat.of().parseHex(settings + subscription + groupsAndId);

@@ -1,23 +1,21 @@
 package io.mpreg.engine.pubsub.cluster.protocol;
 
-import io.mpreg.api.Headers;
 import io.mpreg.api.topic.GroupChoice;
+import io.mpreg.engine.pubsub.spi.MessageFilter;
 import io.mpreg.engine.pubsub.spi.PatternSet;
 import io.mpreg.wire.bin.BinaryReader;
-import java.util.Map;
 
 /**
  * The terms that some members of a group on one node have in common.
  *
  * @param keyHeader the header whose value sticks to a member; empty for none
- * @param filter the headers that a message must have
  */
 public record GroupShare(
         String group,
         GroupChoice choice,
         String keyHeader,
         PatternSet patterns,
-        Map<String, String> filter) {
+        MessageFilter filter) {
     /** The kind of the catalog entries. */
     public static final String KIND = "group";
 
@@ -28,7 +26,8 @@ public record GroupShare(
                     out -> {
                         out.text(share.group).text(share.choice.name()).text(share.keyHeader);
                         TopicCodec.writePatterns(out, share.patterns.patterns());
-                        out.headers(new Headers(share.filter)).number(members);
+                        TopicCodec.writeFilter(out, share.filter);
+                        out.number(members);
                     });
         }
 
@@ -40,7 +39,7 @@ public record GroupShare(
                             TopicCodec.readConstant(in, GroupChoice.ROUND_ROBIN),
                             in.text(),
                             new PatternSet(TopicCodec.readPatterns(in)),
-                            in.headers().values()),
+                            TopicCodec.readFilter(in)),
                     (int) in.number());
         }
     }

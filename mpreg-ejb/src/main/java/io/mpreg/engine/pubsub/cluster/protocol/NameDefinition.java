@@ -16,7 +16,8 @@ public final class NameDefinition {
         return TopicCodec.body(
                 out -> {
                     TopicCodec.writePatterns(out.text(name), terms.patterns().patterns());
-                    out.headers(new Headers(terms.filter()))
+                    out.headers(new Headers(terms.filter().headers()))
+                            .text(terms.filter().selector().text())
                             .text(terms.onSlow().name())
                             .text(Objects.requireNonNullElse(terms.coalesceBy(), ""));
                 });
@@ -27,6 +28,7 @@ public final class NameDefinition {
         return SubscriptionSpec.of(in.list(BinaryReader::name).toArray(String[]::new))
                 .durable(durable)
                 .filter(in.headers().values())
+                .selector(in.text())
                 .onSlow(TopicCodec.readConstant(in, SlowConsumerPolicy.DROP_OLDEST))
                 .keyHeader(in.text());
     }

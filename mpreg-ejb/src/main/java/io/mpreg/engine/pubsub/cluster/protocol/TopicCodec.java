@@ -1,5 +1,7 @@
 package io.mpreg.engine.pubsub.cluster.protocol;
 
+import io.mpreg.api.Headers;
+import io.mpreg.engine.pubsub.spi.MessageFilter;
 import io.mpreg.engine.topic.TopicPattern;
 import io.mpreg.wire.bin.BinaryReader;
 import io.mpreg.wire.bin.BinaryWriter;
@@ -34,6 +36,16 @@ public final class TopicCodec {
     /** Reads a list of patterns. */
     public static List<TopicPattern> readPatterns(BinaryReader in) {
         return in.list(BinaryReader::name).stream().map(TopicPattern::of).toList();
+    }
+
+    /** Writes the filter of a subscription. */
+    static void writeFilter(BinaryWriter out, MessageFilter filter) {
+        out.headers(new Headers(filter.headers())).text(filter.selector().text());
+    }
+
+    /** Reads the filter of a subscription. */
+    static MessageFilter readFilter(BinaryReader in) {
+        return MessageFilter.of(in.headers().values(), in.text());
     }
 
     /** Reads a constant by its name; one that only a later version knows becomes the fallback. */

@@ -4,7 +4,9 @@ import io.mpreg.engine.cluster.spi.BodyCodec;
 import io.mpreg.engine.cluster.spi.FrameType;
 import io.mpreg.engine.cluster.spi.Lane;
 import io.mpreg.engine.cluster.spi.MemberQuestion;
+import io.mpreg.engine.pubsub.spi.MessageFilter;
 import io.mpreg.engine.pubsub.spi.PatternSet;
+import io.mpreg.engine.selector.MessageSelector;
 import io.mpreg.engine.topic.TopicName;
 import io.mpreg.engine.topic.TopicPattern;
 import io.mpreg.wire.form.FieldTypes;
@@ -27,9 +29,19 @@ public final class TopicQuestions {
     /** A position in the list of a durable name's messages, which has a number. */
     public record ListPosition(String name, long list, int position) {}
 
+    private static final Form<MessageFilter> FILTER =
+            Form.exact(MessageFilter.class)
+                    .with(
+                            MessageSelector.class,
+                            FieldTypes.TEXT.convert(
+                                    text -> MessageSelector.parse("selector", text),
+                                    MessageSelector::text))
+                    .build();
+
     private static final BodyCodec<BacklogQuery> BACKLOG_QUERY =
             BodyCodec.of(
                     Form.exact(BacklogQuery.class)
+                            .with(MessageFilter.class, FILTER)
                             .with(
                                     PatternSet.class,
                                     FieldTypes.TEXT

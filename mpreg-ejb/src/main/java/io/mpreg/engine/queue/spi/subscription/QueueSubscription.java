@@ -17,6 +17,7 @@ import java.util.stream.Stream;
  * The durable name that a queue collects for. Pub/sub on every node routes by it.
  *
  * @param owner the user or application whose name it is; empty for an anonymous client
+ * @param selector the text of its selector; empty for none
  * @param keyHeader the header by which COALESCE replaces messages; empty for another policy
  * @param node the node in whose JVM its listener was last; empty for a remote or shared one
  */
@@ -25,6 +26,7 @@ public record QueueSubscription(
         String name,
         List<String> patterns,
         Map<String, String> filter,
+        String selector,
         SlowConsumerPolicy onSlow,
         Optional<String> keyHeader,
         String node,
@@ -65,11 +67,12 @@ public record QueueSubscription(
 
     public QueueSubscription onNode(String other) {
         return new QueueSubscription(
-                owner, name, patterns, filter, onSlow, keyHeader, other, limits);
+                owner, name, patterns, filter, selector, onSlow, keyHeader, other, limits);
     }
 
     public QueueSubscription with(SubscriptionLimits other) {
-        return new QueueSubscription(owner, name, patterns, filter, onSlow, keyHeader, node, other);
+        return new QueueSubscription(
+                owner, name, patterns, filter, selector, onSlow, keyHeader, node, other);
     }
 
     /**
@@ -85,6 +88,7 @@ public record QueueSubscription(
                 name,
                 Stream.concat(patterns.stream(), other.patterns.stream()).distinct().toList(),
                 common,
+                selector.equals(other.selector) ? selector : "",
                 alike ? onSlow : SlowConsumerPolicy.DROP_OLDEST,
                 alike ? keyHeader : Optional.empty(),
                 node,

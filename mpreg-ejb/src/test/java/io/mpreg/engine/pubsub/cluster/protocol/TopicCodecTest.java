@@ -14,6 +14,7 @@ import io.mpreg.api.topic.GroupChoice;
 import io.mpreg.engine.cluster.spi.BodyCodec;
 import io.mpreg.engine.cluster.spi.FrameType;
 import io.mpreg.engine.pubsub.deliver.StorageReport;
+import io.mpreg.engine.pubsub.spi.MessageFilter;
 import io.mpreg.engine.pubsub.spi.PatternSet;
 import io.mpreg.engine.route.MessageKind;
 import io.mpreg.engine.route.Provenance;
@@ -112,8 +113,8 @@ class TopicCodecTest {
     @Test
     void requestsAndCatalogValuesHaveFixedBytes() {
         checkJson(
-                "{'patterns':['q.#'],'filter':{'k':'v'},'extent':1,'below':2,'end':3,'replay':4}",
-                new BacklogQuery(PATTERNS, Map.of("k", "v"), 1, 2, 3, 4),
+                "{'patterns':['q.#'],'filter':{'headers':{'k':'v'},'selector':'a'},'extent':1,'below':2,'end':3,'replay':4}",
+                new BacklogQuery(PATTERNS, MessageFilter.of(Map.of("k", "v"), "a"), 1, 2, 3, 4),
                 TopicQuestions.BACKLOG.request());
         check(
                 "01018780800001010161010162",
@@ -121,9 +122,14 @@ class TopicCodecTest {
                 WaitList::toBytes,
                 WaitList::of);
         check(
-                "010196808000016706535449434b59016b0103712e2301016b017602",
+                "010198808000016706535449434b59016b0103712e2301016b0176016102",
                 new GroupShare.Counted(
-                        new GroupShare("g", GroupChoice.STICKY, "k", PATTERNS, Map.of("k", "v")),
+                        new GroupShare(
+                                "g",
+                                GroupChoice.STICKY,
+                                "k",
+                                PATTERNS,
+                                MessageFilter.of(Map.of("k", "v"), "a")),
                         2),
                 GroupShare.Counted::toBytes,
                 GroupShare.Counted::of);

@@ -1,0 +1,63 @@
+package io.mpreg.engine.pubsub.spi;
+
+import io.mpreg.api.Priority;
+import io.mpreg.engine.route.UnifiedMessage;
+import io.mpreg.engine.selector.MessageSelector;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * The conditions that a subscription sets beside its patterns.
+ *
+ * @param headers the headers that a message must have, with their values
+ */
+public record MessageFilter(Map<String, String> headers, MessageSelector selector) {
+
+    /** The filter that every message passes. */
+    public static final MessageFilter NONE = new MessageFilter(Map.of(), MessageSelector.ALL);
+
+    /**
+     * Returns the filter of a subscription's options. All that have neither share one object, which
+     * stays in the processor's cache.
+     *
+     * @param selector blank for none
+     */
+    public static MessageFilter of(Map<String, String> headers, String selector) {
+        return headers.isEmpty() && selector.isBlank()
+                ? NONE
+                : new MessageFilter(headers, MessageSelector.parse("selector", selector));
+    }
+
+    @SuppressWarnings("ReferenceEquality") // a short cut for the usual case
+    public boolean passes(UnifiedMessage message) {
+        return this == NONE || (hasHeaders(message) && isSelected(message));
+    }
+
+    private boolean hasHeaders(UnifiedMessage message) {
+        return headers.isEmpty() || message.headers().contains(headers);
+    }
+
+    private boolean isSelected(UnifiedMessage message) {
+        return selector.matches(
+                message.id(),
+                message.timestamp(),
+                Priority.NORMAL.ordinal() - message.priority().ordinal(),
+                message.headers());
+    }
+
+    /** Returns whether every message that passes another filter is known to pass this one. */
+    public boolean includes(MessageFilter other) {
+        return other.headers.entrySet().containsAll(headers.entrySet())
+                && (selector.isAll() || selector.equals(other.selector));
+    }
+
+    /** Returns the conditions as an explanation states them, if there are any. */
+    public Optional<String> remark() {
+        Optional<String> selected = selector.optionalText().map(text -> "match \"" + text + '"');
+        if (headers.isEmpty()) {
+            return selected.map(text -> "if its headers " + text);
+        }
+        return Optional.of(
+                "if its headers have " + headers + selected.map(text -> " and " + text).orElse(""));
+    }
+}
