@@ -18,6 +18,7 @@ import io.mpreg.engine.gate.Permissions;
 import io.mpreg.engine.gate.PrincipalHeader;
 import io.mpreg.engine.queue.cluster.send.SendOptions;
 import io.mpreg.engine.queue.host.ServedQueues;
+import io.mpreg.engine.queue.host.TemporaryQueues;
 import io.mpreg.engine.queue.live.Completions;
 import io.mpreg.engine.queue.live.LiveQueue;
 import io.mpreg.engine.queue.live.QueueContext;
@@ -305,7 +306,12 @@ final class ClientSends {
         if (placement.exists(queue)) {
             return;
         }
-        if (shared.settings.autoCreate()) {
+        if (TemporaryQueue.isTemporary(queue)) {
+            placement.awaitKnown(queue);
+            if (!placement.exists(queue)) {
+                throw TemporaryQueues.ended(queue);
+            }
+        } else if (shared.settings.autoCreate()) {
             placement.create(served.implicit(queue), permissions);
         } else if (placement.editor(queue).isEmpty()) {
             served.get(queue);

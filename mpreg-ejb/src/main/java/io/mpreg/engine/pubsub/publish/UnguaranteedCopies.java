@@ -120,13 +120,13 @@ public final class UnguaranteedCopies {
     }
 
     private void missed(String queue, Throwable reason) {
-        if (TemporaryQueue.isTemporary(queue)
-                && ErrorCodec.typed(reason).code() == ErrorCode.NOT_FOUND) {
+        boolean temporary = TemporaryQueue.isTemporary(queue);
+        if (temporary && ErrorCodec.typed(reason).code() == ErrorCode.NOT_FOUND) {
             return;
         }
         missed.increment();
         synchronized (this) {
-            missedByQueue.merge(queue, 1L, Long::sum);
+            missedByQueue.merge(temporary ? TemporaryQueue.PREFIX + "*" : queue, 1L, Long::sum);
         }
         if (shared.events.warnings.allows()) {
             LOG.log(

@@ -1,6 +1,7 @@
 package io.mpreg.engine.queue.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.Guarantee;
@@ -16,6 +17,14 @@ class ConfiguredBindingsTest {
 
     private static Publication kept(int n) {
         return Publication.on("t.a").payload(n).guarantee(Guarantee.AT_LEAST_ONCE);
+    }
+
+    @Test
+    void aWrongSelectorRefusesTheStart() {
+        for (String option : List.of("selector=(n >)", "selector=n", "selector=(n = (1)", "selector=(n = 1) x")) {
+            assertThatThrownBy(() -> new OwnerLab(1, KEY, "q t.# " + option).close())
+                    .hasMessageContaining(KEY + ": rule 'q t.# selector=");
+        }
     }
 
     @Test

@@ -98,9 +98,9 @@ class TemporaryQueuesTest {
         lab.at("a").bind(QueueBinding.of(name, "t.#"));
         publish("c", 0);
         lab.crash("a");
+        assertThat(publish("c", 1).queues()).isEmpty();
         lab.kill("a");
         lab.nodes.settle();
-        assertThat(publish("c", 1).queues()).isEmpty();
         hasEndedFor("b");
 
         lab.nodes.network().heal();

@@ -145,11 +145,7 @@ public final class QueueDirectory {
 
     /** Returns whether a name is free, or this node may define it provisionally. */
     public boolean mayCreate(String name) {
-        if (TemporaryQueue.isTemporary(name)) {
-            // The attempt then fails with NOT_FOUND.
-            return locate(name).state() == QueueLocation.State.ABSENT;
-        }
-        return !places.containsKey(name)
+        return !places.containsKey(name) && !TemporaryQueue.isTemporary(name)
                 && (cluster.standing().isCurrent() || registry.actsAlone());
     }
 

@@ -3,10 +3,12 @@ package io.mpreg.engine.queue.cluster.send;
 import io.mpreg.api.Guarantee;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.MpregRequestException;
+import io.mpreg.api.queue.temporary.TemporaryQueue;
 import io.mpreg.engine.cluster.spi.Member;
 import io.mpreg.engine.queue.cluster.directory.OwnerContext;
 import io.mpreg.engine.queue.cluster.directory.QueueLocation;
 import io.mpreg.engine.queue.cluster.protocol.OwnerCodec;
+import io.mpreg.engine.queue.host.TemporaryQueues;
 import io.mpreg.engine.time.Deadlines;
 import io.mpreg.engine.time.Scheduler;
 import io.mpreg.engine.time.SerialLoop;
@@ -166,6 +168,11 @@ final class SendLine {
                     && flights.size() < MAX_BATCHES
                     && sends.allowsMoreInFlight()
                     && launch(to);
+        }
+        // The end of a temporary queue is final, also if this node has waited long to learn of it.
+        if (location.state() == QueueLocation.State.ABSENT && TemporaryQueue.isTemporary(queue)) {
+            sends.fail(waiting.remove(), TemporaryQueues.ended(queue));
+            return true;
         }
         boolean overdue =
                 sends.isClosed()

@@ -17,12 +17,12 @@ class ParkedMessagesTest {
     private static final List<Transition<State, Event, Action>> TABLE = ParkedMessages.TABLE.rows();
 
     @Test
-    void aMessageLeavesTheStoreOnlyWhenItIsStoredElsewhere() {
+    void aMessageLeavesTheStoreOnlyWhenItIsStoredElsewhereOrItsTemporaryQueueHasEnded() {
         assertThat(TABLE)
                 .allMatch(
                         row ->
                                 row.actions().contains(Action.REMOVE)
-                                        == (row.event() == Event.CONFIRMED));
+                                        == (row.event() == Event.CONFIRMED || row.event() == Event.TARGET_ENDED));
     }
 
     @Test
