@@ -15,7 +15,9 @@ class BindingCommandsTest extends ScriptedNode {
         assertThat(run("queue", "unbind", "q", "b").out()).contains("Removed 1 binding.");
 
         assertThat(requests.get(0))
-                .contains("/queues/q/bind", "{\"patterns\":[\"a.#\",\"b\"],\"selector\":\"n > 1\",\"all\":true}");
+                .contains(
+                        "/queues/q/bind",
+                        "{\"patterns\":[\"a.#\",\"b\"],\"selector\":\"n > 1\",\"all\":true}");
         assertThat(requests.get(1)).contains("/queues/q/unbind", "{\"patterns\":[\"b\"]}");
     }
 

@@ -2,6 +2,7 @@ package io.mpreg.engine.node;
 
 import io.mpreg.api.NodeInfo;
 import io.mpreg.api.cache.CacheStats;
+import io.mpreg.api.queue.temporary.TemporaryQueue;
 import io.mpreg.engine.cluster.Cluster;
 import io.mpreg.engine.cluster.spi.MemberInfo;
 import io.mpreg.engine.gate.Action;
@@ -28,6 +29,9 @@ final class SystemMetrics {
         metrics.add(
                 out -> {
                     Map<String, QueueGauges> queues = systems.queues().gauges();
+                    // Each name would be a series of its own, and there may be one for each
+                    // request.
+                    queues.keySet().removeIf(TemporaryQueue::isTemporary);
                     queues.forEach((name, gauges) -> queue(out, name, gauges));
                     streams.report(out, queues);
                 });

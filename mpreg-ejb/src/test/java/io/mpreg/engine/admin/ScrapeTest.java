@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.mpreg.api.queue.ConsumerSpec;
 import io.mpreg.api.queue.Delivery;
+import io.mpreg.api.queue.QueueType;
 import io.mpreg.engine.metric.Metric;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,6 +18,12 @@ class ScrapeTest extends RestFixture {
     void oneNode() {
         keys.put("mpreg.metrics.topics", "orders.#, prices.*");
         start("a");
+    }
+
+    @Test
+    void aTemporaryQueueAddsNoSeries() {
+        nodes.client("a").queues().createTemporary(QueueType.FIFO);
+        assertThat(scrape().toString()).doesNotContain("mpreg.temporary.");
     }
 
     private void assertScraped(String... lines) {

@@ -31,7 +31,9 @@ class TemporaryQueueOnDiskTest {
             name = client.queues().createTemporary(QueueType.FIFO).name();
             client.queues().send(name, message);
             client.transactions()
-                    .prepare(TRANSACTION, List.of(new DeferredOperation.Send(new Ulid(1, 1), name, message)));
+                    .prepare(
+                            TRANSACTION,
+                            List.of(new DeferredOperation.Send(new Ulid(1, 1), name, message)));
         }
         try (RuledNode second = new RuledNode(data)) {
             MpregClient client = second.application("shop");

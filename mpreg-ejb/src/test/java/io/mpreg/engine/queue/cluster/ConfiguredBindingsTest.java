@@ -21,7 +21,12 @@ class ConfiguredBindingsTest {
 
     @Test
     void aWrongSelectorRefusesTheStart() {
-        for (String option : List.of("selector=(n >)", "selector=n", "selector=(n = (1)", "selector=(n = 1) x")) {
+        for (String option :
+                List.of(
+                        "selector=(n >)",
+                        "selector=n",
+                        "selector=(n = (1)",
+                        "selector=(n = 1) x")) {
             assertThatThrownBy(() -> new OwnerLab(1, KEY, "q t.# " + option).close())
                     .hasMessageContaining(KEY + ": rule 'q t.# selector=");
         }

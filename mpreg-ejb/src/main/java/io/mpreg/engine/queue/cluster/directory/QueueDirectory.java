@@ -145,7 +145,8 @@ public final class QueueDirectory {
 
     /** Returns whether a name is free, or this node may define it provisionally. */
     public boolean mayCreate(String name) {
-        return !places.containsKey(name) && !TemporaryQueue.isTemporary(name)
+        return !places.containsKey(name)
+                && !TemporaryQueue.isTemporary(name)
                 && (cluster.standing().isCurrent() || registry.actsAlone());
     }
 

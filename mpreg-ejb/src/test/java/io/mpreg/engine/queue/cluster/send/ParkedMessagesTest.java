@@ -22,7 +22,8 @@ class ParkedMessagesTest {
                 .allMatch(
                         row ->
                                 row.actions().contains(Action.REMOVE)
-                                        == (row.event() == Event.CONFIRMED || row.event() == Event.TARGET_ENDED));
+                                        == (row.event() == Event.CONFIRMED
+                                                || row.event() == Event.TARGET_ENDED));
     }
 
     @Test
