@@ -18,7 +18,7 @@ import java.util.stream.IntStream;
 final class LikePattern {
 
     /** The greatest length of a part between two {@code %}; each character takes a bit. */
-    static final int MAX_INNER_LENGTH = Long.SIZE;
+    private static final int MAX_INNER_LENGTH = Long.SIZE;
 
     /** The escape character of a pattern that has none. */
     static final int NO_ESCAPE = -1;

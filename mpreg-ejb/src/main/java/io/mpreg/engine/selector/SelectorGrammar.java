@@ -41,11 +41,11 @@ import org.apache.activemq.artemis.selector.filter.UnaryExpression;
  */
 final class SelectorGrammar {
 
-    static final int MAX_DEPTH = 64;
-    static final int MAX_CALCULATIONS = 128;
-    static final int MAX_NAMES = 64;
-    static final int MAX_LISTED = 1_000;
-    static final int MAX_SEARCHES = 32;
+    private static final int MAX_DEPTH = 64;
+    private static final int MAX_CALCULATIONS = 128;
+    private static final int MAX_NAMES = 64;
+    private static final int MAX_LISTED = 1_000;
+    private static final int MAX_SEARCHES = 32;
 
     /** The type of a term, as far as the text tells it. */
     private enum Type {

@@ -19,7 +19,7 @@ import org.apache.activemq.artemis.selector.strict.TokenMgrError;
  */
 final class SelectorTokens {
 
-    static final int MAX_LENGTH = 16_384;
+    private static final int MAX_LENGTH = 16_384;
 
     private static final int MAX_QUOTED = 40;
 

@@ -42,6 +42,7 @@ record ConsumerMethod(
         MethodGuard guard,
         MethodSignature signature,
         MpregConsumer annotation,
+        String selector,
         DeclaredQueues declared,
         ConsumerTransaction transaction,
         ObservedCalls observed,
@@ -124,6 +125,7 @@ record ConsumerMethod(
                                         found.guard(),
                                         signature,
                                         consumer,
+                                        DeclaredSelector.of(found),
                                         queues,
                                         new ConsumerTransaction(
                                                 transactions,
@@ -170,7 +172,7 @@ record ConsumerMethod(
     @Override
     public TrackedRegistration<Consumer> tracked(
             BeanInvoker invoker, CallsInFlight running, NodeTracker node) {
-        ConsumerSpec spec = declared.consumer(annotation);
+        ConsumerSpec spec = declared.consumer(annotation).selector(selector);
         return new TrackedRegistration<>(
                 "consumer "
                         + DefinitionErrors.name(signature.method())

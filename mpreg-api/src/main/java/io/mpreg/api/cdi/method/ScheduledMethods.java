@@ -152,6 +152,7 @@ final class ScheduledMethods {
                 method.guard(),
                 found.signature(),
                 schedule.consumer(),
+                "",
                 queues,
                 new ConsumerTransaction(
                         transactions, method.bean(), method.type(), method.annotated()),

@@ -70,6 +70,7 @@ public final class ServedMethods {
         leaders.inspect(methods, problems);
         for (BeanMethod one : methods) {
             FunctionMethod.of(one, problems).ifPresent(found::add);
+            DeclaredSelector.check(one, problems);
             SubscriberMethod.of(one, problems).ifPresent(found::add);
             ConsumerMethod.of(one, queues, transactions, observed, problems).ifPresent(found::add);
             schedules.inspect(one, problems);

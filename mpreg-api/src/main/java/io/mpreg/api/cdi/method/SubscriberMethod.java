@@ -32,7 +32,8 @@ record SubscriberMethod(
         MethodSignature signature,
         MpregSubscribe annotation,
         @Nullable SubscriptionOptions options,
-        boolean shared)
+        boolean shared,
+        String selector)
         implements ServedMethod {
 
     /** Validates a method and returns its subscriber, if it is one. */
@@ -91,7 +92,8 @@ record SubscriberMethod(
                                         signature,
                                         subscribe,
                                         options,
-                                        shared));
+                                        shared,
+                                        DeclaredSelector.of(found)));
     }
 
     @Override
@@ -105,7 +107,8 @@ record SubscriberMethod(
     @Override
     public TrackedRegistration<Subscription> tracked(
             BeanInvoker invoker, CallsInFlight running, NodeTracker node) {
-        SubscriptionSpec spec = DeclaredSubscription.of(annotation, options).shared(shared);
+        SubscriptionSpec spec =
+                DeclaredSubscription.of(annotation, options).shared(shared).selector(selector);
         MethodSignature.PayloadParameter payload = signature.payloads().get(0);
         return new TrackedRegistration<>(
                 "subscriber "

@@ -36,6 +36,7 @@ import io.mpreg.api.schedule.MpregSchedule;
 import io.mpreg.api.schedule.OverlapPolicy;
 import io.mpreg.api.schedule.ScheduleClient;
 import io.mpreg.api.schedule.ScheduleSpec;
+import io.mpreg.api.selector.MpregSelector;
 import io.mpreg.api.spi.MpregNode;
 import io.mpreg.api.spi.NodeRegistry;
 import io.mpreg.api.stream.MpregStream;
@@ -193,6 +194,7 @@ class EveryMemberActsTest {
                     method.add(annotation);
                     if (annotation instanceof MpregReplicas
                             || annotation instanceof MpregThrottle
+                            || annotation instanceof MpregSelector
                             || annotation instanceof MpregStream) {
                         method.add(annotation(MpregConsumer.class, Map.of()));
                     }

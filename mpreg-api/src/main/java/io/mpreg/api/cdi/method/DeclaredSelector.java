@@ -1,0 +1,31 @@
+package io.mpreg.api.cdi.method;
+
+import io.mpreg.api.cdi.bean.BeanMethod;
+import io.mpreg.api.cdi.definition.DefinitionErrors;
+import io.mpreg.api.queue.MpregConsumer;
+import io.mpreg.api.selector.MpregSelector;
+import io.mpreg.api.topic.MpregSubscribe;
+
+/** The {@link MpregSelector} of a method. */
+final class DeclaredSelector {
+
+    private DeclaredSelector() {}
+
+    /** Returns the text of a method's selector; empty for none. */
+    static String of(BeanMethod found) {
+        MpregSelector selector = found.read(MpregSelector.class);
+        return selector == null ? "" : selector.value();
+    }
+
+    /** Refuses a selector on a method that it cannot act on. */
+    static void check(BeanMethod found, DefinitionErrors problems) {
+        if (found.has(MpregSelector.class)
+                && !found.has(MpregSubscribe.class)
+                && !found.has(MpregConsumer.class)) {
+            problems.add(
+                    MpregSelector.class,
+                    found.method(),
+                    "the method has neither @MpregSubscribe nor @MpregConsumer; add one");
+        }
+    }
+}
