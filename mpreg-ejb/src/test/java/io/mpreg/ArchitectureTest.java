@@ -66,6 +66,7 @@ class ArchitectureTest {
                     .onlyDependOnClassesThat()
                     .resideInAnyPackage(
                             "java..",
+                            "javax.transaction.xa",
                             "io.mpreg.engine..",
                             "io.mpreg.api..",
                             "io.mpreg.wire..",

@@ -1,4 +1,4 @@
-// Connections, their breakers, and undecided transactions.
+// Connections, their breakers, undecided transactions, and branches.
 import { path, request } from "../api.js";
 import { count, list, percent, time } from "../format.js";
 import { html } from "../preact.js";
@@ -28,6 +28,21 @@ function decisions(me, { transaction, count: operations, targets }) {
   return [decide("Commit", "commit", "Carries out"), decide("Roll back", "rollback", "Discards")];
 }
 
+function branchActions(me, { transaction, state: current, targets }) {
+  const decide = (label, verb) =>
+    me.may.includes(`transaction.${verb}`) &&
+    confirmed(
+      `${label} by hand`,
+      `This is a heuristic decision about ${list(targets)}. The transaction manager may decide otherwise, so go on only if its log is lost.`,
+      () => request("POST", path`branches/${transaction}/${verb}`),
+      verb,
+    );
+  return current === "PREPARED"
+    ? [decide("Commit", "commit"), decide("Roll back", "rollback")]
+    : me.may.includes("transaction.commit") &&
+        confirmed("Forget", "The transaction manager will not learn the outcome.", () => request("DELETE", path`branches/${transaction}`));
+}
+
 export function Clients({ me }) {
   const transactions = [
     text("Transaction", "transaction", code),
@@ -35,6 +50,13 @@ export function Clients({ me }) {
     text("Prepared", "preparedAt", time),
     prose("Reason", "reason"),
     actions((row) => decisions(me, row)),
+  ];
+  const branches = [
+    prose("Xid", "xid"),
+    text("State", "state", state),
+    text("Application", "application"),
+    text("Prepared", "preparedAt", time),
+    actions((row) => branchActions(me, row)),
   ];
   const sessions = [
     text("Client", "client"),
@@ -60,6 +82,7 @@ export function Clients({ me }) {
   ];
   return html`<h1>Clients</h1>
     <${List} title="Undecided transactions" from="transactions" optional columns=${transactions} />
+    <${List} title="Branches that wait for their transaction manager" from="branches" optional columns=${branches} />
     <${List} title="Connections" from="sessions" filter="Part of an address, name or user" columns=${sessions} />
     <${List} title="Circuit breakers" from="breakers" optional limit=${10} columns=${breakers} />`;
 }

@@ -66,6 +66,7 @@ final class ProtocolClient implements RemoteMpregClient {
     private final RemoteRpc rpc;
     private final RemoteMonitor monitor;
     private final RemoteRouting routing;
+    private final RemoteTransactions transactions;
     private final SharedLoads loads = new SharedLoads();
     private final LeasingClient locks;
 
@@ -83,6 +84,7 @@ final class ProtocolClient implements RemoteMpregClient {
         this.rpc = new RemoteRpc(connection, codec, providers);
         this.monitor = new RemoteMonitor(connection);
         this.routing = new RemoteRouting(connection);
+        this.transactions = new RemoteTransactions(connection);
         this.locks =
                 new LeasingClient(
                         new RemoteLeases(connection),
@@ -150,7 +152,7 @@ final class ProtocolClient implements RemoteMpregClient {
 
     @Override
     public TransactionClient transactions() {
-        return new RemoteTransactions(connection);
+        return transactions;
     }
 
     @Override

@@ -135,6 +135,7 @@ class ApiRulesTest {
                             resideInAnyPackage(
                                             "java..",
                                             "javax.net.ssl..",
+                                            "javax.transaction.xa",
                                             "io.mpreg..",
                                             "org.jspecify..")
                                     .and(not(resideInAPackage(CDI))));

@@ -60,8 +60,13 @@ import io.mpreg.api.topic.SlowConsumerPolicy;
 import io.mpreg.api.topic.Subscription;
 import io.mpreg.api.topic.SubscriptionSpec;
 import io.mpreg.api.topic.TopicClient;
+import io.mpreg.api.transaction.Acknowledgement;
+import io.mpreg.api.transaction.Branch;
+import io.mpreg.api.transaction.BranchClient;
+import io.mpreg.api.transaction.BranchId;
 import io.mpreg.api.transaction.DeferredOperation;
 import io.mpreg.api.transaction.TransactionClient;
+import io.mpreg.api.transaction.TransactionWork;
 import io.mpreg.api.workflow.Compensation;
 import io.mpreg.api.workflow.EndTarget;
 import io.mpreg.api.workflow.Retry;
@@ -361,6 +366,31 @@ class RecordedClientTest {
         log.call("rollback", () -> transactions.rollback(id(9)));
         log.call("commit", () -> transactions.commit(id(8)));
         log.call("deliver", () -> transactions.deliver(List.of(all.get(1), lost)));
+        recording.compare();
+    }
+
+    @Test
+    void branches() throws Exception {
+        RemoteMpregClient client = start("branches");
+        TransactionClient transactions = client.transactions();
+        BranchClient branches = transactions.branches();
+        BranchId xid = BranchId.parse("7:00ff:01");
+        List<DeferredOperation> send =
+                List.of(
+                        new DeferredOperation.Send(
+                                id(1), "orders", QueueMessage.of(Payload.json("1"))));
+        TransactionWork work = new TransactionWork(send, List.of());
+        TransactionWork stale =
+                new TransactionWork(send, List.of(new Acknowledgement("orders", "1", id(2))));
+        log.run("execute", () -> transactions.execute(id(9), work));
+        log.run("execute too late", () -> transactions.execute(id(8), stale));
+        log.run("prepare", () -> branches.prepare(xid, work));
+        log.call("recover", () -> branches.recover().stream().map(Branch::state).toList());
+        log.run("prepare other work", () -> branches.prepare(xid, stale));
+        log.run("repeat", () -> branches.prepare(xid, work));
+        log.call("commit", () -> branches.commit(xid));
+        log.call("rollback", () -> branches.rollback(xid));
+        log.call("forget", () -> branches.forget(xid));
         recording.compare();
     }
 

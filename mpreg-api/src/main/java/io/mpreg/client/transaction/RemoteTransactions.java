@@ -3,14 +3,17 @@ package io.mpreg.client.transaction;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.MpregRequestException;
 import io.mpreg.api.Ulid;
+import io.mpreg.api.transaction.BranchClient;
 import io.mpreg.api.transaction.DeferredOperation;
 import io.mpreg.api.transaction.TransactionClient;
+import io.mpreg.api.transaction.TransactionWork;
 import io.mpreg.api.transaction.UndecidedTransaction;
 import io.mpreg.client.connection.Connection;
 import io.mpreg.client.request.ClientFailures;
 import io.mpreg.client.request.Request;
 import io.mpreg.wire.form.Operation;
 import io.mpreg.wire.json.RawJson;
+import io.mpreg.wire.transaction.BranchForms;
 import io.mpreg.wire.transaction.DeferredCall;
 import io.mpreg.wire.transaction.TransactionForms;
 import io.mpreg.wire.transaction.TransactionForms.Contents;
@@ -29,19 +32,22 @@ import java.util.function.Predicate;
 /** Transactions over a connection. A long list of operations takes several requests. */
 public final class RemoteTransactions implements TransactionClient {
     /** The size of the operations in one request, unless it has only one. */
-    private static final int REQUEST_BYTES = 60 << 10;
+    static final int REQUEST_BYTES = 60 << 10;
 
     private record Encoded(DeferredOperation operation, RawJson json) {}
 
     private final Connection connection;
+    private final WorkRequests work;
 
     public RemoteTransactions(Connection connection) {
         this.connection = connection;
+        this.work = new WorkRequests(connection);
     }
 
     @Override
     public void check(DeferredOperation operation) {
         send(
+                connection,
                 TransactionForms.CHECK,
                 Request.of(TransactionForms.CHECK, List.of(operation)),
                 List.of(operation));
@@ -67,6 +73,18 @@ public final class RemoteTransactions implements TransactionClient {
     @Override
     public boolean rollback(Ulid transaction) {
         return connection.call(TransactionForms.ROLLBACK, transaction);
+    }
+
+    @Override
+    public void execute(Ulid transaction, TransactionWork whole) {
+        if (!whole.isEmpty()) {
+            work.send(BranchForms.EXECUTE, transaction, whole, BranchForms.Execution::new);
+        }
+    }
+
+    @Override
+    public BranchClient branches() {
+        return new RemoteBranches(connection, work);
     }
 
     @Override
@@ -119,10 +137,14 @@ public final class RemoteTransactions implements TransactionClient {
         Request request =
                 Request.of(op, withoutOperations)
                         .with("operations", part.stream().map(Encoded::json).toList());
-        return send(op, request, part.stream().map(Encoded::operation).toList());
+        return send(connection, op, request, part.stream().map(Encoded::operation).toList());
     }
 
-    private <R> R send(Operation<?, R> op, Request request, List<DeferredOperation> operations) {
+    static <R> R send(
+            Connection connection,
+            Operation<?, R> op,
+            Request request,
+            List<DeferredOperation> operations) {
         request.withWorkflowField(
                 () ->
                         operations.stream()

@@ -21,6 +21,7 @@ import io.mpreg.cli.command.StreamCommands;
 import io.mpreg.cli.command.TopCommand;
 import io.mpreg.cli.command.TopicCommands;
 import io.mpreg.cli.connection.Connector;
+import io.mpreg.cli.coordination.BranchCommands;
 import io.mpreg.cli.coordination.CounterCommands;
 import io.mpreg.cli.coordination.LockCommands;
 import io.mpreg.cli.coordination.ScheduleCommands;
@@ -171,7 +172,8 @@ public final class Main {
         new MonitorCommands(connector).all().forEach(root::addSubcommand);
         root.addSubcommand(new ClusterCommands(connector))
                 .addSubcommand(new ReplicaCommands(connector))
-                .addSubcommand(new LinkCommands(connector));
+                .addSubcommand(new LinkCommands(connector))
+                .addSubcommand(new BranchCommands(connector));
         ListCommand.nouns(connector).forEach(root::addSubcommand);
         return root.addSubcommand(new JournalCommands(terminal))
                 .addSubcommand(new BenchCommand(connector))

@@ -20,6 +20,9 @@ class CoordinationCommandsTest extends ScriptedNode {
                 "lock run a",
                 "lock run a --",
                 "lock run a --wait soon -- true",
+                "branch commit T",
+                "branch rollback T",
+                "branch forget T",
                 "counter add c 0",
                 "counter add c 1.5",
                 "counter add c 9223372036854775808",
@@ -44,6 +47,19 @@ class CoordinationCommandsTest extends ScriptedNode {
     })
     void aCommandKeepsItsOwnOptions(String line, String refusal) {
         assertThat(run(line.split(" ")).err()).contains(refusal).startsWith("MPREG-1400");
+    }
+
+    @Test
+    void aBranchIsListedWithItsXidAndDecidedByHand() {
+        replies.add("{'items':[{'transaction':'T','xid':'7:00ff:01'}]}");
+        assertThat(run("branch", "ls").out()).contains("7:00ff:01");
+        for (String verb : List.of("commit", "rollback", "forget")) {
+            replies.add("{'found':true}");
+            assertThat(run("branch", verb, "T", "--yes").exit()).isZero();
+        }
+        assertThat(requests.get(1)).startsWith("POST").contains("/branches/T/commit");
+        assertThat(requests.get(2)).startsWith("POST").contains("/branches/T/rollback");
+        assertThat(requests.get(3)).startsWith("DELETE").contains("/branches/T");
     }
 
     @Test

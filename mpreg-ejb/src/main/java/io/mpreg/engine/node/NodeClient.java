@@ -13,7 +13,6 @@ import io.mpreg.api.route.Explanation;
 import io.mpreg.api.route.RouteKind;
 import io.mpreg.api.route.RoutingClient;
 import io.mpreg.api.topic.TopicClient;
-import io.mpreg.api.transaction.TransactionClient;
 import io.mpreg.engine.cache.CacheClients;
 import io.mpreg.engine.cluster.Cluster;
 import io.mpreg.engine.federation.spi.LocalFederation;
@@ -150,7 +149,7 @@ final class NodeClient implements SessionClient {
     }
 
     @Override
-    public TransactionClient transactions() {
+    public LocalTransactions transactions() {
         return transactions;
     }
 

@@ -91,9 +91,11 @@ final class Systems implements AutoCloseable {
         transactions =
                 parts.add(
                         new TransactionEngine(
-                                queues().deferred(),
+                                queues(),
                                 new SystemTargets(exchange().deferred(), cache(), rpc()),
                                 sender -> node.context(sender, new PayloadCodec()),
+                                cluster(),
+                                info().node(),
                                 platform(),
                                 memory()));
         transactions.gauges(monitor()::gauge);

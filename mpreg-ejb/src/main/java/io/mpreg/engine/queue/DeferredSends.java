@@ -217,10 +217,11 @@ public final class DeferredSends {
      * a dead letter of {@link QueueEngineSettings#UNROUTABLE}.
      *
      * @param age the milliseconds that the messages have waited; none has expired in them
+     * @param least the durability of the write, unless a queue has a higher one
      * @return the note's reference
      * @throws io.mpreg.api.MpregException if nothing was sent; the reservations remain
      */
-    public long send(List<Reservation> reservations, byte[] note, long age) {
+    public long send(List<Reservation> reservations, byte[] note, long age, Durability least) {
         Map<String, LiveQueue> pinned = new HashMap<>();
         long ref;
         try {
@@ -230,7 +231,8 @@ public final class DeferredSends {
                                     .filter(one -> !dropIfEnded(one, pinned))
                                     .map(one -> member(one, age, pinned))
                                     .toList(),
-                            note);
+                            note,
+                            least);
         } finally {
             pinned.values().forEach(LiveQueue::unpin);
         }
@@ -296,6 +298,11 @@ public final class DeferredSends {
                 QueueEngineSettings.UNROUTABLE,
                 reason);
         return reason;
+    }
+
+    /** Performs pending writes on the caller's thread, which is about to wait for one of them. */
+    public void drive() {
+        shared.store.drive();
     }
 
     /** Stores notes atomically and returns their references. */

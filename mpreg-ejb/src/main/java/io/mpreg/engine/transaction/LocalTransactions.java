@@ -4,8 +4,10 @@ import io.mpreg.api.MpregException;
 import io.mpreg.api.MpregRequestException;
 import io.mpreg.api.Ulid;
 import io.mpreg.api.rpc.Command;
+import io.mpreg.api.transaction.Branch;
 import io.mpreg.api.transaction.DeferredOperation;
 import io.mpreg.api.transaction.TransactionClient;
+import io.mpreg.api.transaction.TransactionWork;
 import io.mpreg.api.transaction.UndecidedTransaction;
 import io.mpreg.engine.gate.Action;
 import io.mpreg.engine.gate.Caller;
@@ -16,6 +18,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The transaction API for one client of this node. Only the owner of a transaction and operators
@@ -27,19 +30,21 @@ public final class LocalTransactions implements TransactionClient {
     private final TransactionTable table;
     private final OperationRunner runner;
     private final OutboxDeliveries deliveries;
+    private final WorkIntake intake;
+    private final BranchDecisions decisions;
+    private final StagedWork staged;
     private final Permissions permissions;
     private final Caller caller;
     private volatile boolean used;
     private volatile boolean lost;
 
-    LocalTransactions(
-            TransactionTable table,
-            OperationRunner runner,
-            OutboxDeliveries deliveries,
-            ClientContext context) {
-        this.table = table;
-        this.runner = runner;
-        this.deliveries = deliveries;
+    LocalTransactions(TransactionEngine engine, ClientContext context) {
+        this.table = engine.table;
+        this.runner = engine.services.runner();
+        this.deliveries = engine.deliveries;
+        this.intake = engine.intake;
+        this.decisions = engine.decisions;
+        this.staged = new StagedWork(engine.services, engine.clock, context.caller());
         this.permissions = context.permissions();
         this.caller = context.caller();
     }
@@ -63,6 +68,7 @@ public final class LocalTransactions implements TransactionClient {
     @Override
     public boolean commit(Ulid transaction) {
         Optional<PreparedTransaction> found = accessible(transaction, "transaction.commit");
+        found.ifPresent(one -> one.decideByHand(true));
         found.ifPresent(table::commit);
         return found.isPresent()
                 || table.hasEnded(transaction, PreparedTransaction.State.COMMITTED);
@@ -71,9 +77,43 @@ public final class LocalTransactions implements TransactionClient {
     @Override
     public boolean rollback(Ulid transaction) {
         Optional<PreparedTransaction> found = accessible(transaction, "transaction.rollback");
+        found.ifPresent(one -> one.decideByHand(false));
         found.ifPresent(table::rollback);
         return found.isPresent()
                 || table.hasEnded(transaction, PreparedTransaction.State.ROLLED_BACK);
+    }
+
+    @Override
+    public void execute(Ulid transaction, TransactionWork work) {
+        execute(transaction, work, false);
+    }
+
+    /**
+     * Commits work for a client that may change its node.
+     *
+     * @param repeated true if another node may have got the same request
+     */
+    public void execute(Ulid transaction, TransactionWork work, boolean repeated) {
+        table.checkOpen();
+        if (!work.isEmpty()) {
+            intake.take(transaction, Optional.empty(), caller, work, repeated);
+        }
+    }
+
+    @Override
+    public LocalBranches branches() {
+        return new LocalBranches(intake, decisions, caller);
+    }
+
+    /** Returns the parts of work that this client's connection has sent ahead. */
+    public StagedWork staged() {
+        return staged;
+    }
+
+    /** Returns the branches that this node stores: all for an operator, else the caller's own. */
+    public Stream<Branch> storedBranches() {
+        table.checkOpen();
+        return table.all().filter(this::sees).flatMap(one -> decisions.listed(one).stream());
     }
 
     @Override
@@ -89,10 +129,7 @@ public final class LocalTransactions implements TransactionClient {
             throw MpregRequestException.field("limit", "it must be at least 1, was " + limit);
         }
         return table.all()
-                .filter(
-                        one ->
-                                owns(one)
-                                        || permissions.allows(Action.TRANSPORT, "transaction.list"))
+                .filter(this::sees)
                 .flatMap(one -> one.undecided().stream())
                 .sorted(
                         Comparator.comparing(UndecidedTransaction::preparedAt)
@@ -119,6 +156,7 @@ public final class LocalTransactions implements TransactionClient {
     /** Lists this client's open transactions as undecided, because its connection has ended. */
     public void disconnected() {
         lost = true;
+        staged.close();
         if (used) {
             table.lost(this);
         }
@@ -131,6 +169,10 @@ public final class LocalTransactions implements TransactionClient {
             permissions.authorize(Action.TRANSPORT, op);
         }
         return found;
+    }
+
+    private boolean sees(PreparedTransaction transaction) {
+        return owns(transaction) || permissions.allows(Action.TRANSPORT, "transaction.list");
     }
 
     private boolean owns(PreparedTransaction transaction) {

@@ -2,12 +2,17 @@ package io.mpreg.engine.transaction;
 
 import io.mpreg.api.Correlation;
 import io.mpreg.api.MpregException;
+import io.mpreg.api.MpregRequestException;
+import io.mpreg.api.queue.Durability;
 import io.mpreg.api.queue.QueueMessage;
 import io.mpreg.api.queue.SendStrategy;
 import io.mpreg.api.topic.Publication;
+import io.mpreg.api.transaction.Acknowledgement;
 import io.mpreg.api.transaction.DeferredOperation;
+import io.mpreg.engine.gate.Action;
 import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.gate.ClientContext;
+import io.mpreg.engine.gate.Permissions;
 import io.mpreg.engine.gate.PrincipalHeader;
 import io.mpreg.engine.queue.DeferredSends;
 import io.mpreg.wire.transaction.DeferredCall;
@@ -25,6 +30,7 @@ import java.util.function.Function;
  * <p><b>Threads.</b> Thread-safe. Every method may block.
  */
 final class OperationRunner {
+    private static final int MAX_NAME = 512;
     private final DeferredSends queues;
     private final OperationTargets targets;
     private final Function<Caller, ClientContext> contexts;
@@ -52,6 +58,28 @@ final class OperationRunner {
         } else {
             admit(sender, operation).release();
         }
+    }
+
+    /** Checks an acknowledgement. Its queue checks later that the sender has got the delivery. */
+    void check(Caller sender, Acknowledgement acknowledgement) {
+        int longest =
+                Math.max(acknowledgement.queue().length(), acknowledgement.delivery().length());
+        if (longest > MAX_NAME) {
+            throw MpregRequestException.field(
+                    "acknowledgements",
+                    "a queue or delivery has "
+                            + longest
+                            + " characters; give those of a delivery, which have at most "
+                            + MAX_NAME);
+        }
+        Permissions permissions = context(sender).permissions();
+        if (!permissions.allowsAny(Action.CONSUME)) {
+            permissions.authorize(Action.CONSUME, acknowledgement.queue());
+        }
+    }
+
+    ClientContext context(Caller sender) {
+        return contexts.apply(sender);
     }
 
     /** Checks an operation, chooses its queues and takes their capacity. */
@@ -135,6 +163,7 @@ final class OperationRunner {
      * Runs the first phase, and returns the reference of the note that is stored with the messages.
      *
      * @param age the milliseconds that the messages have waited; none has expired in them
+     * @param least the durability of the write, unless a queue has a higher one
      * @param refused receives the invalidations that can never succeed
      */
     long store(
@@ -142,6 +171,7 @@ final class OperationRunner {
             List<AdmittedOperation> operations,
             byte[] note,
             long age,
+            Durability least,
             BiConsumer<DeferredOperation, MpregException> refused) {
         List<DeferredSends.Reservation> sends = new ArrayList<>();
         for (AdmittedOperation one : operations) {
@@ -157,7 +187,7 @@ final class OperationRunner {
                 }
             }
         }
-        return queues.send(sends, note, age);
+        return queues.send(sends, note, age, least);
     }
 
     /** Runs the second phase of an operation, if it has one. */

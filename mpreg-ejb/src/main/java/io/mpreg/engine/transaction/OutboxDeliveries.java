@@ -184,6 +184,7 @@ final class OutboxDeliveries {
                             admitted,
                             TransactionNotes.delivered(source(sender), done),
                             0,
+                            Durability.OS,
                             refusals::add);
         } catch (MpregException e) {
             if (e.code() == ErrorCode.PAYLOAD_TOO_LARGE) {

@@ -1,91 +1,93 @@
 package io.mpreg.engine.transaction;
 
-import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.Ulid;
 import io.mpreg.api.queue.Durability;
+import io.mpreg.api.transaction.Acknowledgement;
+import io.mpreg.api.transaction.BranchState;
 import io.mpreg.api.transaction.DeferredOperation;
+import io.mpreg.api.transaction.TransactionWork;
 import io.mpreg.api.transaction.UndecidedTransaction;
 import io.mpreg.engine.gate.Caller;
-import io.mpreg.engine.queue.DeferredSends;
-import io.mpreg.wire.text.LogText;
-import io.mpreg.wire.transaction.TimeLeft;
-import io.mpreg.wire.transaction.TransientRefusals;
-import java.lang.System.Logger;
+import io.mpreg.engine.queue.spi.hold.HoldId;
+import io.mpreg.engine.queue.spi.hold.HoldPart;
+import io.mpreg.engine.transaction.TransactionNotes.Mark;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.concurrent.atomic.LongAdder;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The state machine of one transaction.
+ * The state machine of one transaction. One with a {@link TransactionHead} begins in PREPARING; an
+ * atomic commit goes on from there to its commit, and a branch to PREPARED. The others begin in
+ * PREPARED, and grow there.
  *
  * <pre>
- * state        prepare    commit, retry                                rollback
- * PREPARED     adds       QUEUED; DECIDED if the queues' write fails   ROLLED_BACK
- * DECIDED      conflict   QUEUED                                       conflict
- * QUEUED       conflict   COMMITTED once all is dispatched             conflict
- * COMMITTED    conflict   nothing                                      conflict
- * ROLLED_BACK  conflict   conflict                                     nothing
+ * state        a restart     commit, retry                                rollback
+ * PREPARING    ROLLED_BACK   as in PREPARED                               ROLLED_BACK
+ * PREPARED     waits         QUEUED; DECIDED if the queues' write fails   ROLLED_BACK
+ * DECIDED      goes on       QUEUED                                       conflict
+ * QUEUED       goes on       COMMITTED once all is dispatched             conflict
+ * COMMITTED    goes on       nothing                                      conflict
+ * ROLLED_BACK  goes on       conflict                                     nothing
  * </pre>
  *
+ * <p>It {@linkplain #finish finishes} from the last two states, once its deliveries are settled and
+ * an operator's decision is forgotten.
+ *
  * <p><b>Threads.</b> Thread-safe. Its monitor is held during its writes, and is taken before any
- * lock of another system.
+ * lock of another system. The methods for listings do not take it.
  */
 final class PreparedTransaction {
-    private static final Logger LOG = System.getLogger(PreparedTransaction.class.getName());
-
-    /** The approximate heap size of an operation beyond its stored form. */
-    private static final int OPERATION_BYTES = 512;
-
-    private static final int LISTED_TARGETS = 10;
-
+    /** The states. Members tell each other their names. */
     enum State {
+        PREPARING,
         PREPARED,
         DECIDED,
         QUEUED,
         COMMITTED,
-        ROLLED_BACK
-    }
+        ROLLED_BACK;
 
-    /**
-     * The services that all transactions of a node share.
-     *
-     * @param dropped counts the committed operations that have expired, or that their system has
-     *     refused for good
-     */
-    record Services(
-            OperationRunner runner,
-            DeferredSends store,
-            TransactionMemory memory,
-            LongAdder dropped) {}
+        boolean isCommitted() {
+            return this == DECIDED || this == QUEUED || this == COMMITTED;
+        }
+
+        boolean isDecided() {
+            return isCommitted() || this == ROLLED_BACK;
+        }
+    }
 
     final Ulid id;
     final Caller sender;
-    private final long since;
-    private final Services services;
-    private final List<AdmittedOperation> operations = new ArrayList<>(1);
-    private final Set<Ulid> operationIds = new HashSet<>();
+    final long since;
+    final Optional<TransactionHead> head;
+    final HeldDeliveries deliveries;
+    private final TransactionServices services;
+    private final PreparedOperations operations;
 
-    /**
-     * The references of its notes. The operations come first, so that none outlives the decision.
-     */
+    /** Its notes other than the operations. The head comes first, so it outlives no decision. */
     private final List<Long> notes = new ArrayList<>(2);
 
+    /** The decision of an atomic commit, which stays as the record of its id. */
+    private @Nullable Long executed;
+
     private long bytes;
-    private int dispatched;
 
     /** The time from which its messages age, once it has committed. */
     private long committedAt;
 
-    private volatile State state = State.PREPARED;
+    private volatile State state;
+
+    /** Whether a decision to commit may be on the disk, although its write has failed. */
+    private volatile boolean commitTried;
+
+    /** Whether an operator has decided the branch, and that is not forgotten. */
+    private volatile boolean heuristic;
+
+    /** Whether the log says that it waits for a decision. */
+    private volatile boolean overdue;
+
     private volatile @Nullable UndecidedTransaction held;
 
     /**
@@ -93,106 +95,149 @@ final class PreparedTransaction {
      *
      * @param since the time in milliseconds since 1970
      */
-    PreparedTransaction(Ulid id, Caller sender, long since, Services services) {
+    PreparedTransaction(Ulid id, Caller sender, long since, TransactionServices services) {
+        this(id, sender, since, Optional.empty(), services);
+    }
+
+    /** Creates a branch or an atomic commit. */
+    PreparedTransaction(TransactionHead head, TransactionServices services) {
+        this(head.id(), head.sender(), head.since(), Optional.of(head), services);
+    }
+
+    private PreparedTransaction(
+            Ulid id,
+            Caller sender,
+            long since,
+            Optional<TransactionHead> head,
+            TransactionServices services) {
         this.id = id;
         this.sender = sender;
         this.since = since;
         this.committedAt = since;
+        this.head = head;
         this.services = services;
-    }
-
-    static MpregException conflict(Ulid id, State state) {
-        return MpregException.of(
-                ErrorCode.CONFLICT,
-                "transaction "
-                        + id
-                        + " is already "
-                        + (state == State.ROLLED_BACK ? "rolled back" : "committed")
-                        + "; send its messages in a new one if they are still needed",
-                Map.of("transaction", id.toString()));
+        this.state = head.isPresent() ? State.PREPARING : State.PREPARED;
+        this.operations = new PreparedOperations(id, sender, since, services);
+        String node = head.map(TransactionHead::node).orElseGet(services.members()::self);
+        this.deliveries = new HeldDeliveries(new HoldId(id, node), sender, services);
     }
 
     State state() {
         return state;
     }
 
+    boolean isBranch() {
+        return head.isPresent() && head.get().isBranch();
+    }
+
+    /** Returns whether the only way on is the commit. */
+    boolean isCommitting() {
+        return commitTried || state.isCommitted();
+    }
+
+    /** Returns whether nothing happens until a client or an operator acts. */
+    boolean isIdle() {
+        return state == State.PREPARED ? overdue && !commitTried : heuristic && isThrough();
+    }
+
+    private boolean isThrough() {
+        return (state == State.COMMITTED || state == State.ROLLED_BACK) && deliveries.isSettled();
+    }
+
     synchronized boolean isEmpty() {
-        return operations.isEmpty();
+        return state == State.PREPARED && head.isEmpty() && operations.isEmpty();
     }
 
     /** Adds the operations that it does not have yet: all of them, or none. */
     synchronized void prepare(List<? extends DeferredOperation> more) {
+        if (head.isPresent()) {
+            throw TransactionMessages.inUse(id);
+        }
         if (state != State.PREPARED) {
-            throw conflict(id, state);
+            throw TransactionMessages.conflict(id, state);
         }
-        Map<Ulid, AdmittedOperation> admitted = new LinkedHashMap<>();
-        List<byte[]> forms = new ArrayList<>();
-        long reserved = 0;
-        try {
-            for (DeferredOperation operation : more) {
-                if (!operationIds.contains(operation.id())
-                        && !admitted.containsKey(operation.id())) {
-                    AdmittedOperation one = services.runner.admit(sender, operation);
-                    admitted.put(operation.id(), one);
-                    one.sends().forEach(send -> services.store.checkMajority(send, true));
-                    List<String> queues =
-                            one.sends().stream().map(DeferredSends.Reservation::name).toList();
-                    byte[] form =
-                            TransactionNotes.prepared(
-                                    new TransactionNotes.Prepared(
-                                            id, sender, since, one.operation(), queues));
-                    services.memory.reserve(sender.owner(), weight(form.length));
-                    reserved += weight(form.length);
-                    forms.add(form);
-                }
-            }
-            if (!forms.isEmpty()) {
-                // A cache does not survive the loss of power, so its invalidations need not either.
-                boolean cacheOnly =
-                        more.stream().allMatch(DeferredOperation.Invalidate.class::isInstance);
-                Arrays.stream(
-                                services.store.putNotes(
-                                        forms, cacheOnly ? Durability.OS : Durability.DISK))
-                        .forEach(notes::add);
-            }
-        } catch (RuntimeException e) {
-            admitted.values().forEach(AdmittedOperation::release);
-            services.memory.release(sender.owner(), reserved);
-            throw e;
-        }
-        operations.addAll(admitted.values());
-        operationIds.addAll(admitted.keySet());
-        bytes += reserved;
+        // A cache does not survive the loss of power, so its invalidations need not either.
+        boolean cacheOnly = more.stream().allMatch(DeferredOperation.Invalidate.class::isInstance);
+        operations.add(more, List.of(), cacheOnly ? Durability.OS : Durability.DISK);
         held = null;
+        overdue = false;
     }
 
-    private static long weight(int size) {
-        return (long) size + OPERATION_BYTES;
+    /** Stores the work of its head, and holds the deliveries. After a failure, roll it back. */
+    synchronized void prepare(TransactionWork work) {
+        List<Acknowledgement> acknowledgements =
+                work.acknowledgements().stream().distinct().toList();
+        acknowledgements.forEach(one -> services.runner().check(sender, one));
+        List<HoldPart> parts = services.holds().locate(acknowledgements);
+        boolean holds = !parts.isEmpty();
+        boolean ready = isBranch() && !holds;
+        List<byte[]> leading = TransactionNotes.head(head.orElseThrow(), parts, ready);
+        long weight = leading.stream().mapToLong(one -> TransactionMemory.weight(one.length)).sum();
+        services.memory().reserve(sender.owner(), weight);
+        bytes = weight;
+        // No hold may be durable before its note. Within one journal, the order ensures that.
+        boolean forced = ready || !parts.stream().allMatch(HoldPart::isOwn);
+        notes.addAll(
+                operations.add(
+                        work.operations(), leading, forced ? Durability.DISK : Durability.OS));
+        if (holds) {
+            deliveries.hold(parts);
+        }
+        if (isBranch()) {
+            if (holds) {
+                List<byte[]> mark = List.of(TransactionNotes.mark(id, Mark.READY));
+                notes.add(services.store().putNotes(mark, Durability.DISK)[0]);
+            }
+            state = State.PREPARED;
+        }
     }
 
     /** Adds an operation that recovery has found. */
     synchronized void recover(long ref, TransactionNotes.Prepared note, int size) {
-        notes.add(ref);
-        if (operationIds.add(note.operation().id())) {
-            operations.add(services.runner.restore(note.operation(), note.queues()));
-            services.memory.add(sender.owner(), weight(size));
-            bytes += weight(size);
-        }
+        operations.recover(ref, note, size);
     }
 
-    /** Applies a decision that recovery has found. */
-    synchronized void recoverCommit(long ref, boolean queued) {
+    /** Adds the note of its head, or of some deliveries, that recovery has found. */
+    synchronized void recover(long ref, int size) {
         notes.add(ref);
-        if (state != State.QUEUED) {
-            state = queued ? State.QUEUED : State.DECIDED;
-            if (queued) {
-                operations.forEach(AdmittedOperation::release);
-            }
-        }
+        services.memory().add(sender.owner(), TransactionMemory.weight(size));
+        bytes += TransactionMemory.weight(size);
     }
 
     /**
-     * Commits, or continues a commit. The client of an undecided or recovered transaction has
+     * Applies a step that recovery has found. A failed write may have survived, so a later decision
+     * replaces an earlier one, unless that one came with the messages.
+     */
+    synchronized void recover(long ref, Mark mark) {
+        if (mark == Mark.EXECUTED && executed == null) {
+            executed = ref;
+        } else {
+            notes.add(ref);
+        }
+        if (mark == Mark.QUEUED || mark == Mark.EXECUTED) {
+            operations.releaseRoom();
+            state = State.QUEUED;
+        } else if (mark == Mark.FORGOTTEN) {
+            heuristic = false;
+        } else if (mark == Mark.READY) {
+            state = state == State.PREPARING ? State.PREPARED : state;
+        } else if (state != State.QUEUED) {
+            heuristic = mark == Mark.HEURISTIC_COMMIT || mark == Mark.HEURISTIC_ROLLBACK;
+            boolean commits = mark == Mark.COMMITTED || mark == Mark.HEURISTIC_COMMIT;
+            state = commits ? State.DECIDED : State.ROLLED_BACK;
+        }
+    }
+
+    /** Ends the recovery. No client was told that a transaction in PREPARING is safe. */
+    synchronized void recovered() {
+        if (state == State.PREPARING || state == State.ROLLED_BACK) {
+            rolledBack();
+        }
+        await("the node stopped before its outcome was known");
+    }
+
+    /**
+     * Commits, or continues a commit. The client of an overdue or recovered transaction has
      * committed long ago, so its messages age from their preparation.
      *
      * @param now the time in milliseconds since 1970
@@ -201,129 +246,163 @@ final class PreparedTransaction {
      */
     synchronized Optional<MpregException> commit(long now) {
         if (state == State.ROLLED_BACK) {
-            throw conflict(id, state);
+            throw TransactionMessages.conflict(id, state);
         }
-        if (state == State.PREPARED && held == null) {
+        if (!state.isDecided() && !overdue) {
             committedAt = now;
         }
+        commitTried = head.isPresent();
         long age = now - committedAt;
-        if (state == State.PREPARED || state == State.DECIDED) {
-            operations.removeIf(one -> dropIfExpired(one, age));
+        if (state != State.QUEUED && state != State.COMMITTED) {
             try {
-                notes.add(
-                        services.runner.store(
-                                sender,
-                                operations,
-                                TransactionNotes.committed(id, true),
-                                age,
-                                this::drop));
+                storeDecision(age);
             } catch (MpregException e) {
-                if (state == State.PREPARED) {
-                    notes.add(services.store.putUrgentNote(TransactionNotes.committed(id, false)));
+                if (state != State.DECIDED) {
+                    mark(Mark.COMMITTED);
                     state = State.DECIDED;
                 }
                 return Optional.of(e);
             }
             state = State.QUEUED;
         }
-        for (; dispatched < operations.size(); dispatched++) {
-            DeferredOperation operation = operations.get(dispatched).operation();
-            if (!OperationRunner.isDispatched(operation)
-                    || dropIfExpired(operations.get(dispatched), age)) {
-                continue;
-            }
-            try {
-                services.runner.dispatch(sender, TimeLeft.of(operation, age));
-            } catch (MpregException e) {
-                if (TransientRefusals.includes(e)) {
-                    return Optional.of(e);
-                }
-                drop(operation, e);
-            }
-        }
-        if (state == State.QUEUED) {
+        Optional<MpregException> delay = operations.dispatch(age);
+        if (delay.isEmpty() && state == State.QUEUED) {
             // Only the second phase would be repeated if a crash kept the notes.
-            services.store.removeNotes(notes, Durability.MEMORY);
-            end(State.COMMITTED);
+            operations.discard(Durability.MEMORY);
+            state = State.COMMITTED;
         }
-        return Optional.empty();
+        return delay;
     }
 
-    private boolean dropIfExpired(AdmittedOperation one, long age) {
-        if (!TimeLeft.isExpired(one.operation(), age)) {
-            return false;
+    /* With a head, other queues and a transaction manager act on the decision, so it is forced. */
+    private void storeDecision(long age) {
+        if (head.isEmpty() || isBranch()) {
+            Durability least = isBranch() ? Durability.DISK : Durability.OS;
+            notes.add(operations.store(TransactionNotes.mark(id, Mark.QUEUED), age, least));
+        } else {
+            byte[] note = TransactionNotes.executed(id, sender.owner());
+            executed = operations.store(note, age, Durability.DISK);
         }
-        one.release();
-        drop(one.operation(), MpregException.of(ErrorCode.TIMED_OUT, "its time to live has ended"));
-        return true;
-    }
-
-    private void drop(DeferredOperation operation, MpregException refusal) {
-        services.dropped.increment();
-        LOG.log(
-                Logger.Level.ERROR,
-                "{0}: operation {1} ({2} ''{3}'') of committed transaction {4} is dropped: {5}",
-                refusal.code().id(),
-                operation.id(),
-                operation.kind(),
-                LogText.of(operation.target()),
-                id,
-                LogText.of(refusal.getMessage()));
     }
 
     synchronized void rollback() {
-        if (state == State.PREPARED) {
-            services.store.removeNotes(notes, Durability.DISK);
-            operations.forEach(AdmittedOperation::release);
-            end(State.ROLLED_BACK);
-        } else if (state != State.ROLLED_BACK) {
-            throw conflict(id, state);
-        }
-    }
-
-    private void end(State outcome) {
-        state = outcome;
-        services.memory.release(sender.owner(), bytes);
-        if (held != null) {
-            LOG.log(Logger.Level.INFO, "undecided transaction {0} is now {1}", id, outcome);
-        }
-    }
-
-    /** Lists the transaction as undecided, unless it is decided or listed. */
-    synchronized void hold(String reason) {
-        if (state != State.PREPARED || held != null || operations.isEmpty()) {
+        if (state == State.ROLLED_BACK) {
             return;
         }
-        List<String> targets =
-                operations.stream()
-                        .map(one -> one.operation().target())
-                        .distinct()
-                        .limit(LISTED_TARGETS)
-                        .toList();
-        held =
+        if (isCommitting()) {
+            throw state.isDecided()
+                    ? TransactionMessages.conflict(id, state)
+                    : TransactionMessages.underWay(id);
+        }
+        if (isBranch()) {
+            mark(Mark.ROLLED_BACK);
+        } else if (head.isEmpty()) {
+            operations.discard(Durability.DISK);
+        }
+        rolledBack();
+    }
+
+    private void rolledBack() {
+        operations.discard(Durability.MEMORY);
+        state = State.ROLLED_BACK;
+    }
+
+    /** Stores an operator's decision about a branch. Go on with the commit or the rollback. */
+    synchronized void decideByHand(boolean commits) {
+        if (state == State.PREPARING) {
+            throw TransactionMessages.underWay(id);
+        }
+        if (state == State.PREPARED && isBranch() && !commitTried) {
+            mark(commits ? Mark.HEURISTIC_COMMIT : Mark.HEURISTIC_ROLLBACK);
+            heuristic = true;
+            if (commits) {
+                state = State.DECIDED;
+            } else {
+                rolledBack();
+            }
+            TransactionMessages.decidedByHand(head.orElseThrow(), commits);
+        }
+    }
+
+    /** Drops the record of an operator's decision, and returns whether there was one. */
+    synchronized boolean forget() {
+        if (!state.isDecided()) {
+            throw TransactionMessages.undecided(id);
+        }
+        if (!heuristic) {
+            return false;
+        }
+        mark(Mark.FORGOTTEN);
+        heuristic = false;
+        return true;
+    }
+
+    private void mark(Mark mark) {
+        notes.add(services.store().putUrgentNote(TransactionNotes.mark(id, mark)));
+    }
+
+    /** Removes its last notes if nothing depends on them any more, and returns whether it has. */
+    synchronized boolean finish() {
+        if (heuristic || !isThrough()) {
+            return false;
+        }
+        services.store().removeNotes(notes, Durability.MEMORY);
+        notes.clear();
+        if (executed != null) {
+            // Not earlier: newer ids could displace the decision while the head is stored.
+            services.remember(executed, sender.owner(), id);
+            executed = null;
+        }
+        services.memory().release(sender.owner(), bytes);
+        bytes = 0;
+        if (overdue) {
+            overdue = false;
+            TransactionMessages.ended(id, state);
+        }
+        return true;
+    }
+
+    /** Logs once that it waits for a decision. Unless it is a branch, it is listed as undecided. */
+    synchronized void await(String reason) {
+        if (state != State.PREPARED || overdue || isEmpty()) {
+            return;
+        }
+        overdue = true;
+        if (head.isPresent()) {
+            TransactionMessages.waits(head.get(), reason);
+            return;
+        }
+        List<DeferredOperation> all = operations.list();
+        UndecidedTransaction listed =
                 new UndecidedTransaction(
                         id,
                         sender.application(),
                         sender.principal(),
                         Instant.ofEpochMilli(since),
                         reason,
-                        operations.size(),
-                        targets);
-        LOG.log(
-                Logger.Level.WARNING,
-                "transaction {0} of ''{1}'' is undecided, because {2}. Its {3} operations for {4} are held: deliver them with transaction.commit, or drop them with transaction.rollback",
-                id,
-                LogText.of(sender.application()),
-                reason,
-                operations.size(),
-                LogText.of(targets));
+                        all.size(),
+                        PreparedOperations.listed(all.stream().map(DeferredOperation::target)));
+        held = listed;
+        TransactionMessages.waits(listed);
     }
 
     Optional<UndecidedTransaction> undecided() {
         return state == State.PREPARED ? Optional.ofNullable(held) : Optional.empty();
     }
 
+    /** Returns the state as a transaction manager sees it; UNKNOWN during the preparation. */
+    BranchState branchState() {
+        State now = state;
+        if (now.isCommitted()) {
+            return heuristic ? BranchState.HEURISTIC_COMMIT : BranchState.COMMITTED;
+        }
+        if (now == State.ROLLED_BACK) {
+            return heuristic ? BranchState.HEURISTIC_ROLLBACK : BranchState.ROLLED_BACK;
+        }
+        return now == State.PREPARED ? BranchState.PREPARED : BranchState.UNKNOWN;
+    }
+
     synchronized List<DeferredOperation> operations() {
-        return operations.stream().map(AdmittedOperation::operation).toList();
+        return operations.list();
     }
 }

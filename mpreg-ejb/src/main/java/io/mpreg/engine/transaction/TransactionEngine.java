@@ -2,15 +2,20 @@ package io.mpreg.engine.transaction;
 
 import io.mpreg.api.Ulid;
 import io.mpreg.api.queue.Durability;
+import io.mpreg.engine.cluster.Cluster;
 import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.memory.MemoryAccount;
 import io.mpreg.engine.memory.MemoryBudget;
 import io.mpreg.engine.queue.DeferredSends;
+import io.mpreg.engine.queue.QueueEngine;
+import io.mpreg.engine.queue.spi.hold.HoldPart;
+import io.mpreg.engine.time.Clock;
 import io.mpreg.engine.time.Platform;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
@@ -23,38 +28,55 @@ import java.util.function.Supplier;
  * <p><b>Threads.</b> Thread-safe.
  */
 public final class TransactionEngine implements AutoCloseable {
-    private final PreparedTransaction.Services services;
-    private final TransactionTable table;
+    final TransactionServices services;
+    final TransactionTable table;
+    final OutboxDeliveries deliveries;
+    final WorkIntake intake;
+    final BranchDecisions decisions;
+    final Clock clock;
     private final DeliveredIds ids;
-    private final OutboxDeliveries deliveries;
 
     /**
-     * Recovers the transactions, and continues the commits that a crash has interrupted.
+     * Recovers the transactions, and continues the decisions that a crash has interrupted.
      *
      * @param contexts creates the context in which a sender's operations run
+     * @param node the id of this node
      */
     public TransactionEngine(
-            DeferredSends queues,
+            QueueEngine queues,
             OperationTargets targets,
             Function<Caller, ClientContext> contexts,
+            Optional<Cluster> cluster,
+            String node,
             Platform platform,
             MemoryBudget memory) {
         MemoryAccount account = memory.account("transactions");
-        OperationRunner runner = new OperationRunner(queues, targets, contexts);
+        DeferredSends store = queues.deferred();
+        OperationRunner runner = new OperationRunner(store, targets, contexts);
+        clock = platform.clock();
         services =
-                new PreparedTransaction.Services(
-                        runner, queues, new TransactionMemory(memory, account), new LongAdder());
+                new TransactionServices(
+                        runner,
+                        store,
+                        queues.holds(),
+                        new TransactionMembers(cluster, node),
+                        new TransactionMemory(memory, account),
+                        new DeliveredIds(account, memory.limit()),
+                        new LongAdder());
         table = new TransactionTable(services, platform);
         ids = new DeliveredIds(account, memory.limit());
-        deliveries = new OutboxDeliveries(runner, queues, ids);
+        deliveries = new OutboxDeliveries(runner, store, ids);
         Recovered recovered = new Recovered();
-        queues.drainRecovered(note -> TransactionNotes.read(note, recovered));
+        store.drainRecovered(note -> TransactionNotes.read(note, recovered));
         recovered.transactions.values().forEach(table::resume);
+        TransactionSearch search = new TransactionSearch(table, services.members());
+        intake = new WorkIntake(table, search, services, clock);
+        decisions = new BranchDecisions(table, search, services);
     }
 
     /** Creates the transaction API of one client. */
     public LocalTransactions client(ClientContext context) {
-        return new LocalTransactions(table, services.runner(), deliveries, context);
+        return new LocalTransactions(this, context);
     }
 
     /** Lists the open transactions of a stopped application in this process as undecided. */
@@ -62,9 +84,10 @@ public final class TransactionEngine implements AutoCloseable {
         table.all()
                 .filter(
                         one ->
-                                one.sender.origin() == Caller.Origin.LOCAL
+                                one.head.isEmpty()
+                                        && one.sender.origin() == Caller.Origin.LOCAL
                                         && one.sender.application().equals(application))
-                .forEach(one -> one.hold("its application has stopped"));
+                .forEach(one -> one.await("its application has stopped"));
     }
 
     /** Passes each metric to a registry. */
@@ -78,7 +101,17 @@ public final class TransactionEngine implements AutoCloseable {
         registry.accept("transactions.dropped", services.dropped()::sum);
         registry.accept("transactions.delivered", deliveries.delivered::sum);
         registry.accept("transactions.duplicates", deliveries.duplicates::sum);
-        registry.accept("transactions.evictedIds", ids::evicted);
+        registry.accept(
+                "transactions.evictedIds", () -> ids.evicted() + services.executed().evicted());
+        registry.accept("transactions.branches", () -> branches(false));
+        registry.accept("transactions.heuristic", () -> branches(true));
+    }
+
+    private long branches(boolean heuristic) {
+        return table.all()
+                .flatMap(one -> decisions.listed(one).stream())
+                .filter(one -> BranchDecisions.isHeuristic(one.state()) == heuristic)
+                .count();
     }
 
     /** Returns the number of transactions that wait for an operator. */
@@ -108,13 +141,37 @@ public final class TransactionEngine implements AutoCloseable {
         }
 
         @Override
-        public void committed(long ref, Ulid transaction, boolean queued) {
+        public void head(long ref, TransactionHead head, int size) {
+            transactions
+                    .computeIfAbsent(head.id(), id -> new PreparedTransaction(head, services))
+                    .recover(ref, size);
+        }
+
+        @Override
+        public void deliveries(long ref, Ulid transaction, HoldPart some, int size) {
             PreparedTransaction known = transactions.get(transaction);
             if (known == null) {
-                services.store().removeNotes(List.of(ref), Durability.MEMORY);
+                remove(ref);
             } else {
-                known.recoverCommit(ref, queued);
+                known.recover(ref, size);
+                known.deliveries.add(some);
             }
+        }
+
+        @Override
+        public void mark(long ref, Ulid transaction, TransactionNotes.Mark mark, String owner) {
+            PreparedTransaction known = transactions.get(transaction);
+            if (known != null) {
+                known.recover(ref, mark);
+            } else if (mark == TransactionNotes.Mark.EXECUTED) {
+                services.remember(ref, owner, transaction);
+            } else {
+                remove(ref);
+            }
+        }
+
+        private void remove(long ref) {
+            services.store().removeNotes(List.of(ref), Durability.MEMORY);
         }
 
         @Override

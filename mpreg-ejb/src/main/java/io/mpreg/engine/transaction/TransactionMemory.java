@@ -14,6 +14,10 @@ import java.util.Map;
  */
 final class TransactionMemory {
     private static final int OWNER_PART = 4;
+
+    /** The approximate heap size of a note's content beyond its stored form. */
+    private static final int NOTE_BYTES = 512;
+
     private final MemoryBudget budget;
     private final MemoryAccount account;
     private final Map<String, Long> byOwner = new HashMap<>();
@@ -22,6 +26,11 @@ final class TransactionMemory {
     TransactionMemory(MemoryBudget budget, MemoryAccount account) {
         this.budget = budget;
         this.account = account;
+    }
+
+    /** Returns the bytes that are booked for a note of a size. */
+    static long weight(int size) {
+        return (long) size + NOTE_BYTES;
     }
 
     synchronized void reserve(String owner, long bytes) {

@@ -3,14 +3,18 @@ package io.mpreg.engine.transaction;
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.Ulid;
+import io.mpreg.api.transaction.Acknowledgement;
 import io.mpreg.api.transaction.DeferredOperation;
 import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.queue.spi.StoredNote;
+import io.mpreg.engine.queue.spi.hold.HoldPart;
 import io.mpreg.wire.Fields;
 import io.mpreg.wire.json.Json;
+import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -21,9 +25,13 @@ import org.jspecify.annotations.Nullable;
  */
 final class TransactionNotes {
     private static final byte PREPARED = 1;
-    private static final byte COMMITTED = 2;
-    private static final byte QUEUED = 3;
     private static final byte DELIVERED = 4;
+    private static final byte HEAD = 16;
+    private static final byte DELIVERIES = 17;
+
+    /** The size at which a note of deliveries ends, so that the smallest journal takes it. */
+    private static final int DELIVERY_BYTES = 4 << 10;
+
     private static final int ID_BYTES = 2 * Long.BYTES;
 
     private TransactionNotes() {}
@@ -41,15 +49,55 @@ final class TransactionNotes {
             DeferredOperation operation,
             List<String> queues) {}
 
+    /** The steps of a transaction. The note of one has its kind and the transaction's id. */
+    enum Mark {
+        /** The decision to commit, without the messages. */
+        COMMITTED(2),
+        /** The decision to commit, stored together with the messages. */
+        QUEUED(3),
+        /** As QUEUED, for an atomic commit. The owner's name follows the id. */
+        EXECUTED(18),
+        /** The branch is prepared: its deliveries are held. */
+        READY(19),
+        ROLLED_BACK(20),
+        HEURISTIC_COMMIT(21),
+        HEURISTIC_ROLLBACK(22),
+        FORGOTTEN(23);
+
+        private final byte kind;
+
+        Mark(int kind) {
+            this.kind = (byte) kind;
+        }
+
+        private static Mark of(byte kind) {
+            for (Mark mark : values()) {
+                if (mark.kind == kind) {
+                    return mark;
+                }
+            }
+            throw MpregException.of(
+                    ErrorCode.STORAGE_CORRUPT,
+                    "a transaction record is of kind "
+                            + kind
+                            + ", which this node does not know; start the version of MPREG that wrote it");
+        }
+    }
+
     /** Receives decoded notes. */
     interface Visitor {
         void prepared(long ref, Prepared note, int size);
 
+        void head(long ref, TransactionHead head, int size);
+
+        void deliveries(long ref, Ulid transaction, HoldPart some, int size);
+
         /**
-         * Receives the decision to commit, which with {@code queued} was stored together with the
-         * messages.
+         * Receives a step.
+         *
+         * @param owner empty unless the mark is EXECUTED
          */
-        void committed(long ref, Ulid transaction, boolean queued);
+        void mark(long ref, Ulid transaction, Mark mark, String owner);
 
         void delivered(long ref, String source, List<Ulid> ids);
     }
@@ -66,8 +114,62 @@ final class TransactionNotes {
         return put(out, note.transaction).putInt(head.length).put(head).put(operation).array();
     }
 
-    static byte[] committed(Ulid transaction, boolean queued) {
-        return put(ByteBuffer.allocate(1 + ID_BYTES).put(queued ? QUEUED : COMMITTED), transaction)
+    /**
+     * Returns the notes that precede the operations of a branch or an atomic commit.
+     *
+     * @param ready true to add the mark READY
+     */
+    static List<byte[]> head(TransactionHead head, List<HoldPart> parts, boolean ready) {
+        List<byte[]> notes = new ArrayList<>();
+        notes.add(note(HEAD, head.id(), TransactionHead.FORM.toBytes(head)));
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        for (HoldPart part : parts) {
+            for (Iterator<Acknowledgement> all = part.acknowledgements().iterator();
+                    all.hasNext(); ) {
+                out.reset();
+                write(out, part.queue());
+                write(out, part.store());
+                while (all.hasNext() && out.size() < DELIVERY_BYTES) {
+                    Acknowledgement one = all.next();
+                    write(out, one.delivery());
+                    out.writeBytes(put(ByteBuffer.allocate(ID_BYTES), one.messageId()).array());
+                }
+                notes.add(note(DELIVERIES, head.id(), out.toByteArray()));
+            }
+        }
+        if (ready) {
+            notes.add(mark(head.id(), Mark.READY));
+        }
+        return notes;
+    }
+
+    private static void write(ByteArrayOutputStream out, String text) {
+        byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
+        out.writeBytes(ByteBuffer.allocate(Short.BYTES).putShort((short) bytes.length).array());
+        out.writeBytes(bytes);
+    }
+
+    private static HoldPart readDeliveries(ByteBuffer in) {
+        String queue = text(in, in.getShort());
+        String store = text(in, in.getShort());
+        List<Acknowledgement> some = new ArrayList<>();
+        while (in.hasRemaining()) {
+            some.add(new Acknowledgement(queue, text(in, in.getShort()), id(in)));
+        }
+        return new HoldPart(queue, store, some);
+    }
+
+    static byte[] mark(Ulid transaction, Mark mark) {
+        return note(mark.kind, transaction, new byte[0]);
+    }
+
+    static byte[] executed(Ulid transaction, String owner) {
+        return note(Mark.EXECUTED.kind, transaction, owner.getBytes(StandardCharsets.UTF_8));
+    }
+
+    private static byte[] note(byte kind, Ulid transaction, byte[] rest) {
+        return put(ByteBuffer.allocate(1 + ID_BYTES + rest.length).put(kind), transaction)
+                .put(rest)
                 .array();
     }
 
@@ -87,21 +189,25 @@ final class TransactionNotes {
         byte kind = in.get();
         switch (kind) {
             case PREPARED -> visitor.prepared(note.ref(), readPrepared(in), in.limit());
-            case COMMITTED, QUEUED -> visitor.committed(note.ref(), id(in), kind == QUEUED);
+            case HEAD -> {
+                in.position(in.position() + ID_BYTES);
+                TransactionHead head = TransactionHead.FORM.fromBytes(bytes(in, in.remaining()));
+                visitor.head(note.ref(), head, in.limit());
+            }
+            case DELIVERIES ->
+                    visitor.deliveries(note.ref(), id(in), readDeliveries(in), in.limit());
             case DELIVERED -> {
-                String source = new String(bytes(in, in.getInt()), StandardCharsets.UTF_8);
+                String source = text(in, in.getInt());
                 List<Ulid> ids = new ArrayList<>();
                 while (in.hasRemaining()) {
                     ids.add(id(in));
                 }
                 visitor.delivered(note.ref(), source, ids);
             }
-            default ->
-                    throw MpregException.of(
-                            ErrorCode.STORAGE_CORRUPT,
-                            "a transaction record is of kind "
-                                    + kind
-                                    + ", which this node does not know; start the version of MPREG that wrote it");
+            default -> {
+                Mark mark = Mark.of(kind);
+                visitor.mark(note.ref(), id(in), mark, text(in, in.remaining()));
+            }
         }
     }
 
@@ -123,6 +229,10 @@ final class TransactionNotes {
 
     private static Ulid id(ByteBuffer in) {
         return new Ulid(in.getLong(), in.getLong());
+    }
+
+    private static String text(ByteBuffer in, int length) {
+        return new String(bytes(in, length), StandardCharsets.UTF_8);
     }
 
     private static byte[] bytes(ByteBuffer in, int length) {

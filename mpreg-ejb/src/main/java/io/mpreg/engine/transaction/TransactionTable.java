@@ -4,17 +4,19 @@ import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.Ulid;
 import io.mpreg.api.transaction.DeferredOperation;
+import io.mpreg.engine.cluster.spi.ErrorCodec;
 import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.memory.RecentMap;
+import io.mpreg.engine.queue.spi.hold.HoldOutcome;
 import io.mpreg.engine.time.Platform;
 import io.mpreg.engine.transaction.PreparedTransaction.State;
-import io.mpreg.wire.text.LogText;
-import java.lang.System.Logger;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -25,30 +27,37 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The open transactions of a node, and the outcomes of the latest ones. While any is open, a
- * periodic sweep retries delayed commits and lists overdue transactions as undecided.
+ * periodic sweep retries delayed commits and settlements, and reports overdue transactions.
  *
  * <p><b>Threads.</b> Thread-safe.
  */
 final class TransactionTable {
-    private static final Logger LOG = System.getLogger(TransactionTable.class.getName());
     private static final Duration SWEEP = Duration.ofSeconds(1);
     private static final Duration OVERDUE = Duration.ofMinutes(5);
     private static final int MAX_DOUBLINGS = 6;
+
+    /** A held message blocks its ordering key, and asking its queue again costs no write. */
+    private static final int MAX_SETTLING_DOUBLINGS = 2;
+
     private static final int MAX_OUTCOMES = 4_096;
 
     final LongAdder committed = new LongAdder();
     final LongAdder rolledBack = new LongAdder();
-    private final PreparedTransaction.Services services;
+    private final TransactionServices services;
     private final Platform platform;
     private final Map<Ulid, Open> open = new ConcurrentHashMap<>();
 
     /** Guarded by itself. */
     private final Map<Ulid, State> outcomes = RecentMap.lastAdded(MAX_OUTCOMES);
 
+    /** The ids that this node has reported as unknown, and for which a late request may come. */
+    private final Set<Ulid> fenced =
+            Collections.synchronizedSet(RecentMap.setOfLastAdded(MAX_OUTCOMES));
+
     private final AtomicBoolean sweeping = new AtomicBoolean();
     private volatile boolean closed;
 
-    TransactionTable(PreparedTransaction.Services services, Platform platform) {
+    TransactionTable(TransactionServices services, Platform platform) {
         this.services = services;
         this.platform = platform;
     }
@@ -74,10 +83,7 @@ final class TransactionTable {
             Open entry = open.computeIfAbsent(id, any -> begin(id, sender));
             PreparedTransaction transaction = entry.transaction;
             if (!transaction.sender.owner().equals(sender.owner())) {
-                throw MpregException.of(
-                        ErrorCode.FORBIDDEN,
-                        "transaction " + id + " belongs to another client; choose a new id",
-                        Map.of("transaction", id.toString()));
+                throw TransactionMessages.foreign(id);
             }
             synchronized (transaction) {
                 if (open.get(id) != entry) {
@@ -99,9 +105,9 @@ final class TransactionTable {
     }
 
     private Open begin(Ulid id, Caller sender) {
-        State outcome = outcome(id);
-        if (outcome != null) {
-            throw PreparedTransaction.conflict(id, outcome);
+        Optional<State> outcome = outcome(id);
+        if (outcome.isPresent()) {
+            throw TransactionMessages.conflict(id, outcome.get());
         }
         return new Open(
                 new PreparedTransaction(id, sender, platform.clock().millis(), services),
@@ -109,14 +115,46 @@ final class TransactionTable {
     }
 
     /**
-     * Takes over a recovered transaction: continues its commit once the node runs, or lists it as
-     * undecided.
+     * Adds a transaction, unless its id is open or has ended. Returns whether it has.
+     *
+     * @throws MpregException if the id is fenced
      */
+    boolean add(PreparedTransaction transaction) {
+        Open entry =
+                open.computeIfAbsent(
+                        transaction.id,
+                        id -> {
+                            if (outcome(id).isPresent()) {
+                                return null;
+                            }
+                            if (fenced.contains(id)) {
+                                throw TransactionMessages.fenced(id);
+                            }
+                            return new Open(transaction, after(OVERDUE));
+                        });
+        sweepLater();
+        return entry != null && entry.transaction == transaction;
+    }
+
+    /** Keeps {@link #add} from taking an id that is not open. */
+    void fence(Ulid id) {
+        open.computeIfAbsent(
+                id,
+                absent -> {
+                    fenced.add(absent);
+                    return null;
+                });
+    }
+
+    void unfence(Ulid id) {
+        fenced.remove(id);
+    }
+
+    /** Takes over a recovered transaction, which goes on once the node runs, or waits. */
     void resume(PreparedTransaction transaction) {
         open.put(transaction.id, new Open(transaction, after(Duration.ZERO)));
-        if (transaction.state() == State.PREPARED) {
-            transaction.hold("the node stopped before its outcome was known");
-        } else {
+        transaction.recovered();
+        if (!transaction.isIdle()) {
             sweepLater();
         }
     }
@@ -130,50 +168,98 @@ final class TransactionTable {
      * other one.
      */
     boolean hasEnded(Ulid id, State expected) {
-        State outcome = outcome(id);
-        if (outcome != null && outcome != expected) {
-            throw PreparedTransaction.conflict(id, outcome);
+        Optional<State> outcome = outcome(id);
+        if (outcome.isPresent() && outcome.get() != expected) {
+            throw TransactionMessages.conflict(id, outcome.get());
         }
-        return outcome != null;
+        return outcome.isPresent();
     }
 
-    private @Nullable State outcome(Ulid id) {
+    /** Returns the outcome of a transaction that has ended. It is there before the entry goes. */
+    Optional<State> outcome(Ulid id) {
+        if (services.executed().contains(id)) {
+            return Optional.of(State.COMMITTED);
+        }
         synchronized (outcomes) {
-            return outcomes.get(id);
+            return Optional.ofNullable(outcomes.get(id));
         }
     }
 
     void commit(PreparedTransaction transaction) {
-        Optional<MpregException> delay = transaction.commit(platform.clock().millis());
-        Open entry = open.get(transaction.id);
-        if (delay.isEmpty()) {
-            end(transaction, committed);
-        } else if (entry != null) {
-            int failures = entry.failures.getAndIncrement();
-            if (failures == 0) {
-                LOG.log(
-                        Logger.Level.WARNING,
-                        "{0}: committed transaction {1} is delayed and will be retried: {2}",
-                        delay.get().code().id(),
-                        transaction.id,
-                        LogText.of(delay.get().getMessage()));
+        Optional<MpregException> delay;
+        try {
+            delay = transaction.commit(platform.clock().millis());
+        } catch (RuntimeException e) {
+            if (transaction.isCommitting()) {
+                retryLater(transaction, ErrorCodec.typed(e), MAX_DOUBLINGS);
             }
-            entry.due = after(SWEEP.multipliedBy(1L << Math.min(failures, MAX_DOUBLINGS)));
-            sweepLater();
+            throw e;
         }
+        conclude(transaction);
+        delay.ifPresent(reason -> retryLater(transaction, reason, MAX_DOUBLINGS));
     }
 
     void rollback(PreparedTransaction transaction) {
-        transaction.rollback();
-        end(transaction, rolledBack);
+        try {
+            transaction.rollback();
+        } catch (MpregException e) {
+            if (transaction.state() == State.PREPARING) {
+                retryLater(transaction, e, MAX_DOUBLINGS);
+            }
+            throw e;
+        }
+        conclude(transaction);
     }
 
-    private void end(PreparedTransaction transaction, LongAdder counter) {
+    /** Settles the deliveries of a transaction whose decision is durable, and then ends it. */
+    void conclude(PreparedTransaction transaction) {
+        if (transaction.deliveries.isSettled()) {
+            end(transaction);
+            return;
+        }
+        attendIn(transaction, SWEEP);
+        transaction.deliveries.settle(
+                transaction.state().isCommitted() ? HoldOutcome.COMMIT : HoldOutcome.ROLLBACK,
+                () -> endOnWorker(transaction),
+                reason -> retryLater(transaction, reason, MAX_SETTLING_DOUBLINGS));
+    }
+
+    private void endOnWorker(PreparedTransaction transaction) {
+        try {
+            platform.workers().execute(() -> end(transaction));
+        } catch (RejectedExecutionException e) {
+            attendIn(transaction, SWEEP);
+        }
+    }
+
+    private void end(PreparedTransaction transaction) {
+        if ((closed && transaction.head.isPresent()) || !transaction.finish()) {
+            return;
+        }
         synchronized (outcomes) {
             outcomes.put(transaction.id, transaction.state());
         }
         if (open.remove(transaction.id) != null) {
-            counter.increment();
+            (transaction.state().isCommitted() ? committed : rolledBack).increment();
+        }
+    }
+
+    private void retryLater(PreparedTransaction transaction, MpregException reason, int doublings) {
+        Open entry = open.get(transaction.id);
+        if (entry != null && !closed) {
+            int failures = entry.failures.getAndIncrement();
+            if (failures == 0) {
+                TransactionMessages.delayed(transaction.id, transaction.state(), reason);
+            }
+            attendIn(transaction, SWEEP.multipliedBy(1L << Math.min(failures, doublings)));
+        }
+    }
+
+    private void attendIn(PreparedTransaction transaction, Duration time) {
+        Open entry = open.get(transaction.id);
+        if (entry != null) {
+            entry.due = after(time);
+            sweepLater();
         }
     }
 
@@ -185,12 +271,14 @@ final class TransactionTable {
     void lost(Object client) {
         open.values().stream()
                 .filter(entry -> entry.client == client)
-                .forEach(entry -> entry.transaction.hold("its connection has ended"));
+                .forEach(entry -> entry.transaction.await("its connection has ended"));
     }
 
-    /** Returns the number of commits that wait for a retry. */
+    /** Returns the number of transactions that wait for a retry. */
     long delayed() {
-        return open.values().stream().filter(entry -> entry.failures.get() > 0).count();
+        return open.values().stream()
+                .filter(entry -> entry.failures.get() > 0 && !entry.transaction.isIdle())
+                .count();
     }
 
     void close() {
@@ -227,29 +315,40 @@ final class TransactionTable {
             long now = platform.clock().nanos();
             List<PreparedTransaction> due =
                     open.values().stream()
-                            .filter(
-                                    entry ->
-                                            !closed
-                                                    && now - entry.due >= 0
-                                                    && entry.transaction.undecided().isEmpty())
+                            .filter(entry -> now - entry.due >= 0 && !entry.transaction.isIdle())
                             .map(entry -> entry.transaction)
-                            .sorted(Comparator.comparing(one -> one.id))
+                            .sorted(
+                                    Comparator.<PreparedTransaction>comparingLong(one -> one.since)
+                                            .thenComparing(one -> one.id))
                             .toList();
             for (PreparedTransaction transaction : due) {
-                State state = transaction.state();
-                if (state == State.PREPARED) {
-                    transaction.hold(
-                            "its client has reported no outcome for "
-                                    + OVERDUE.toMinutes()
-                                    + " minutes");
-                } else if (state != State.ROLLED_BACK) {
-                    commit(transaction);
+                if (!closed) {
+                    attend(transaction);
                 }
             }
         } finally {
             sweeping.set(false);
-            if (all().anyMatch(one -> one.undecided().isEmpty())) {
+            if (all().anyMatch(one -> !one.isIdle())) {
                 sweepLater();
+            }
+        }
+    }
+
+    private void attend(PreparedTransaction transaction) {
+        synchronized (transaction) {
+            try {
+                if (transaction.isCommitting()) {
+                    commit(transaction);
+                } else if (transaction.state() == State.PREPARED) {
+                    transaction.await(
+                            "its client has reported no outcome for "
+                                    + OVERDUE.toMinutes()
+                                    + " minutes");
+                } else {
+                    rollback(transaction);
+                }
+            } catch (MpregException retried) {
+                // It is logged and has its next attempt; the other transactions must have theirs.
             }
         }
     }

@@ -47,6 +47,7 @@ class RecordedRestTest extends RestFixture {
                     "streams",
                     "systems",
                     "locks",
+                    "branches",
                     "schedules",
                     "workflows",
                     "permissions",

@@ -15,7 +15,9 @@ import io.mpreg.api.Ulid;
 import io.mpreg.api.cache.CacheClient;
 import io.mpreg.api.cache.PutOptions;
 import io.mpreg.api.codec.Codecs;
+import io.mpreg.api.queue.ConsumerSpec;
 import io.mpreg.api.queue.Dedupe;
+import io.mpreg.api.queue.Delivery;
 import io.mpreg.api.queue.Durability;
 import io.mpreg.api.queue.QueueBinding;
 import io.mpreg.api.queue.QueueClient;
@@ -30,14 +32,21 @@ import io.mpreg.api.rpc.FunctionSpec;
 import io.mpreg.api.rpc.Ref;
 import io.mpreg.api.rpc.RpcRequest;
 import io.mpreg.api.topic.Publication;
+import io.mpreg.api.transaction.Acknowledgement;
+import io.mpreg.api.transaction.Branch;
+import io.mpreg.api.transaction.BranchClient;
+import io.mpreg.api.transaction.BranchId;
+import io.mpreg.api.transaction.BranchState;
 import io.mpreg.api.transaction.DeferredOperation;
 import io.mpreg.api.transaction.DeferredOperation.Scope;
 import io.mpreg.api.transaction.DeferredOperations;
 import io.mpreg.api.transaction.TransactionClient;
+import io.mpreg.api.transaction.TransactionWork;
 import io.mpreg.client.request.ClientFailures;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -45,6 +54,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -52,6 +62,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Deferred operations and queue changes act alike in the node's process and over the protocol. */
@@ -76,6 +87,40 @@ class CommitOnBothClientsTest {
 
     private DeferredOperation send(String queue, Object payload) {
         return deferred.send(queue, QueueMessage.of(payload));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false, false", "false, true", "true, false", "true, true"})
+    void workOfManyRequestsCommitsWithItsAcknowledgements(boolean bridged, boolean branch)
+            throws InterruptedException {
+        MpregClient client = client(bridged);
+        client.queues().send("in", "order");
+        BlockingQueue<Delivery<String>> got = new LinkedBlockingQueue<>();
+        client.queues().<String>consume(ConsumerSpec.of("in"), String.class, got::add);
+        List<Acknowledgement> order = List.of(Acknowledgement.of(got.poll(10, TimeUnit.SECONDS)));
+        List<DeferredOperation> scans =
+                IntStream.range(0, 5).mapToObj(i -> send("out", i + "x".repeat(40_000))).toList();
+        Consumer<TransactionWork> commit =
+                work -> {
+                    Ulid id = deferred.nextId();
+                    if (!branch) {
+                        client.transactions().execute(id, work);
+                        return;
+                    }
+                    BranchId xid = BranchId.parse("7:01:" + HexFormat.of().toHexDigits(id.low()));
+                    BranchClient branches = client.transactions().branches();
+                    branches.prepare(xid, work);
+                    assertThat(branches.recover()).extracting(Branch::xid).containsExactly(xid);
+                    assertThat(branches.commit(xid)).isEqualTo(BranchState.COMMITTED);
+                };
+        commit.accept(new TransactionWork(scans, order));
+        assertThatThrownBy(() -> commit.accept(new TransactionWork(List.of(send("out", 5)), order)))
+                .isInstanceOfSatisfying(
+                        MpregException.class,
+                        e -> assertThat(TransactionClient.isRolledBack(e)).isTrue());
+        assertThat(client.queues().browse("out", 10))
+                .extracting(WaitingMessage::messageId)
+                .isEqualTo(scans.stream().map(DeferredOperation::id).toList());
     }
 
     @ParameterizedTest

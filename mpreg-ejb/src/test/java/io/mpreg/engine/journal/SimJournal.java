@@ -49,6 +49,11 @@ public final class SimJournal {
         return disk;
     }
 
+    /** Takes the disk of an earlier life, before the journal opens. */
+    public void disk(SimDisk earlier) {
+        disk = earlier;
+    }
+
     private Journal open(ReplayListener replay, Relocation relocation) {
         JournalSettings settings = TestSettings.compacting(SEGMENT, 0.6);
         journal = Journal.open(disk, settings, platform, replay, relocation);

@@ -100,7 +100,8 @@ class StreamSendTest {
                         deferred.reserveCopy(
                                 "s", encoded("b").topic("t.b").guarantee(Guarantee.QUORUM))),
                 new byte[1],
-                0);
+                0,
+                Durability.OS);
 
         assertThat(node.acking(fromFirst("g")).bodies()).containsExactly("a", "b");
         assertThat(node.acking(fromFirst("h")).bodies()).containsExactly("a", "b");
@@ -158,7 +159,8 @@ class StreamSendTest {
                         deferred.reserveCopy(
                                 "s", encoded("c").guarantee(Guarantee.FIRE_AND_FORGET))),
                 new byte[1],
-                0);
+                0,
+                Durability.OS);
         assertThat(node.acking(fromFirst("g")).bodies()).containsExactly("a", "c");
         assertThat(node.acking(ConsumerSpec.of("q")).bodies()).containsExactly("b");
         refused(

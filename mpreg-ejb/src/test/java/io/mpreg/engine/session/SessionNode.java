@@ -53,6 +53,7 @@ import io.mpreg.engine.time.Trampoline;
 import io.mpreg.engine.time.UlidSource;
 import io.mpreg.engine.time.VirtualTime;
 import io.mpreg.engine.topic.TopicName;
+import io.mpreg.engine.transaction.LocalTransactions;
 import io.mpreg.engine.transport.spi.Channel;
 import io.mpreg.wire.lock.LeaseService;
 import java.time.Duration;
@@ -264,6 +265,11 @@ public final class SessionNode implements AutoCloseable {
         @Override
         public NodeCounters counters() {
             return locks.counters(permissions(), platform.workers());
+        }
+
+        @Override
+        public LocalTransactions transactions() {
+            throw MpregException.of(ErrorCode.UNAVAILABLE, "this node has no transactions");
         }
 
         @Override

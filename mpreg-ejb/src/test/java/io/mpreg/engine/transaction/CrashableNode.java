@@ -8,6 +8,8 @@ import io.mpreg.api.MpregClient;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.Ulid;
 import io.mpreg.api.codec.Codecs;
+import io.mpreg.api.queue.ConsumerSpec;
+import io.mpreg.api.queue.Delivery;
 import io.mpreg.api.queue.QueueMessage;
 import io.mpreg.api.transaction.DeferredOperation;
 import io.mpreg.api.transaction.DeferredOperations;
@@ -22,6 +24,7 @@ import io.mpreg.engine.time.VirtualTime;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -107,6 +110,15 @@ public final class CrashableNode {
         return client.queues().browse(queue, 10_000).stream()
                 .map(one -> Codecs.plain().<String>decode(one.payload(), String.class))
                 .toList();
+    }
+
+    /** Starts a consumer that settles nothing, and returns its growing list of deliveries. */
+    List<Delivery<String>> receive(String queue) {
+        List<Delivery<String>> got = new ArrayList<>();
+        client.queues()
+                .<String>consume(ConsumerSpec.of(queue).prefetch(1_000), String.class, got::add);
+        settle();
+        return got;
     }
 
     long metric(String name) {

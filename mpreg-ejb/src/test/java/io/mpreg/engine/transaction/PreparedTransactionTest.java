@@ -30,6 +30,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
@@ -319,9 +320,11 @@ class PreparedTransactionTest {
                         Caller.local("shop"), Codecs.plain(), node.node.gate(), Runnable::run);
         TransactionClient client =
                 new TransactionEngine(
-                                node.node.queues().deferred(),
+                                node.node.queues(),
                                 targets,
                                 any -> context,
+                                Optional.empty(),
+                                "n",
                                 new Platform(node.time, node.time, Runnable::run, Thread::new),
                                 MemoryBudget.unlimited())
                         .client(context);

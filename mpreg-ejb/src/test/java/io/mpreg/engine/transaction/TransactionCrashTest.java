@@ -9,7 +9,10 @@ import io.mpreg.api.Ulid;
 import io.mpreg.api.queue.Delivery;
 import io.mpreg.api.queue.QueueSpec;
 import io.mpreg.api.queue.WaitingMessage;
+import io.mpreg.api.transaction.BranchState;
 import io.mpreg.api.transaction.DeferredOperation;
+import io.mpreg.api.transaction.TransactionClient;
+import io.mpreg.api.transaction.TransactionWork;
 import io.mpreg.api.transaction.UndecidedTransaction;
 import java.time.Duration;
 import java.util.Comparator;
@@ -21,6 +24,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Crashes at each operation of the disk, a full disk, and compaction. */
@@ -150,6 +154,100 @@ class TransactionCrashTest {
                     .isGreaterThanOrEqualTo(confirmed > 1 ? MESSAGES : 5 * confirmed);
             assertThat(node.transactions.deliver(orders)).isEmpty();
             assertThat(stored(node)).isEqualTo(expected(orders));
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false, 0", "false, 1", "false, 2", "true, 0", "true, 1", "true, 2"})
+    void aConsumerThatSendsAndCommitsHasEachOutputOnce(boolean branches, int seed) {
+        Set<Integer> seen = new HashSet<>();
+        for (int after = 0; !seen.contains(Integer.MAX_VALUE); after++) {
+            CrashableNode node = new CrashableNode();
+            node.client.queues().create(QueueSpec.named("out"));
+            List.of("one", "two").forEach(text -> node.client.queues().send("in", text));
+            Relay relay = new Relay(branches, "out");
+            List<Delivery<String>> got = node.receive("in");
+            int confirmed =
+                    crash(
+                            node,
+                            after,
+                            seed,
+                            () -> relay.pass(node.transactions, got.subList(0, 1)),
+                            () -> relay.pass(node.transactions, got.subList(1, 2)));
+            seen.add(confirmed);
+            assertThat(node.waiting("out")).hasSizeGreaterThanOrEqualTo(Math.min(confirmed, 2));
+            assertThat(node.transactions.undecided(10)).isEmpty();
+            relay.recover(node.transactions);
+            node.advance(2);
+            relay.pass(node.transactions, node.receive("in"));
+            node.settle();
+            node.restart();
+            node.advance(2);
+            assertThat(node.waiting("out"))
+                    .as("after %d", after)
+                    .containsExactlyInAnyOrder("one", "two");
+            assertThat(node.receive("in")).isEmpty();
+            assertThat(node.client.queues().info("in").orElseThrow().stats().held()).isZero();
+            assertThat(node.metric("transactions.open")).isZero();
+        }
+        assertThat(seen).contains(0, 1, 2);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1})
+    void aRepeatedAtomicCommitSendsOnceOrSaysThatItHasRolledBack(int seed) {
+        for (int after = 0, confirmed = 0; confirmed != Integer.MAX_VALUE; after++) {
+            CrashableNode node = new CrashableNode();
+            List<DeferredOperation> orders = orders(node).subList(0, 4);
+            Ulid id = node.deferred.nextId();
+            Runnable execute =
+                    () -> node.transactions.execute(id, new TransactionWork(orders, List.of()));
+            confirmed = crash(node, after, seed, execute);
+            try {
+                execute.run();
+                assertThat(stored(node)).as("after %d", after).isEqualTo(expected(orders));
+            } catch (MpregException e) {
+                assertThat(TransactionClient.isRolledBack(e)).isTrue();
+                assertThat(confirmed).isZero();
+                assertThat(stored(node)).isEmpty();
+            }
+            node.advance(2);
+            // The queues, the messages, and the id of the commit.
+            assertThat(node.disk.status().liveRecords()).isIn(2L, 2L + orders.size() + 1);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, 0", "true, 1", "false, 0", "false, 1"})
+    void aDecisionByHandNeverTakesEffectWithoutItsRecord(boolean commits, int seed) {
+        for (int after = 0, confirmed = 0; confirmed != Integer.MAX_VALUE; after++) {
+            CrashableNode node = new CrashableNode();
+            node.client.queues().send("in", "order");
+            Relay relay = new Relay(true, "out");
+            node.transactions.branches().prepare(Relay.xid(1), relay.work(node.receive("in")));
+            Ulid id = node.transactions.branches().recover().get(0).transaction();
+            node.settle();
+            confirmed =
+                    crash(
+                            node,
+                            after,
+                            seed,
+                            commits
+                                    ? () -> node.transactions.commit(id)
+                                    : () -> node.transactions.rollback(id));
+            node.advance(2);
+            BranchState state = node.transactions.branches().recover().get(0).state();
+            if (state == BranchState.PREPARED) {
+                assertThat(confirmed).isZero();
+            } else {
+                assertThat(state)
+                        .isEqualTo(
+                                commits
+                                        ? BranchState.HEURISTIC_COMMIT
+                                        : BranchState.HEURISTIC_ROLLBACK);
+            }
+            assertThat(node.waiting("out")).hasSize(state == BranchState.HEURISTIC_COMMIT ? 1 : 0);
+            assertThat(node.waiting("in")).hasSize(state == BranchState.HEURISTIC_ROLLBACK ? 1 : 0);
         }
     }
 

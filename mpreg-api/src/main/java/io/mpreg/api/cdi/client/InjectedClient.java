@@ -148,7 +148,7 @@ public final class InjectedClient implements MpregClient, Serializable {
 
     @Override
     public TransactionClient transactions() {
-        return node.client().transactions();
+        return new InjectedTransactions(node);
     }
 
     /** Returns a client that finds its application again after passivation. */

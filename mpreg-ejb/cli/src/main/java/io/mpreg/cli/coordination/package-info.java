@@ -1,5 +1,5 @@
 /**
- * The commands of locks, counters and schedules. {@code Main} lists them; start at {@link
+ * The commands of locks, counters, schedules and branches. {@code Main} lists them; start at {@link
  * io.mpreg.cli.coordination.LockCommands}.
  */
 @NullMarked

@@ -10,6 +10,7 @@ import io.mpreg.engine.admin.spi.EffectiveSetting;
 import io.mpreg.engine.node.LocalNode;
 import io.mpreg.engine.time.Platform;
 import io.mpreg.wire.federation.FederationForms.BreakerAction;
+import io.mpreg.wire.transaction.BranchForms;
 import io.mpreg.wire.transaction.TransactionForms;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -106,6 +107,21 @@ public final class Routes {
                 "POST /transactions/{transaction}/rollback",
                 in -> transactions.holder(in, TransactionForms.ROLLBACK),
                 TransactionResource::rollback);
+
+        BranchResource branches = new BranchResource(steps);
+        addList("GET /branches", BranchResource.BRANCHES, BranchResource::own);
+        addAt(
+                "POST /branches/{transaction}/commit",
+                in -> branches.holder(in, TransactionForms.COMMIT),
+                TransactionResource::commit);
+        addAt(
+                "POST /branches/{transaction}/rollback",
+                in -> branches.holder(in, TransactionForms.ROLLBACK),
+                TransactionResource::rollback);
+        addAt(
+                "DELETE /branches/{transaction}",
+                in -> branches.holder(in, BranchForms.FORGET),
+                BranchResource::forget);
 
         add("GET /topics/{topic}/receivers", TopicResource::explain);
         add("POST /topics/{topic}/messages", TopicResource::publish);

@@ -126,6 +126,11 @@ public enum FrameType {
     REGISTRY_NODES(147),
     REGISTRY_RECOVER(148),
 
+    // Transactions.
+    TRANSACTION_FIND(170),
+    BRANCH_DECIDE(171),
+    BRANCH_LIST(172),
+
     // Locks and counters.
     LOCK_ACQUIRE(150),
     LOCK_RENEW(151),

@@ -74,15 +74,17 @@ public final class AtomicSends {
     /**
      * Stores the messages and the note, makes the messages deliverable, and returns the note's
      * reference. After a failure nothing is sent, and the capacity stays taken.
+     *
+     * @param least the durability of the write, unless a queue has a higher one
      */
-    public long send(List<Member> members, byte[] note) {
+    public long send(List<Member> members, byte[] note, Durability least) {
         List<Claimed> claimed = new ArrayList<>(members.size());
         List<StoredMessage> messages = new ArrayList<>(members.size());
         List<StreamStore.Append> appends = new ArrayList<>(0);
         long[] refs;
         try {
             claimAll(members, claimed);
-            Durability level = Durability.OS;
+            Durability level = least;
             for (Claimed one : claimed) {
                 if (one.send != null) {
                     if (one.stream == null) {

@@ -15,7 +15,11 @@ import static io.mpreg.wire.transaction.TransactionForms.ROLLBACK;
 
 import io.mpreg.api.transaction.DeferredOperation;
 import io.mpreg.api.transaction.TransactionClient;
+import io.mpreg.api.transaction.TransactionWork;
 import io.mpreg.engine.session.core.OperationRows;
+import io.mpreg.engine.transaction.LocalBranches;
+import io.mpreg.engine.transaction.LocalTransactions;
+import io.mpreg.wire.transaction.BranchForms;
 import io.mpreg.wire.transaction.TransactionForms;
 import io.mpreg.wire.transaction.TransactionForms.Contents;
 import io.mpreg.wire.transaction.TransactionForms.Lookup;
@@ -36,7 +40,7 @@ public final class TransactionOperations {
     private TransactionOperations() {}
 
     /* Each deferred operation needs its own action, and another owner's transaction TRANSPORT. */
-    public static void operations(OperationRows<TransactionClient> rows) {
+    public static void operations(OperationRows<LocalTransactions> rows) {
         rows.addVoid(CHECK, SEND, READER, (on, all) -> all.forEach(on::check))
                 .onLane(all -> all.get(0).id());
         rows.addVoid(PREPARE, SEND, READER, (on, q) -> on.prepare(q.transaction(), q.operations()))
@@ -51,6 +55,38 @@ public final class TransactionOperations {
                 .onLane(all -> all.get(0).id());
         rows.add(LIST, BROWSE, WORKER, TransactionClient::undecided);
         rows.add(GET, BROWSE, WORKER, TransactionOperations::get);
+        rows.addVoid(BranchForms.STAGE, SEND, READER, (on, part) -> on.staged().add(part))
+                .onLane(BranchForms.Part::stage);
+        rows.addVoid(
+                        BranchForms.EXECUTE,
+                        SEND,
+                        READER,
+                        (on, q) ->
+                                on.execute(
+                                        q.transaction(), whole(on, q.work()), q.work().repeated()))
+                .onLane(BranchForms.Execution::transaction);
+        branches(rows);
+    }
+
+    private static void branches(OperationRows<LocalTransactions> rows) {
+        rows.addVoid(
+                        BranchForms.PREPARE,
+                        SEND,
+                        READER,
+                        (on, q) ->
+                                on.branches()
+                                        .prepare(q.xid(), whole(on, q.work()), q.work().repeated()))
+                .onLane(BranchForms.BranchWork::xid);
+        OperationRows<LocalBranches> ending =
+                rows.on(LocalTransactions::branches).breaker(UNLESS_FORCED);
+        ending.add(BranchForms.COMMIT, SEND, READER, LocalBranches::commit).onLane(xid -> xid);
+        ending.add(BranchForms.ROLLBACK, SEND, READER, LocalBranches::rollback).onLane(xid -> xid);
+        ending.add(BranchForms.FORGET, SEND, READER, LocalBranches::forget).onLane(xid -> xid);
+        ending.add(BranchForms.RECOVER, SEND, READER, LocalBranches::page).onLane(after -> after);
+    }
+
+    private static TransactionWork whole(LocalTransactions client, BranchForms.LastPart last) {
+        return client.staged().complete(last.part(), last.staged());
     }
 
     private static List<Refused> deliver(TransactionClient client, List<DeferredOperation> all) {

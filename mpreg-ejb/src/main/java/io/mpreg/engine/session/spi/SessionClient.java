@@ -14,6 +14,7 @@ import io.mpreg.engine.route.MessageKind;
 import io.mpreg.engine.route.Router;
 import io.mpreg.engine.rpc.spi.SessionRpc;
 import io.mpreg.engine.schedule.NodeSchedules;
+import io.mpreg.engine.transaction.LocalTransactions;
 import io.mpreg.wire.lock.LeaseService;
 import java.util.Optional;
 import java.util.Set;
@@ -37,6 +38,9 @@ public interface SessionClient extends MpregClient {
 
     @Override
     NodeSchedules schedules();
+
+    @Override
+    LocalTransactions transactions();
 
     /** Returns the cluster; empty for a node that is configured to be alone. */
     default Optional<Cluster> cluster() {

@@ -20,6 +20,7 @@ import java.nio.file.Path;
 import java.time.Clock;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -199,7 +200,12 @@ public class RoleTableIT {
                                 .replace("THEIRS", theirs)
                                 .replace("OWN", "own-" + role)
                                 .replace("SESSION", session)
-                                .replace("ULID", ulid);
+                                .replace("ULID", ulid)
+                                .replace(
+                                        "XID",
+                                        HexFormat.of()
+                                                .formatHex(
+                                                        ulid.getBytes(StandardCharsets.US_ASCII)));
                 Map<String, Object> reply = user.request(row.op(), parse(fields));
                 boolean hidden =
                         row.op().equals("rpc.monitor")

@@ -313,7 +313,7 @@ final class ParkedMessages {
 
     private void answered(QueueSend oldest, List<SendOutcome> outcomes) {
         for (int i = uncertain; i < outcomes.size(); i++) {
-            if (outcomes.get(i).uncertain() || outcomes.get(i).receipt() != null) {
+            if (outcomes.get(i).mayBeStored()) {
                 uncertain = i + 1;
             }
         }

@@ -2,6 +2,7 @@ package io.mpreg.engine.queue.cluster.send;
 
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
+import io.mpreg.api.MpregStorageException;
 import io.mpreg.api.queue.Durability;
 import io.mpreg.api.queue.SendReceipt;
 import io.mpreg.engine.cluster.spi.ErrorCodec;
@@ -41,6 +42,11 @@ record SendOutcome(
         boolean closed =
                 failure.code() == ErrorCode.UNAVAILABLE || failure.code() == ErrorCode.NOT_FOUND;
         return new SendOutcome(null, closed ? null : failure, closed && begun);
+    }
+
+    /** Returns whether the owner may have the message. A write that has failed may survive. */
+    boolean mayBeStored() {
+        return receipt != null || uncertain || refusal instanceof MpregStorageException;
     }
 
     void write(BinaryWriter out) {

@@ -1,0 +1,175 @@
+package io.mpreg.engine.transaction;
+
+import io.mpreg.api.Ulid;
+import io.mpreg.api.transaction.Branch;
+import io.mpreg.api.transaction.BranchId;
+import io.mpreg.api.transaction.BranchState;
+import io.mpreg.engine.cluster.spi.BodyCodec;
+import io.mpreg.engine.cluster.spi.FrameType;
+import io.mpreg.engine.cluster.spi.MemberAnswers;
+import io.mpreg.engine.cluster.spi.MemberQuestion;
+import io.mpreg.engine.gate.Action;
+import io.mpreg.engine.gate.Caller;
+import io.mpreg.engine.transaction.PreparedTransaction.State;
+import io.mpreg.wire.transaction.BranchForms;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * The requests of transaction managers about stored branches, at whatever node a branch is.
+ *
+ * <p><b>Threads.</b> Thread-safe. Every request blocks.
+ */
+final class BranchDecisions {
+    private static final int PAGE = 100;
+
+    enum Verb {
+        COMMIT,
+        ROLLBACK,
+        FORGET
+    }
+
+    record Decision(Caller caller, Ulid transaction, Verb verb) {}
+
+    /** The state after a commit or a rollback, or the state that was forgotten. */
+    record Result(BranchState state) {}
+
+    record Listing(String owner, Optional<Ulid> after) {}
+
+    /** A commit waits for the owners of its queues. */
+    private static final MemberQuestion<Decision, Result> DECIDE =
+            MemberQuestion.of(FrameType.BRANCH_DECIDE, Decision.class, Result.class)
+                    .within(Duration.ofSeconds(20));
+
+    private static final MemberQuestion<Listing, List<Branch>> LIST =
+            MemberQuestion.of(
+                    FrameType.BRANCH_LIST,
+                    BodyCodec.of(Listing.class),
+                    BodyCodec.of(BranchForms.BRANCH.list()));
+
+    private final TransactionTable table;
+    private final TransactionSearch search;
+    private final OperationRunner runner;
+    private final TransactionMembers members;
+
+    BranchDecisions(
+            TransactionTable table, TransactionSearch search, TransactionServices services) {
+        this.table = table;
+        this.search = search;
+        this.runner = services.runner();
+        this.members = services.members();
+        members.questions.answer(DECIDE, decision -> new Result(decideHere(decision)));
+        members.questions.answer(LIST, this::pageHere);
+    }
+
+    /** Returns the state after a commit or a rollback, or the state that was forgotten. */
+    BranchState decide(Caller caller, BranchId xid, Verb verb) {
+        table.checkOpen();
+        Ulid id = TransactionHead.idOf(xid);
+        Decision decision = new Decision(caller, id, verb);
+        // A preparation that its transaction manager has given up may still be on its way.
+        boolean fence = verb == Verb.ROLLBACK;
+        if (fence) {
+            table.fence(id);
+        }
+        if (search.here(id).isPresent()) {
+            return decideHere(decision);
+        }
+        return search.elsewhere(id, fence)
+                .map(place -> members.ask(place.node(), DECIDE, decision).state)
+                .orElse(BranchState.UNKNOWN);
+    }
+
+    private BranchState decideHere(Decision decision) {
+        table.checkOpen();
+        PreparedTransaction branch = table.find(decision.transaction).orElse(null);
+        if (branch == null) {
+            return table.outcome(decision.transaction)
+                    .map(end -> end.isCommitted() ? BranchState.COMMITTED : BranchState.ROLLED_BACK)
+                    .orElse(BranchState.UNKNOWN);
+        }
+        if (!branch.isBranch()) {
+            return BranchState.UNKNOWN;
+        }
+        if (!branch.sender.owner().equals(decision.caller.owner())) {
+            runner.context(decision.caller)
+                    .permissions()
+                    .authorize(
+                            Action.TRANSPORT,
+                            "branch." + decision.verb.name().toLowerCase(Locale.ROOT));
+        }
+        synchronized (branch) {
+            if (branch.state() == State.PREPARING) {
+                throw TransactionMessages.underWay(branch.id);
+            }
+            if (decision.verb == Verb.FORGET) {
+                BranchState before = branch.branchState();
+                if (branch.forget()) {
+                    table.conclude(branch);
+                }
+                return before;
+            }
+            if (branch.state() == State.PREPARED && decision.verb == Verb.COMMIT) {
+                table.commit(branch);
+            } else if (branch.state() == State.PREPARED) {
+                table.rollback(branch);
+            }
+            return branch.branchState();
+        }
+    }
+
+    /** Returns some of a caller's branches on all nodes, in the order of their transaction ids. */
+    BranchForms.Page page(Caller caller, Optional<Ulid> after) {
+        Listing listing = new Listing(caller.owner(), after);
+        MemberAnswers<List<Branch>> others = members.askOthers(LIST, listing);
+        members.requireAll(others);
+        List<Branch> page =
+                firstPage(
+                        Stream.concat(
+                                pageHere(listing).stream(), others.stream().flatMap(List::stream)));
+        return new BranchForms.Page(page, page.size() == PAGE);
+    }
+
+    private List<Branch> pageHere(Listing listing) {
+        table.checkOpen();
+        return firstPage(
+                table.all()
+                        .filter(one -> one.sender.owner().equals(listing.owner))
+                        .filter(one -> listing.after.map(one.id::compareTo).orElse(1) > 0)
+                        .flatMap(one -> listed(one).stream()));
+    }
+
+    private static List<Branch> firstPage(Stream<Branch> all) {
+        return all.sorted(Comparator.comparing(Branch::transaction)).limit(PAGE).toList();
+    }
+
+    /** Describes a transaction if it is a branch that waits for its transaction manager. */
+    Optional<Branch> listed(PreparedTransaction transaction) {
+        BranchState state = transaction.branchState();
+        if (!transaction.isBranch() || (state != BranchState.PREPARED && !isHeuristic(state))) {
+            return Optional.empty();
+        }
+        return transaction.head.map(
+                head ->
+                        new Branch(
+                                head.xid().orElseThrow(),
+                                head.id(),
+                                state,
+                                members.self(),
+                                head.sender().application(),
+                                head.sender().principal(),
+                                Instant.ofEpochMilli(head.since()),
+                                head.operations(),
+                                head.acknowledgements(),
+                                head.targets()));
+    }
+
+    static boolean isHeuristic(BranchState state) {
+        return state == BranchState.HEURISTIC_COMMIT || state == BranchState.HEURISTIC_ROLLBACK;
+    }
+}

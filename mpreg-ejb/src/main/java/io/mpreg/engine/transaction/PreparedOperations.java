@@ -1,0 +1,188 @@
+package io.mpreg.engine.transaction;
+
+import io.mpreg.api.ErrorCode;
+import io.mpreg.api.MpregException;
+import io.mpreg.api.Ulid;
+import io.mpreg.api.queue.Durability;
+import io.mpreg.api.transaction.DeferredOperation;
+import io.mpreg.engine.gate.Caller;
+import io.mpreg.engine.queue.DeferredSends;
+import io.mpreg.wire.text.LogText;
+import io.mpreg.wire.transaction.TimeLeft;
+import io.mpreg.wire.transaction.TransientRefusals;
+import java.lang.System.Logger;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * The operations of one transaction, with their notes, their room in the queues and their memory.
+ *
+ * <p><b>Threads.</b> Guarded by the monitor of its {@link PreparedTransaction}.
+ */
+final class PreparedOperations {
+    private static final Logger LOG = System.getLogger(PreparedTransaction.class.getName());
+    private static final int LISTED_TARGETS = 10;
+
+    private final Ulid id;
+    private final Caller sender;
+    private final long since;
+    private final TransactionServices services;
+    private final List<AdmittedOperation> operations = new ArrayList<>(1);
+    private final Set<Ulid> operationIds = new HashSet<>();
+    private final List<Long> notes = new ArrayList<>(1);
+    private long bytes;
+    private int dispatched;
+
+    PreparedOperations(Ulid id, Caller sender, long since, TransactionServices services) {
+        this.id = id;
+        this.sender = sender;
+        this.since = since;
+        this.services = services;
+    }
+
+    /** Returns the targets that a listing shows. */
+    static List<String> listed(Stream<String> targets) {
+        return targets.distinct().limit(LISTED_TARGETS).toList();
+    }
+
+    boolean isEmpty() {
+        return operations.isEmpty();
+    }
+
+    List<DeferredOperation> list() {
+        return operations.stream().map(AdmittedOperation::operation).toList();
+    }
+
+    /**
+     * Adds the operations that it does not have yet: all of them, or none.
+     *
+     * @param leading notes that are stored before those of the operations, in the same atomic write
+     * @return the references of the leading notes
+     */
+    List<Long> add(List<? extends DeferredOperation> more, List<byte[]> leading, Durability level) {
+        Map<Ulid, AdmittedOperation> admitted = new LinkedHashMap<>();
+        List<byte[]> forms = new ArrayList<>(leading);
+        List<Long> refs = List.of();
+        long reserved = 0;
+        try {
+            for (DeferredOperation operation : more) {
+                if (!operationIds.contains(operation.id())
+                        && !admitted.containsKey(operation.id())) {
+                    AdmittedOperation one = services.runner().admit(sender, operation);
+                    admitted.put(operation.id(), one);
+                    one.sends().forEach(send -> services.store().checkMajority(send, true));
+                    byte[] form = note(one);
+                    long weight = TransactionMemory.weight(form.length);
+                    services.memory().reserve(sender.owner(), weight);
+                    reserved += weight;
+                    forms.add(form);
+                }
+            }
+            if (!forms.isEmpty()) {
+                refs = Arrays.stream(services.store().putNotes(forms, level)).boxed().toList();
+            }
+        } catch (RuntimeException e) {
+            admitted.values().forEach(AdmittedOperation::release);
+            services.memory().release(sender.owner(), reserved);
+            throw e;
+        }
+        notes.addAll(refs.subList(leading.size(), refs.size()));
+        operations.addAll(admitted.values());
+        operationIds.addAll(admitted.keySet());
+        bytes += reserved;
+        return refs.subList(0, leading.size());
+    }
+
+    private byte[] note(AdmittedOperation one) {
+        List<String> queues = one.sends().stream().map(DeferredSends.Reservation::name).toList();
+        return TransactionNotes.prepared(
+                new TransactionNotes.Prepared(id, sender, since, one.operation(), queues));
+    }
+
+    /** Adds an operation that recovery has found. */
+    void recover(long ref, TransactionNotes.Prepared note, int size) {
+        notes.add(ref);
+        if (operationIds.add(note.operation().id())) {
+            operations.add(services.runner().restore(note.operation(), note.queues()));
+            services.memory().add(sender.owner(), TransactionMemory.weight(size));
+            bytes += TransactionMemory.weight(size);
+        }
+    }
+
+    /** Gives back the room of the messages that were not sent. */
+    void releaseRoom() {
+        operations.forEach(AdmittedOperation::release);
+    }
+
+    /**
+     * Runs the first phase, and returns the reference of the decision, which is stored with the
+     * messages.
+     *
+     * @param age the milliseconds that the messages have waited
+     * @param least the durability of the write, unless a queue has a higher one
+     */
+    long store(byte[] decision, long age, Durability least) {
+        operations.removeIf(one -> dropIfExpired(one, age));
+        return services.runner().store(sender, operations, decision, age, least, this::drop);
+    }
+
+    /** Runs or continues the second phase, and returns the failure that delays the rest, if any. */
+    Optional<MpregException> dispatch(long age) {
+        for (; dispatched < operations.size(); dispatched++) {
+            DeferredOperation operation = operations.get(dispatched).operation();
+            if (!OperationRunner.isDispatched(operation)
+                    || dropIfExpired(operations.get(dispatched), age)) {
+                continue;
+            }
+            try {
+                services.runner().dispatch(sender, TimeLeft.of(operation, age));
+            } catch (MpregException e) {
+                if (TransientRefusals.includes(e)) {
+                    return Optional.of(e);
+                }
+                drop(operation, e);
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** Removes the operations with their notes, and returns when that has the durability. */
+    void discard(Durability level) {
+        services.store().removeNotes(notes, level);
+        notes.clear();
+        releaseRoom();
+        operations.clear();
+        operationIds.clear();
+        services.memory().release(sender.owner(), bytes);
+        bytes = 0;
+    }
+
+    private boolean dropIfExpired(AdmittedOperation one, long age) {
+        if (!TimeLeft.isExpired(one.operation(), age)) {
+            return false;
+        }
+        one.release();
+        drop(one.operation(), MpregException.of(ErrorCode.TIMED_OUT, "its time to live has ended"));
+        return true;
+    }
+
+    private void drop(DeferredOperation operation, MpregException refusal) {
+        services.dropped().increment();
+        LOG.log(
+                Logger.Level.ERROR,
+                "{0}: operation {1} ({2} ''{3}'') of committed transaction {4} is dropped: {5}",
+                refusal.code().id(),
+                operation.id(),
+                operation.kind(),
+                LogText.of(operation.target()),
+                id,
+                LogText.of(refusal.getMessage()));
+    }
+}
