@@ -329,7 +329,9 @@ final class ClusterPlacement implements QueuePlacement {
 
     @Override
     public List<String> replaceOwner(String node) {
-        return cluster.absentOwners.replace(node);
+        List<String> emptied = cluster.absentOwners.replace(node);
+        cluster.holds.forget(node);
+        return emptied;
     }
 
     @Override

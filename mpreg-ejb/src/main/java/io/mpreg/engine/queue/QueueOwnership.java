@@ -24,7 +24,7 @@ public interface QueueOwnership {
 
     /**
      * Gives the queues of a node that is gone for good to the members, where they start empty, and
-     * returns their names. It blocks.
+     * returns their names. No transaction waits for its holds any more. It blocks.
      */
     default List<String> replaceOwner(String node) {
         return List.of();

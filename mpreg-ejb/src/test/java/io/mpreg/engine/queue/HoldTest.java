@@ -15,6 +15,8 @@ import io.mpreg.api.queue.Durability;
 import io.mpreg.api.queue.QueueMessage;
 import io.mpreg.api.queue.QueueSpec;
 import io.mpreg.api.queue.QueueStats;
+import io.mpreg.api.queue.QueueType;
+import io.mpreg.api.queue.temporary.TemporaryQueue;
 import io.mpreg.api.transaction.Acknowledgement;
 import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.journal.SimJournal;
@@ -365,6 +367,19 @@ class HoldTest {
         HoldPart deleted = hold(inbox.last());
         world.client.delete("q");
         settle(deleted, COMMIT);
+    }
+
+    @Test
+    void aTemporaryQueueTakesHoldsAndEndsWithThem() {
+        TemporaryQueue queue = world.client.createTemporary(QueueType.FIFO);
+        inbox.on(world.client, queue.name());
+        world.client.send(queue.name(), "a");
+        work();
+        settle(hold(inbox.last()), ROLLBACK);
+        assertThat(inbox.bodies()).containsExactly("a", "a");
+        HoldPart part = hold(inbox.last());
+        queue.close();
+        settle(part, COMMIT);
     }
 
     @Test

@@ -24,6 +24,7 @@ import io.mpreg.engine.queue.spi.hold.HoldOutcome;
 import io.mpreg.engine.queue.spi.hold.HoldPart;
 import io.mpreg.engine.queue.spi.hold.HoldSummary;
 import io.mpreg.engine.queue.spi.hold.QueueHolds;
+import io.mpreg.wire.form.FieldTypes;
 import io.mpreg.wire.form.Form;
 import io.mpreg.wire.form.Nothing;
 import java.time.Duration;
@@ -58,6 +59,11 @@ public final class ClusterHolds implements QueueHolds {
                     OwnerRequests.question(FrameType.REPLICA_HOLD, REQUEST, Nothing.FORM)
                             .within(PATIENCE);
 
+    private static final MemberQuestion<String, Nothing> FORGET =
+            MemberQuestion.of(
+                    FrameType.QUEUE_FORGET_HOLDS, BodyCodec.of(FieldTypes.TEXT), BodyCodec.NOTHING);
+
+    private final LostStores lost = new LostStores();
     private final OwnerContext context;
     private final QueueDirectory directory;
     private final OwnerRequests requests;
@@ -75,6 +81,20 @@ public final class ClusterHolds implements QueueHolds {
                         context.workers(),
                         (from, request) -> own.run(request).thenApply(done -> Nothing.VALUE));
         requests.serve(IN_REPLICAS, (caller, request) -> asLeader(request.argument()));
+        context.cluster()
+                .questions()
+                .answer(
+                        FORGET,
+                        node -> {
+                            lost.forgotten(node);
+                            return Nothing.VALUE;
+                        });
+        context.cluster().onJoined(member -> lost.returned(member.node()));
+    }
+
+    /** Tells all members that no settlement is to wait for a node. It blocks for a moment. */
+    public void forget(String node) {
+        context.await(context.cluster().questions().askAll(FORGET, node));
     }
 
     @Override
@@ -84,7 +104,7 @@ public final class ClusterHolds implements QueueHolds {
 
     /* A wrong answer does no harm: no delivery is in flight there, so the hold is refused. */
     private String storeOf(String queue) {
-        KnownQueue known = context.definitions().find(queue);
+        KnownQueue known = directory.find(queue);
         if (known == null || known.home().equals(context.here())) {
             return HoldPart.OWN;
         }
@@ -146,7 +166,8 @@ public final class ClusterHolds implements QueueHolds {
         Standing standing = context.cluster().standing();
         return standing.isCurrent()
                 && !standing.nodes().contains(node)
-                && context.definitions().at(QueueHome.node(node)).isEmpty();
+                && context.definitions().at(QueueHome.node(node)).isEmpty()
+                && lost.isLost(node, context.now());
     }
 
     private CompletableFuture<Nothing> atLeader(HoldRequest request) {

@@ -42,8 +42,8 @@ public interface QueueHolds {
      *
      * @param caller as given to {@link #hold}
      * @return completes when the hold is gone for good, also if it never existed or its queue is
-     *     deleted. It fails while the store cannot be reached, unless its node has been removed
-     *     from the cluster.
+     *     deleted. It fails while the store cannot be reached, until an operator forgets its node,
+     *     or the cluster has done without that for a day.
      */
     CompletableFuture<Void> settle(Caller caller, HoldId id, HoldPart part, HoldOutcome outcome);
 
