@@ -16,6 +16,7 @@ import io.mpreg.api.queue.QueueMessage;
 import io.mpreg.api.queue.QueueSpec;
 import io.mpreg.api.queue.QueueStats;
 import io.mpreg.api.queue.QueueType;
+import io.mpreg.api.queue.Refusal;
 import io.mpreg.api.queue.temporary.TemporaryQueue;
 import io.mpreg.api.transaction.Acknowledgement;
 import io.mpreg.engine.gate.Caller;
@@ -283,6 +284,30 @@ class HoldTest {
         await(holds().hold(CALLER, id, part));
         settle(part, COMMIT);
         assertThat(inbox.bodies()).containsExactly("b");
+    }
+
+    @Test
+    void withAffinityItsConsumerGoesOnAndNoOtherPassesAHeldMessage() {
+        ConsumerSpec affine = ConsumerSpec.of("q").keyAffinity(true).prefetch(1);
+        world.client.create(QueueSpec.named("q"));
+        Consumer first = inbox.on(world.client, affine);
+        send(keyed("a"), keyed("b"), keyed("c"));
+        HoldPart a = hold(inbox.last());
+        HoldPart b = hold(inbox.last());
+        assertThat(inbox.bodies()).containsExactly("a", "b", "c");
+        first.close();
+        inbox.last().nack(Refusal.release());
+        inbox.on(world.client, affine);
+        work();
+        assertThat(inbox.all).hasSize(3);
+
+        losePower();
+        inbox.acks = true;
+        inbox.on(world.client, affine);
+        settle(b, ROLLBACK);
+        assertThat(inbox.all).isEmpty();
+        settle(a, ROLLBACK);
+        assertThat(inbox.bodies()).containsExactly("a", "b", "c");
     }
 
     @Test
