@@ -30,6 +30,7 @@ const EVER_MS = 36_500 * 86_400_000;
 /** The length limit of an id, in characters. */
 const MAX_ID_LENGTH = 256;
 /** Operations that carry a correlation id. */
+const CHOOSING = /^queue\.(consume|browse)$/;
 const CORRELATED = /^(publish|queue\.send|queue\.sendVia|rpc\.call|rpc\.submit|cache\..+)$/;
 /** Operations that finish work of their own connection. */
 const BOUND = /^(queue\.(ack|nack|extend)|lock\.cancel|subscription\.ack|rpc\.(return|progress|cancel))$/;
@@ -42,7 +43,7 @@ const LOCK_RETRY_MS = 1000;
 const DRAIN_POLL_MS = 20;
 const ACK_RETRY_MS = 1000;
 /** The features of a node without which it would ignore an option. */
-const FEATURES = ["streams", "shared", "throttle", "atomics", "workflows", "copies"];
+const FEATURES = ["streams", "shared", "throttle", "atomics", "workflows", "copies", "pull"];
 /** Operations that carry commands. */
 const WITH_COMMANDS = /^rpc\.(call|submit|explain)$/;
 
@@ -203,6 +204,7 @@ export function inOrder(...commands) {
  * @property {any} payload
  * @property {Record<string, string>} headers
  * @property {number} attempt 1 for the first one
+ * @property {boolean} redelivered whether a consumer may have had the message before
  * @property {string} timestamp
  * @property {number} [offset] its place in a stream
  * @property {number} [epoch] in a stream, a number that changes when the group is moved: a repeat within one epoch is a redelivery
@@ -210,6 +212,15 @@ export function inOrder(...commands) {
  * @property {() => Promise<boolean>} ack acknowledges it; false if it was settled before
  * @property {(refusal?: {action?: "REQUEUE"|"DELAY"|"DEAD_LETTER", delayMs?: number, reason?: string}) => Promise<any>} nack rejects it
  * @property {(ms: number) => Promise<any>} extend allows more time
+ */
+
+/**
+ * @typedef {object} PullConsumer
+ * @property {string} id
+ * @property {(options?: {max?: number, waitMs?: number, signal?: AbortSignal}) => Promise<Delivery[]>} take resolves as soon as
+ *   there is a message, with up to `max` (1 unless set); empty if the node had none within `waitMs` (0 unless set). One at a time
+ * @property {Promise<MpregError|null>} ended as for `consume`
+ * @property {() => Promise<boolean>} close rejects an open take with MPREG-1005
  */
 
 /**
@@ -409,6 +420,11 @@ function workflowDemandOf({ commands, onEnd }) {
   return field ? { field, feature: "workflows", what: "workflows" } : undefined;
 }
 
+/* Returns the option by which a consumer or a page chooses its messages, if there is one. */
+function choiceOf({ selector, keyAffinity, delayed }) {
+  return (selector && "selector") || (keyAffinity && "keyAffinity") || (delayed === false && "delayed");
+}
+
 /* Returns the option of a request that needs a feature of the node, if there is one. */
 function demandOf(op, fields) {
   if (op === "subscribe" && fields.shared) {
@@ -425,6 +441,10 @@ function demandOf(op, fields) {
   }
   if (op === "publish" && fields.headers?.["mpreg.copies"] != null) {
     return { field: "mpreg.copies", feature: "copies", what: "options of copies" };
+  }
+  const choice = CHOOSING.test(op) && choiceOf(fields);
+  if (choice) {
+    return { field: choice, feature: "pull", what: "this option" };
   }
   const defines = op === "queue.create" || op === "queue.configure";
   // An older node has no limit to remove.
@@ -1130,19 +1150,24 @@ export class Mpreg {
    *
    * @param {string} queue
    * @param {(delivery: Delivery) => any} callback
-   * @param {{consumer?: string, group?: string, prefetch?: number, autoAck?: boolean, from?: Position}} [options]
+   * @param {{consumer?: string, group?: string, prefetch?: number, autoAck?: boolean, from?: Position, selector?: string,
+   *   keyAffinity?: boolean}} [options]
    * @returns {Promise<Registration & {request: (n: number) => Promise<any>, ended: Promise<MpregError|null>,
    *   start?: {offset: number, adjusted: boolean}}>}
    */
-  async consume(queue, callback, options = {}) {
+  consume(queue, callback, options = {}) {
+    return this.#consume({ op: "queue.consume", callback }, queue, options);
+  }
+
+  async #consume(consumer, queue, options) {
     const id = options.consumer ?? this.#name("k");
-    const consumer = { callback, fields: { ...options, queue, consumer: id }, resolve: (_failure) => {} };
+    consumer.fields = { ...options, queue, consumer: id };
     const ended = new Promise((resolve) => (consumer.resolve = resolve));
     const before = this.#consumers.get(id);
     this.#consumers.set(id, consumer);
     let reply;
     try {
-      reply = await this.request("queue.consume", consumer.fields);
+      reply = await this.request(consumer.op, consumer.fields);
     } catch (failure) {
       this.#putBack(this.#consumers, id, consumer, before);
       throw failure;
@@ -1163,6 +1188,112 @@ export class Mpreg {
         return true;
       },
     };
+  }
+
+  /**
+   * Starts a consumer that gets messages only while it takes them. An open take goes on after a reconnection.
+   *
+   * @param {string} queue
+   * @param {{consumer?: string, group?: string, autoAck?: boolean, exclusive?: boolean, from?: Position, selector?: string,
+   *   keyAffinity?: boolean}} [options]
+   * @returns {Promise<PullConsumer>}
+   */
+  async openPull(queue, options = {}) {
+    const consumer = { op: "queue.pull", autoAck: options.autoAck };
+    consumer.callback = (delivery) => (consumer.round ? consumer.round.arrived.push(delivery) : this.#releaseDelivery(delivery));
+    // The client acknowledges, so that an aborted take loses no message.
+    const { id, ended, close } = await this.#consume(consumer, queue, { ...options, autoAck: undefined });
+    ended.then((failure) => {
+      consumer.over = failure ?? new MpregError("MPREG-1005", `pull consumer '${id}' is closed`);
+      consumer.round?.end(null);
+    });
+    return { id, ended, close, take: (terms) => this.#take(consumer, terms) };
+  }
+
+  /**
+   * Takes one message, with a pull consumer that ends afterwards. The delivery is to be settled.
+   *
+   * @param {string} queue
+   * @param {{waitMs?: number, signal?: AbortSignal, group?: string, selector?: string}} [options]
+   * @returns {Promise<Delivery|undefined>}
+   */
+  async take(queue, { waitMs, signal, ...options } = {}) {
+    const consumer = await this.openPull(queue, options);
+    try {
+      return (await consumer.take({ waitMs, signal }))[0];
+    } finally {
+      await consumer.close();
+    }
+  }
+
+  async #take(consumer, { max = 1, waitMs = 0, signal } = {}) {
+    if (consumer.taking) {
+      throw new MpregError(CONFLICT, `pull consumer '${consumer.fields.consumer}' has an open take; wait for it`);
+    }
+    const deadline = performance.now() + waitMs;
+    consumer.taking = true;
+    try {
+      for (let left = waitMs; ; left = Math.max(0, Math.ceil(deadline - performance.now()))) {
+        signal?.throwIfAborted();
+        if (consumer.over) {
+          throw consumer.over;
+        }
+        const taken = await this.#takeOnce(consumer, max, left, signal);
+        if (taken) {
+          return taken;
+        }
+      }
+    } finally {
+      consumer.taking = false;
+    }
+  }
+
+  /* Null if the take was aborted, or its consumer or connection has ended. */
+  async #takeOnce(consumer, max, waitMs, signal) {
+    const named = { consumer: consumer.fields.consumer, take: ++this.#ids };
+    const round = { take: named.take, arrived: [], begun: false };
+    const ended = new Promise((resolve) => (round.end = resolve));
+    const withdraw = () => this.request("queue.withdraw", named).catch(() => {});
+    consumer.round = round;
+    try {
+      const begun = this.#request("queue.take", { ...named, max, waitMs }, {}, () => (round.begun = true));
+      signal?.addEventListener("abort", withdraw);
+      await begun;
+      const end = await ended;
+      if (end?.code) {
+        throw new MpregError(end.code, end.message, end.details);
+      }
+      if (!end || signal?.aborted) {
+        return null;
+      }
+      const taken = round.arrived.splice(0, max);
+      for (const delivery of consumer.autoAck ? taken : []) {
+        delivery.ack().catch(() => {});
+      }
+      return taken;
+    } finally {
+      signal?.removeEventListener("abort", withdraw);
+      consumer.round = undefined;
+      for (const delivery of round.arrived) {
+        this.#releaseDelivery(delivery);
+      }
+    }
+  }
+
+  #releaseDelivery({ delivery }) {
+    this.request("queue.nack", { delivery, action: "RELEASE" }).catch(() => {});
+  }
+
+  /**
+   * Lists a page of waiting messages. With a selector it may be empty although it has a `cursor`.
+   *
+   * @param {string} queue
+   * @param {{limit?: number, cursor?: string, selector?: string, delayed?: boolean}} [options]
+   * @returns {Promise<{messages: any[], cursor?: string}>}
+   */
+  async browse(queue, options = {}) {
+    const { messages, cursor } = await this.request("queue.browse", { ...options, queue });
+    return { messages, cursor };
   }
 
   /**
@@ -1934,7 +2065,7 @@ export class Mpreg {
   async #opened(socket) {
     try {
       this.#frameBytes = Infinity;
-      const greeting = { client: this.#options.client, features: ["leaving", ...FEATURES] };
+      const greeting = { client: this.#options.client, features: ["leaving", ...FEATURES, "redelivered"] };
       const hello = await this.#ask("hello", greeting, this.#options.timeoutMs, true);
       this.#frameBytes = hello.limits?.frameBytes ?? Infinity;
       this.#features = hello.features ?? [];
@@ -1978,7 +2109,8 @@ export class Mpreg {
           postponed.push(registration);
           return false;
         }
-        if (op === "queue.consume" && failure.code === "MPREG-1404") {
+        // A node that is too old for a consumer's options does not get it.
+        if (fields.consumer && (failure.code === "MPREG-1404" || /^(op|selector|keyAffinity)$/.test(failure.details?.field))) {
           this.#endConsumer(fields.consumer, failure);
         } else if (op === "temporary.resume") {
           this.#endTemporary(fields.queue, failure);
@@ -2020,7 +2152,7 @@ export class Mpreg {
         };
       }),
       ...of(this.#temporaries, ({ fields }) => ({ op: "temporary.resume", fields })),
-      ...of(this.#consumers, ({ fields }) => ({ op: "queue.consume", fields })),
+      ...of(this.#consumers, ({ op, fields }) => ({ op, fields })),
       ...of(this.#functions, (provided) => ({
         op: "rpc.register",
         fields: provided.fields,
@@ -2071,6 +2203,13 @@ export class Mpreg {
     this.#abortAll();
     for (const ofSocket of [this.#marks, this.#handling, this.#acks]) {
       ofSocket.clear();
+    }
+    for (const { round } of this.#consumers.values()) {
+      // The node has taken its deliveries back.
+      round?.arrived.splice(0);
+      if (round?.begun) {
+        round.end(null);
+      }
     }
     this.#failAll((request) => request.sent, `the connection was lost: ${code} ${reason}`);
     if (this.#state === "closed") {
@@ -2290,6 +2429,10 @@ export class Mpreg {
         return this.#endConsumer(frame.consumer, new MpregError(frame.code, frame.message, frame.details));
       case "temporary.ended":
         return this.#endTemporary(frame.queue, new MpregError(frame.code, frame.message, frame.details));
+      case "take.ended": {
+        const round = this.#consumers.get(frame.consumer)?.round;
+        return round?.take === frame.take && round.end(frame);
+      }
       case "delivery":
         return this.#delivery(frame);
       case "rpc.invoke":
@@ -2408,13 +2551,14 @@ export class Mpreg {
     const consumer = this.#consumers.get(frame.consumer);
     if (!consumer) {
       // The consumer was closed while the delivery was in flight.
-      this.request("queue.nack", { delivery: frame.delivery, action: "RELEASE" }).catch(() => {});
+      this.#releaseDelivery(frame);
       return;
     }
     const id = frame.delivery;
     const nack = (refusal = {}) => this.request("queue.nack", { ...refusal, delivery: id });
     const delivery = {
       missed: 0,
+      redelivered: frame.attempt > 1,
       ...frame,
       ack: async () => (await this.request("queue.ack", { delivery: id })).acknowledged > 0,
       nack,

@@ -109,7 +109,7 @@ final class ProtocolClient implements RemoteMpregClient {
 
                     @Override
                     public void delivery(QueueCodec.Pushed delivery) {
-                        queues.delivery(delivery);
+                        queues.consumers().delivery(delivery);
                     }
 
                     @Override
@@ -126,9 +126,10 @@ final class ProtocolClient implements RemoteMpregClient {
             case "message" -> topics.message(frame);
             case "subscription.mark" -> topics.mark(frame);
             case "subscription.ended" -> topics.ended(frame);
-            case "consumer.ended" -> queues.ended(frame);
+            case "consumer.ended" -> queues.consumers().ended(frame);
+            case "take.ended" -> queues.consumers().takeEnded(frame);
             case TemporaryForms.ENDED -> queues.temporaryEnded(frame);
-            case "delivery" -> queues.delivery(frame);
+            case "delivery" -> queues.consumers().delivery(frame);
             case "rpc.invoke" -> providers.invoke(frame);
             case "rpc.cancelled" -> providers.cancelled(frame);
             case "error" ->

@@ -10,10 +10,12 @@ import io.mpreg.api.cache.AtomicOperation;
 import io.mpreg.api.cache.CacheClient;
 import io.mpreg.api.cache.RegionSpec;
 import io.mpreg.api.codec.ApplicationCodec;
+import io.mpreg.api.queue.Consumer;
 import io.mpreg.api.queue.ConsumerSpec;
 import io.mpreg.api.queue.QueueBinding;
 import io.mpreg.api.queue.QueueClient;
 import io.mpreg.api.queue.QueueSpec;
+import io.mpreg.api.queue.pull.BrowseSpec;
 import io.mpreg.api.rpc.Command;
 import io.mpreg.api.rpc.Ref;
 import io.mpreg.api.rpc.RpcRequest;
@@ -39,6 +41,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 
@@ -75,6 +78,8 @@ class OlderNodeTest {
                                                         request.get("id"),
                                                         "features",
                                                         features,
+                                                        "consumer",
+                                                        "c",
                                                         "subscription",
                                                         "s",
                                                         "replayed",
@@ -180,6 +185,33 @@ class OlderNodeTest {
             assertThat(reconnection(client)).doesNotContain("subscribe");
             features = List.of("selectors");
             assertThat(reconnection(client)).contains("subscribe");
+        }
+    }
+
+    @Test
+    void aSelectorIsNeitherSentToNorRestoredAtANodeThatWouldIgnoreIt() {
+        try (RemoteMpregClient client = connect(ClientSettings.of("test"))) {
+            QueueClient queues = client.queues();
+            ConsumerSpec spec = ConsumerSpec.of("q");
+            assertThatThrownBy(
+                            () -> queues.consume(spec.selector("n = 1"), Payload.class, any -> {}))
+                    .hasMessageStartingWith("selector: the node is too old");
+            assertThatThrownBy(
+                            () -> queues.consume(spec.keyAffinity(true), Payload.class, any -> {}))
+                    .hasMessageStartingWith("keyAffinity: the node is too old");
+            assertThatThrownBy(() -> queues.browse(BrowseSpec.of("q").selector("n = 1")))
+                    .hasMessageStartingWith("selector: the node is too old");
+            assertThatThrownBy(() -> queues.browse(BrowseSpec.of("q").delayed(false)))
+                    .hasMessageStartingWith("delayed: the node is too old");
+            assertThat(asked).containsOnly("hello", "ping");
+            features = List.of("pull");
+            Consumer consumer = queues.consume(spec.selector("n = 1"), Payload.class, any -> {});
+            assertThat(reconnection(client)).contains("queue.consume");
+            features = List.of();
+            assertThat(reconnection(client)).doesNotContain("queue.consume");
+            assertThatThrownBy(
+                            () -> consumer.ended().toCompletableFuture().get(30, TimeUnit.SECONDS))
+                    .hasMessageContaining("selector: the node is too old");
         }
     }
 

@@ -36,6 +36,7 @@ class BrowserClientTest {
                         "scripted-node",
                         "mpreg.test",
                         "locks.test",
+                        "pull.test",
                         "workflows.test",
                         "console.test")) {
             copy(Path.of("src/test/js", name + ".mjs"), folder.resolve(name + ".mjs"));

@@ -147,7 +147,10 @@ final class LinkAttempt implements Link.Inbound {
                                 "features",
                                 made.isBinary()
                                         ? Feature.ALL
-                                        : List.of(Feature.WORKFLOWS, Feature.COPIES));
+                                        : List.of(
+                                                Feature.WORKFLOWS,
+                                                Feature.COPIES,
+                                                Feature.REDELIVERED));
         direct(hello)
                 .thenAccept(this::greeted)
                 .thenCompose(

@@ -1,20 +1,29 @@
 package io.mpreg.client.queue;
 
+import io.mpreg.api.MpregException;
 import io.mpreg.api.MpregRequestException;
 import io.mpreg.api.queue.ConsumerSpec;
 import io.mpreg.api.queue.QueueSpec;
+import io.mpreg.api.queue.pull.BrowseSpec;
 import io.mpreg.api.stream.StreamPosition;
 import io.mpreg.client.connection.Connection;
 import io.mpreg.client.connection.FeatureProbe;
 import io.mpreg.client.request.Request;
+import io.mpreg.wire.Fields;
 import io.mpreg.wire.bin.Feature;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
 
 /**
- * Keeps the options of streams and throttles from a node that has none. Such a node would ignore
- * them, and make an ordinary queue or group.
+ * Keeps the options of streams, throttles and selectors from a node that has none. Such a node
+ * would ignore them: it would make an ordinary queue or group, or yield the wrong messages.
  */
 final class NewerOptions {
+
+    private static final String CHOICES = "selectors and key affinity";
 
     private final Connection connection;
 
@@ -25,13 +34,18 @@ final class NewerOptions {
         this.connection = connection;
     }
 
-    /** Tells the node, once on a link, that receipts will come. Only a binary greeting says so. */
+    /**
+     * Tells the node, once on a link, that receipts will come. Only a binary greeting says so. The
+     * list replaces that of the greeting.
+     */
     void offerReceipts() {
         long link = connection.epoch();
         if (offeredOn != link) {
             offeredOn = link;
             connection.request(
-                    Request.op("hello").with("features", List.of(Feature.RECEIPTS)).onLink(link));
+                    Request.op("hello")
+                            .with("features", List.of(Feature.RECEIPTS, Feature.REDELIVERED))
+                            .onLink(link));
         }
     }
 
@@ -52,25 +66,71 @@ final class NewerOptions {
         return checked;
     }
 
-    /** Returns a request that starts a consumer, once its node is known to heed the position. */
+    /** Returns a request that starts a consumer, once its node is known to heed all options. */
     Request checked(Request request, ConsumerSpec spec) {
+        Request checked =
+                choiceOf(spec)
+                        .map(field -> checked(request, Feature.PULL, CHOICES, field, spec.queue()))
+                        .orElse(request);
         return spec.from().orElse(StreamPosition.NEXT).equals(StreamPosition.NEXT)
+                ? checked
+                : checked(checked, Feature.STREAMS, "streams", "from", spec.queue());
+    }
+
+    /** Restores a consumer on a new link, unless its node would choose other messages for it. */
+    static CompletionStage<Fields> whenHeeded(
+            Connection connection, ConsumerSpec spec, Supplier<CompletionStage<Fields>> restore) {
+        Optional<String> field = choiceOf(spec);
+        if (field.isEmpty()) {
+            return restore.get();
+        }
+        return new FeatureProbe(connection, Feature.PULL)
+                .askEarly()
+                .thenCompose(
+                        offered -> {
+                            if (!offered) {
+                                throw tooOld(CHOICES, field.get(), spec.queue());
+                            }
+                            return restore.get();
+                        });
+    }
+
+    /** Returns whether a node has refused a consumer for its kind or its choice of messages. */
+    static boolean isTooNew(MpregException why) {
+        return Set.of("op", "selector", "keyAffinity")
+                .contains(String.valueOf(why.details().get("field")));
+    }
+
+    private static Optional<String> choiceOf(ConsumerSpec spec) {
+        return spec.selector().filter(text -> !text.isBlank()).isPresent()
+                ? Optional.of("selector")
+                : Optional.of("keyAffinity").filter(any -> spec.keyAffinity());
+    }
+
+    /** Returns a request that browses, once its node is known to heed the conditions. */
+    Request checked(Request request, BrowseSpec spec) {
+        String field = spec.selector().isPresent() ? "selector" : "delayed";
+        return spec.selector().isEmpty() && spec.delayed()
                 ? request
-                : checked(request, Feature.STREAMS, "streams", "from", spec.queue());
+                : checked(request, Feature.PULL, "conditions in browsing", field, spec.queue());
     }
 
     private Request checked(
             Request request, String feature, String what, String field, String queue) {
         if (!new FeatureProbe(connection, feature).isOffered()) {
-            throw MpregRequestException.field(
-                    field,
-                    "the node is too old for "
-                            + what
-                            + ", so nothing was done to queue '"
-                            + queue
-                            + "'; upgrade the node");
+            throw tooOld(what, field, queue);
         }
         // The next link may lead to another node.
         return request.onLink(connection.epoch());
+    }
+
+    private static MpregRequestException tooOld(String what, String field, String queue) {
+        return MpregRequestException.field(
+                field,
+                "the node is too old for "
+                        + what
+                        + ", so nothing was done to queue '"
+                        + queue
+                        + "'; upgrade the node");
     }
 }

@@ -68,6 +68,7 @@ final class QueueJson {
                         ? new StreamMark(
                                 push.whole("offset"), push.whole("epoch"), push.whole("missed"))
                         : null,
-                push.flag("receipt"));
+                push.flag("receipt"),
+                push.flag("redelivered"));
     }
 }

@@ -18,6 +18,7 @@ import io.mpreg.client.request.Request;
 import io.mpreg.concurrent.SerialExecutor;
 import io.mpreg.wire.Fields;
 import io.mpreg.wire.bin.QueueCodec;
+import io.mpreg.wire.form.Operation;
 import io.mpreg.wire.queue.ConsumerForms;
 import io.mpreg.wire.text.LogText;
 import java.time.Duration;
@@ -46,6 +47,7 @@ final class RemoteConsumer<T> implements Consumer, Restorable {
     private static final int MAX_RETRIES = 240;
 
     private final String id;
+    private final Operation<ConsumerSpec, ConsumerForms.Started> operation;
     private final ConsumerSpec spec;
     private final QueueListener<T> listener;
     private final Connection connection;
@@ -58,11 +60,13 @@ final class RemoteConsumer<T> implements Consumer, Restorable {
 
     RemoteConsumer(
             String id,
+            Operation<ConsumerSpec, ConsumerForms.Started> operation,
             ConsumerSpec spec,
             QueueListener<T> listener,
             Connection connection,
             BiConsumer<String, RemoteConsumer<?>> ended) {
         this.id = id;
+        this.operation = operation;
         this.spec = spec;
         this.listener = listener;
         this.connection = connection;
@@ -75,8 +79,7 @@ final class RemoteConsumer<T> implements Consumer, Restorable {
     Request request() {
         // The client acknowledges for its listener, so that a crash loses no message.
         return Request.of(
-                ConsumerForms.CONSUME,
-                spec.id(id).autoAck(false).prefetch(Math.max(0, spec.prefetch())));
+                operation, spec.id(id).autoAck(false).prefetch(Math.max(0, spec.prefetch())));
     }
 
     /** Takes the reply to the first request. */
@@ -92,12 +95,12 @@ final class RemoteConsumer<T> implements Consumer, Restorable {
     @Override
     public CompletionStage<?> restore() {
         long link = connection.epoch();
-        return connection
-                .requestEarly(request())
+        return NewerOptions.whenHeeded(connection, spec, () -> connection.requestEarly(request()))
                 .exceptionallyCompose(
                         failure -> {
                             MpregException why = ClientFailures.unwrapped(failure);
-                            if (why.code() == ErrorCode.NOT_FOUND) {
+                            why = ClientFailures.ofNewOperation(operation.name(), why);
+                            if (why.code() == ErrorCode.NOT_FOUND || NewerOptions.isTooNew(why)) {
                                 endedBy(why);
                                 return CompletableFuture.completedFuture(null);
                             }
@@ -162,6 +165,11 @@ final class RemoteConsumer<T> implements Consumer, Restorable {
                         settled(delivery.nack(Refusal.release()));
                     }
                 };
+        afterDeliveries(callback);
+    }
+
+    /** Runs a callback after the listener has had the deliveries that arrived so far. */
+    void afterDeliveries(Callback callback) {
         if (!callbacks.offer(callback)) {
             callback.refused();
         }

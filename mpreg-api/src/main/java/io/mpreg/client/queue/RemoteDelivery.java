@@ -100,6 +100,11 @@ final class RemoteDelivery<T> implements Delivery<T> {
     }
 
     @Override
+    public boolean redelivered() {
+        return pushed.marked() || attempt() > 1;
+    }
+
+    @Override
     public Instant timestamp() {
         return pushed.timestamp();
     }

@@ -18,11 +18,13 @@ import io.mpreg.api.queue.QueueSettings;
 import io.mpreg.api.queue.QueueSpec;
 import io.mpreg.api.queue.QueueType;
 import io.mpreg.api.queue.RedriveSpec;
-import io.mpreg.api.queue.Refusal;
 import io.mpreg.api.queue.RoutedReceipt;
 import io.mpreg.api.queue.SendReceipt;
 import io.mpreg.api.queue.SendStrategy;
 import io.mpreg.api.queue.WaitingMessage;
+import io.mpreg.api.queue.pull.BrowsePage;
+import io.mpreg.api.queue.pull.BrowseSpec;
+import io.mpreg.api.queue.pull.PullConsumer;
 import io.mpreg.api.queue.temporary.TemporaryQueue;
 import io.mpreg.api.spi.RefusedStage;
 import io.mpreg.api.stream.StreamPage;
@@ -35,10 +37,8 @@ import io.mpreg.client.request.ClientFailures;
 import io.mpreg.client.request.Request;
 import io.mpreg.wire.Fields;
 import io.mpreg.wire.bin.QueueCodec;
-import io.mpreg.wire.form.ErrorForms;
 import io.mpreg.wire.form.Nothing;
 import io.mpreg.wire.form.Operation;
-import io.mpreg.wire.queue.ConsumerForms;
 import io.mpreg.wire.queue.MessageForms;
 import io.mpreg.wire.queue.MessageForms.Listing;
 import io.mpreg.wire.queue.MessageForms.Page;
@@ -48,10 +48,8 @@ import java.lang.reflect.Type;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /** Queues over a connection. */
@@ -62,18 +60,17 @@ public final class RemoteQueues implements QueueClient {
 
     private final Connection connection;
     private final ValueCodec codec;
-    private final RegistrationIds ids;
     private final RetryAdvice advice;
     private final NewerOptions newer;
     private final RemoteTemporaries temporaries;
-    private final Map<String, RemoteConsumer<?>> live = new ConcurrentHashMap<>();
+    private final RemoteConsumers consumers;
 
     public RemoteQueues(Connection connection, ValueCodec codec, RegistrationIds ids) {
         this.advice = new RetryAdvice(connection.threads());
         this.connection = connection;
         this.codec = codec;
-        this.ids = ids;
         this.newer = new NewerOptions(connection);
+        this.consumers = new RemoteConsumers(connection, codec, ids, newer);
         this.temporaries = new RemoteTemporaries(connection);
     }
 
@@ -265,78 +262,48 @@ public final class RemoteQueues implements QueueClient {
 
     @Override
     public <T> Consumer consume(ConsumerSpec spec, Type type, DeliveryListener<T> listener) {
-        String id = ids.unique(spec.id(), "k");
-        RemoteConsumer<T> made =
-                new RemoteConsumer<>(
-                        id,
-                        spec,
-                        new QueueListener<>(codec, type, listener),
-                        connection,
-                        live::remove);
-        Request request = newer.checked(made.request(), spec);
-        RemoteConsumer<?> before = live.put(id, made);
-        try {
-            made.started(connection.await(request));
-        } catch (RuntimeException e) {
-            if (before == null) {
-                live.remove(id, made);
-            } else {
-                live.replace(id, made, before);
-            }
-            throw e;
-        }
-        connection.registrations().add(made);
-        if (before != null) {
-            before.replaced();
-        }
-        return made;
+        return consumers.consume(spec, type, listener);
+    }
+
+    @Override
+    public <T> PullConsumer<T> openPull(ConsumerSpec spec, Type type) {
+        return consumers.openPull(spec, type);
+    }
+
+    /** Returns the receiver of the pushes about consumers. */
+    public RemoteConsumers consumers() {
+        return consumers;
     }
 
     /** Sends all batched acknowledgements before the client closes. */
     public void closing() {
-        live.values().forEach(RemoteConsumer::flush);
-    }
-
-    /** Handles a delivery in JSON. */
-    public void delivery(Fields push) {
-        QueueCodec.Pushed pushed = QueueJson.delivery(push);
-        if (pushed.receipt()) {
-            newer.offerReceipts();
-        }
-        delivery(pushed);
-    }
-
-    public void delivery(QueueCodec.Pushed push) {
-        RemoteConsumer<?> consumer = live.get(push.consumer());
-        if (consumer != null) {
-            consumer.delivery(push);
-        } else {
-            // The consumer was closed while the delivery was in flight.
-            var release =
-                    new ConsumerForms.Nack(
-                            push.delivery(),
-                            new Refusal(Refusal.Action.RELEASE, Duration.ZERO, ""));
-            connection.request(Request.of(ConsumerForms.NACK, release).onLink(connection.epoch()));
-        }
-    }
-
-    /** Handles a {@code consumer.ended} push. */
-    public void ended(Fields push) {
-        RemoteConsumer<?> consumer = live.get(push.text("consumer"));
-        if (consumer != null) {
-            consumer.endedBy(ErrorForms.ERROR.read(push));
-        }
+        consumers.flush();
     }
 
     /** Ends all consumers because the client is closed. */
     public void closed() {
-        live.values().forEach(RemoteConsumer::replaced);
+        consumers.closed();
         temporaries.closed();
     }
 
     @Override
     public List<WaitingMessage> browse(String queue, int limit) {
         return pages(MessageForms.BROWSE, queue, limit);
+    }
+
+    @Override
+    public BrowsePage browse(BrowseSpec spec) {
+        Listing listing =
+                new Listing(
+                        spec.queue(),
+                        Optional.empty(),
+                        spec.limit(),
+                        spec.after(),
+                        spec.selector(),
+                        spec.delayed());
+        Request request = newer.checked(Request.of(MessageForms.BROWSE, listing), spec);
+        Page<WaitingMessage> page = MessageForms.BROWSE.reply().read(connection.await(request));
+        return new BrowsePage(page.messages(), page.cursor());
     }
 
     @Override

@@ -59,6 +59,12 @@ public final class Feature {
     /** The options of a publication's copies, and the selectors of bindings. */
     public static final String COPIES = "copies";
 
+    /** Pull consumers, the selector and key affinity of a consumer, and the options of browsing. */
+    public static final String PULL = "pull";
+
+    /** The mark of a first attempt whose message a listener may have had before. */
+    public static final String REDELIVERED = "redelivered";
+
     /** All features of this version. */
     public static final List<String> ALL =
             List.of(
@@ -75,6 +81,8 @@ public final class Feature {
                     SHARED,
                     THROTTLE,
                     RECEIPTS,
+                    PULL,
+                    REDELIVERED,
                     ATOMICS,
                     WORKFLOWS,
                     SELECTORS,

@@ -33,6 +33,7 @@ public final class QueueCodec {
     private static final int HAS_TOPIC = 16;
     private static final int HAS_MARK = 32;
     private static final int WANTS_RECEIPT = 64;
+    private static final int IS_REDELIVERED = 128;
     private static final int HAS_CORRELATION = 1;
     private static final int IS_DUPLICATE = 2;
     private static final int IS_PARKED = 4;
@@ -60,6 +61,8 @@ public final class QueueCodec {
      *     Feature#STREAMS}
      * @param receipt true if the node waits for {@code queue.passed}; only with {@link
      *     Feature#RECEIPTS}
+     * @param marked true for a first attempt whose message a listener may have had before; only
+     *     with {@link Feature#REDELIVERED}
      */
     public record Pushed(
             String consumer,
@@ -72,7 +75,8 @@ public final class QueueCodec {
             int attempt,
             Instant timestamp,
             @Nullable StreamMark mark,
-            boolean receipt) {}
+            boolean receipt,
+            boolean marked) {}
 
     /** Returns whether the binary form can express all options of a message. */
     public static boolean fits(QueueMessage message) {
@@ -195,7 +199,8 @@ public final class QueueCodec {
                 .octet(
                         flags(pushed.topic(), pushed.headers(), pushed.payload())
                                 | (mark == null ? 0 : HAS_MARK)
-                                | (pushed.receipt() ? WANTS_RECEIPT : 0))
+                                | (pushed.receipt() ? WANTS_RECEIPT : 0)
+                                | (pushed.marked() ? IS_REDELIVERED : 0))
                 .text(pushed.consumer())
                 .text(pushed.queue())
                 .text(pushed.delivery())
@@ -232,7 +237,8 @@ public final class QueueCodec {
                 attempt,
                 timestamp,
                 mark,
-                (flags & WANTS_RECEIPT) != 0);
+                (flags & WANTS_RECEIPT) != 0,
+                (flags & IS_REDELIVERED) != 0);
     }
 
     /** Writes an acknowledgement: the request id, then the delivery id. */

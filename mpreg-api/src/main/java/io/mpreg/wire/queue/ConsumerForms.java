@@ -33,6 +33,16 @@ public final class ConsumerForms {
      */
     public record Extension(String delivery, Duration time, boolean atLeast) {}
 
+    /**
+     * A take of a pull consumer.
+     *
+     * @param take the client's number for it, which its end repeats
+     */
+    public record Take(String consumer, long take, int max, Duration waitTime) {}
+
+    /** The withdrawal of a take. */
+    public record Withdrawal(String consumer, long take) {}
+
     private static final Form<Refusal> REFUSAL =
             Form.builder(Refusal.class)
                     .preset("action", Refusal.Action.REQUEUE)
@@ -53,6 +63,28 @@ public final class ConsumerForms {
                             .omitPreset("prefetch")
                             .inline("start", StreamForms.START.orAbsent())
                             .build());
+
+    /** The start of a pull consumer, which has a name of its own so that older nodes refuse it. */
+    public static final Operation<ConsumerSpec, Started> PULL =
+            Operation.of("queue.pull", CONSUME.request(), CONSUME.reply());
+
+    public static final Operation<Take, Nothing> TAKE =
+            Operation.of(
+                    "queue.take",
+                    Form.builder(Take.class)
+                            .preset("take", 0L)
+                            .preset("max", 1)
+                            .atLeast("max", 1)
+                            .rename("waitTime", "waitMs")
+                            .preset("waitTime", Duration.ZERO)
+                            .build(),
+                    Nothing.FORM);
+
+    public static final Operation<Withdrawal, Nothing> WITHDRAW =
+            Operation.of(
+                    "queue.withdraw",
+                    Form.builder(Withdrawal.class).preset("take", 0L).build(),
+                    Nothing.FORM);
 
     public static final Operation<String, Nothing> CANCEL =
             Operation.of("queue.cancel", TEXT.in("consumer"), Nothing.FORM);

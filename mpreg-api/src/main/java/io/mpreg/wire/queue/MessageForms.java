@@ -26,9 +26,23 @@ public final class MessageForms {
      * A request for one page of messages.
      *
      * @param messageIds the dead letters to list; absent for all
+     * @param selector the condition for waiting messages
+     * @param delayed whether waiting messages that are not due yet are listed
      */
     public record Listing(
-            String queue, Optional<List<Ulid>> messageIds, int limit, Optional<String> cursor) {}
+            String queue,
+            Optional<List<Ulid>> messageIds,
+            int limit,
+            Optional<String> cursor,
+            Optional<String> selector,
+            boolean delayed) {
+
+        /** Creates a request without a condition for waiting messages. */
+        public Listing(
+                String queue, Optional<List<Ulid>> messageIds, int limit, Optional<String> cursor) {
+            this(queue, messageIds, limit, cursor, Optional.empty(), true);
+        }
+    }
 
     /** Some messages, with the cursor of the next page unless this one is the last. */
     public record Page<M>(List<M> messages, Optional<String> cursor) {}
@@ -69,11 +83,21 @@ public final class MessageForms {
     public static final Operation<Listing, Page<WaitingMessage>> BROWSE =
             Operation.of(
                     "queue.browse",
-                    listing().constant("messageIds", Optional.empty()).build(),
+                    listing()
+                            .constant("messageIds", Optional.empty())
+                            .preset("delayed", true)
+                            .omitPreset("delayed")
+                            .build(),
                     page(WAITING));
 
     public static final Operation<Listing, Page<DeadLetter>> LIST_DEAD =
-            Operation.of("queue.dlq.list", listing().build(), page(DEAD));
+            Operation.of(
+                    "queue.dlq.list",
+                    listing()
+                            .constant("selector", Optional.empty())
+                            .constant("delayed", true)
+                            .build(),
+                    page(DEAD));
 
     public static final Operation<Redrive, Integer> REDRIVE =
             Operation.of(

@@ -169,7 +169,7 @@ class CallbacksTest {
                             TIME,
                             "headers",
                             Map.of("correlationId", id));
-            queues.delivery(new Fields(push));
+            queues.consumers().delivery(new Fields(push));
         }
         runTasks();
     }

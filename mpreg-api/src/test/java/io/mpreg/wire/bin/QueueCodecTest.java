@@ -93,6 +93,7 @@ class QueueCodecTest {
                                 random.nextBoolean()
                                         ? new StreamMark(id, random.nextInt(300), random.nextInt(3))
                                         : null,
+                                random.nextBoolean(),
                                 random.nextBoolean());
                 QueueCodec.delivery(out, pushed);
                 return pushed;

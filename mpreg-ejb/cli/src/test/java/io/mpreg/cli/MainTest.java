@@ -278,6 +278,17 @@ class MainTest extends ScriptedNode {
     }
 
     @Test
+    void aSelectorIsForWaitingMessagesOnly() {
+        replies.addAll(List.of("{'items':[],'cursor':'x'}", "{'items':[]}"));
+        run("queue", "browse", "q", "--selector", "n>1", "--due");
+        assertThat(requests)
+                .hasSize(2)
+                .allMatch(one -> one.contains("selector=n%3E1&delayed=false"));
+        assertThat(run("queue", "browse", "q", "--selector", "n>1", "--dead").err())
+                .contains("--selector: it is for waiting messages");
+    }
+
+    @Test
     void aPayloadThatTheNodeHasCutIsMarked() {
         replies.add(
                 "{'items':[{'sentAt':'2026-01-01T00:00:00Z','payload':{'text':'abc','bytes':92160,'truncated':true}}]}");

@@ -19,7 +19,11 @@ import io.mpreg.api.queue.RoutedReceipt;
 import io.mpreg.api.queue.SendReceipt;
 import io.mpreg.api.queue.SendStrategy;
 import io.mpreg.api.queue.WaitingMessage;
+import io.mpreg.api.queue.pull.BrowsePage;
+import io.mpreg.api.queue.pull.BrowseSpec;
+import io.mpreg.api.queue.pull.PullConsumer;
 import io.mpreg.api.queue.temporary.TemporaryQueue;
+import io.mpreg.api.spi.Taker;
 import io.mpreg.api.stream.StreamPage;
 import io.mpreg.api.stream.StreamPosition;
 import io.mpreg.api.stream.StreamStart;
@@ -36,15 +40,18 @@ import io.mpreg.engine.queue.live.LocalConsumer;
 import io.mpreg.engine.queue.live.QueueArguments;
 import io.mpreg.engine.queue.live.QueueContext;
 import io.mpreg.engine.queue.live.SendTerms;
+import io.mpreg.engine.queue.pull.TimedTakes;
 import io.mpreg.engine.queue.record.RecordTable;
 import io.mpreg.engine.queue.spi.client.DeliverySink;
 import io.mpreg.engine.queue.spi.client.NodeConsumer;
 import io.mpreg.engine.queue.spi.client.NodeDelivery;
 import io.mpreg.engine.queue.spi.client.NodeQueueClient;
+import io.mpreg.engine.queue.spi.client.NodeTakes;
 import io.mpreg.engine.queue.spi.client.QueuePage;
 import io.mpreg.engine.queue.spi.client.RecordQueue;
 import io.mpreg.engine.queue.spi.client.SessionQueue;
 import io.mpreg.engine.queue.spi.subscription.QueueSubscription;
+import io.mpreg.engine.selector.MessageSelector;
 import io.mpreg.engine.topic.TopicPattern;
 import io.mpreg.wire.form.Nothing;
 import java.lang.System.Logger;
@@ -279,17 +286,42 @@ final class LocalQueues implements NodeQueueClient {
 
     @Override
     public <T> Consumer consume(ConsumerSpec spec, Type type, DeliveryListener<T> listener) {
+        return attach(spec, type, sink(listener), false);
+    }
+
+    @Override
+    public <T> PullConsumer<T> openPull(ConsumerSpec spec, Type type) {
+        return Taker.open(
+                spec,
+                context.callbacks(),
+                shared.platform.clock()::nanos,
+                listener -> attachPull(spec.autoAck(false), type, sink(listener)));
+    }
+
+    private static DeliverySink<NodeDelivery> sink(DeliveryListener<?> listener) {
         @SuppressWarnings({"unchecked", "rawtypes"}) // The codec returns the requested type.
         DeliveryListener<Object> any = (DeliveryListener) listener;
-        return attach(spec, type, any::onDelivery);
+        return any::onDelivery;
     }
 
     @Override
     public NodeConsumer attach(ConsumerSpec spec, DeliverySink<NodeDelivery> listener) {
-        return attach(spec, Payload.class, listener);
+        return attach(spec, Payload.class, listener, false);
     }
 
-    private NodeConsumer attach(ConsumerSpec spec, Type type, DeliverySink<NodeDelivery> listener) {
+    @Override
+    public NodeTakes attachPull(ConsumerSpec spec, DeliverySink<NodeDelivery> listener) {
+        Taker.check(spec);
+        return attachPull(spec, Payload.class, listener);
+    }
+
+    private NodeTakes attachPull(
+            ConsumerSpec spec, Type type, DeliverySink<NodeDelivery> listener) {
+        return TimedTakes.open(shared.workers, listener, sink -> attach(spec, type, sink, true));
+    }
+
+    private NodeConsumer attach(
+            ConsumerSpec spec, Type type, DeliverySink<NodeDelivery> listener, boolean pulls) {
         if (spec.prefetch() < 0) {
             throw MpregRequestException.field(
                     "prefetch", "it must not be negative, was " + spec.prefetch());
@@ -298,11 +330,14 @@ final class LocalQueues implements NodeQueueClient {
         spec.group().ifPresent(LocalQueues::checkGroup);
         admit(spec.queue());
         permissions.authorizeRead(Action.CONSUME, spec.queue());
+        // A consumer may start while its queue has no owner that could refuse the selector.
+        MessageSelector.parse("selector", spec.selector());
+        LocalConsumer.Client client = new LocalConsumer.Client(context, sends.completions);
         return consumers.attach(
                 new ConsumerRequest(
                         spec,
                         spec.id().orElseGet(() -> shared.ulids.next().toString()),
-                        new LocalConsumer.Client(context, sends.completions),
+                        pulls ? client.pulling() : client,
                         type,
                         listener));
     }
@@ -312,6 +347,16 @@ final class LocalQueues implements NodeQueueClient {
         List<WaitingMessage> all = new ArrayList<>();
         browse(QueuePage.first(queue, limit), all::add);
         return all;
+    }
+
+    @Override
+    public BrowsePage browse(BrowseSpec spec) {
+        List<WaitingMessage> found = new ArrayList<>();
+        QueuePage page =
+                new QueuePage(
+                        spec.queue(), spec.limit(), spec.after(), spec.selector(), spec.delayed());
+        Optional<String> next = browse(page, found::add);
+        return new BrowsePage(found, next);
     }
 
     @Override

@@ -74,19 +74,18 @@ record OwnerCalls(QueuePlacement placement, Permissions permissions, QueueAdmini
         Optional<String> cursor = page.after();
         int left = page.limit();
         do {
-            OwnerOperation.Listing listing = list.apply(new QueuePage(queue, left, cursor));
+            OwnerOperation.Listing listing = list.apply(page.part(left, cursor));
             int taken = 0;
             for (T item : items.apply(listing)) {
                 if (!sink.test(item)) {
-                    return taken == 0
-                            ? cursor
-                            : list.apply(new QueuePage(queue, taken, cursor)).cursor();
+                    return taken == 0 ? cursor : list.apply(page.part(taken, cursor)).cursor();
                 }
                 taken++;
             }
             left -= taken;
             cursor = listing.cursor();
-        } while (cursor.isPresent() && left > 0);
+            // The owner bounds the search of a selector, and a loop here would lift that bound.
+        } while (cursor.isPresent() && left > 0 && page.selector().isEmpty());
         return cursor;
     }
 }

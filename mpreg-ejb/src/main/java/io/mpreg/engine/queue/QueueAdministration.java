@@ -25,6 +25,7 @@ import io.mpreg.engine.queue.spi.QueueGauges;
 import io.mpreg.engine.queue.spi.client.QueuePage;
 import io.mpreg.engine.queue.spi.subscription.QueueSubscription;
 import io.mpreg.engine.queue.state.QueueState;
+import io.mpreg.engine.selector.MessageSelector;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
@@ -103,7 +104,12 @@ public final class QueueAdministration {
     /** Lists a page of waiting messages and returns the next cursor. */
     Optional<String> browse(QueuePage page, Predicate<WaitingMessage> sink) {
         return new QueueInspector(readable(page.queue()))
-                .browse(limit(page), BrowsePosition.of(page.after()), sink)
+                .browse(
+                        limit(page),
+                        BrowsePosition.of(page.after()),
+                        MessageSelector.parse("selector", page.selector()),
+                        page.delayed(),
+                        sink)
                 .map(BrowsePosition::cursor);
     }
 

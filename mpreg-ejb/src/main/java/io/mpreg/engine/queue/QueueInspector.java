@@ -12,6 +12,7 @@ import io.mpreg.engine.queue.spi.MessageContent;
 import io.mpreg.engine.queue.state.Copy;
 import io.mpreg.engine.queue.state.QueueReadings;
 import io.mpreg.engine.queue.stream.LiveStream;
+import io.mpreg.engine.selector.MessageSelector;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -26,6 +27,11 @@ final class QueueInspector {
 
     /** The maximum size of the messages read from a stream at once. */
     private static final int STREAM_BYTES = 1 << 20;
+
+    /** The most messages that a page with a selector reads, and their most bytes. */
+    private static final int SEARCHED = 10_000;
+
+    private static final long SEARCHED_BYTES = 64 << 20;
 
     private final LiveQueue queue;
 
@@ -53,11 +59,26 @@ final class QueueInspector {
      * on.
      *
      * @param after the end of the previous page
+     * @param delayed false to leave out the messages that are not due yet
      * @param sink returns false if the message does not fit on the page
      * @return the end of this page; empty after the last page
      */
     Optional<BrowsePosition> browse(
-            int limit, BrowsePosition after, Predicate<? super WaitingMessage> sink) {
+            int limit,
+            BrowsePosition after,
+            MessageSelector selector,
+            boolean delayed,
+            Predicate<? super WaitingMessage> sink) {
+        return selector.isAll()
+                ? list(limit, after, delayed, sink)
+                : list(SEARCHED, after, delayed, new Search(selector, limit, sink));
+    }
+
+    private Optional<BrowsePosition> list(
+            int limit,
+            BrowsePosition after,
+            boolean delayed,
+            Predicate<? super WaitingMessage> sink) {
         BrowsePosition last = after;
         int listed = 0;
         for (int left = limit; left > 0; left -= TOGETHER) {
@@ -66,6 +87,9 @@ final class QueueInspector {
             QueueReadings.Selection next =
                     queue.call(state -> QueueReadings.browse(state, count, from));
             for (Map.Entry<BrowsePosition, Copy> found : next.entries().entrySet()) {
+                if (!delayed && found.getKey().delayed()) {
+                    return browseStream(limit - listed, last, sink);
+                }
                 Copy copy = found.getValue();
                 MessageContent content = copy.cached();
                 if (content == null && copy.isWaiting()) {
@@ -134,5 +158,34 @@ final class QueueInspector {
                 copy.terms().priority(),
                 copy.failures(),
                 Instant.ofEpochMilli(copy.sentAt()));
+    }
+
+    /** A sink that passes the matches on, and ends the page at the first that exceeds its limit. */
+    private static final class Search implements Predicate<WaitingMessage> {
+        private final MessageSelector selector;
+        private final Predicate<? super WaitingMessage> sink;
+        private int left;
+        private long bytes;
+
+        Search(MessageSelector selector, int limit, Predicate<? super WaitingMessage> sink) {
+            this.selector = selector;
+            this.left = limit;
+            this.sink = sink;
+        }
+
+        @Override
+        public boolean test(WaitingMessage message) {
+            if (bytes > SEARCHED_BYTES) {
+                return false;
+            }
+            bytes += message.payload().size();
+            boolean matches =
+                    selector.matches(
+                            message.messageId(),
+                            message.timestamp().toEpochMilli(),
+                            message.priority(),
+                            message.headers());
+            return !matches || (left-- > 0 && sink.test(message));
+        }
     }
 }

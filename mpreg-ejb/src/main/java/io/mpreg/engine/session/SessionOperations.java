@@ -23,7 +23,8 @@ import org.jspecify.annotations.Nullable;
 final class SessionOperations {
 
     /** The features of a client that a session heeds in JSON too. */
-    private static final Set<String> IN_JSON = Set.of(Feature.LEAVING, Feature.RECEIPTS);
+    private static final Set<String> IN_JSON =
+            Set.of(Feature.LEAVING, Feature.RECEIPTS, Feature.REDELIVERED);
 
     private SessionOperations() {}
 

@@ -150,6 +150,20 @@ class RestQueuesTest extends RestFixture {
     }
 
     @Test
+    void waitingMessagesAreChosenByASelectorAndByBeingDue() {
+        send(200, "POST /queues/q/messages {'payload':1,'topic':'a','headers':{'c':'red'}}");
+        send(200, "POST /queues/q/messages {'payload':1,'topic':'b'}");
+        send(
+                200,
+                "POST /queues/q/messages {'payload':1,'topic':'c','headers':{'c':'red'},'delayMs':60000}");
+        assertThat(column("/queues/q/messages?selector=c%3D%27red%27", "topic"))
+                .containsExactly("a", "c");
+        assertThat(column("/queues/q/messages?delayed=false", "topic")).containsExactly("a", "b");
+        assertThat(send(422, "GET /queues/q/messages?selector=c%3D"))
+                .containsEntry("code", "MPREG-1422");
+    }
+
+    @Test
     void aPayloadIsShownOnlyOnRequestAndIsCutBetweenCharacters() {
         String id =
                 send(200, "POST /queues/q/messages {'payload':'" + "ü".repeat(40_000) + "'}")

@@ -16,7 +16,7 @@ import io.mpreg.engine.queue.live.Completions;
 import io.mpreg.engine.queue.live.LiveQueue;
 import io.mpreg.engine.queue.live.LocalConsumer;
 import io.mpreg.engine.queue.live.LocalDelivery;
-import io.mpreg.engine.queue.spi.client.Grant;
+import io.mpreg.engine.queue.spi.client.PullGrant;
 import io.mpreg.engine.queue.state.ConsumerState.Seat;
 import io.mpreg.engine.queue.state.QueueState;
 import java.time.Duration;
@@ -68,7 +68,7 @@ class GrantTest {
     }
 
     private CompletableFuture<Integer> takeNow(LocalConsumer consumer, int max) {
-        Grant grant = consumer.grant(max);
+        PullGrant grant = consumer.grant(max);
         grant.drain();
         world.settle();
         return grant.ended();
@@ -91,7 +91,7 @@ class GrantTest {
 
     @Test
     void aGrantWaitsForItsFirstMessageAndItsRestIsVoid() {
-        Grant grant = pulling(ALL).grant(5);
+        PullGrant grant = pulling(ALL).grant(5);
         world.settle();
         assertThat(grant.ended()).isNotDone();
 
@@ -106,10 +106,10 @@ class GrantTest {
     @Test
     void theDrainOfAnEndedGrantDoesNotEndTheNext() {
         LocalConsumer consumer = pulling(ALL);
-        Grant first = consumer.grant(1);
+        PullGrant first = consumer.grant(1);
         first.drain();
         world.settle();
-        Grant second = consumer.grant(1);
+        PullGrant second = consumer.grant(1);
         first.drain();
         world.settle();
 
@@ -152,7 +152,7 @@ class GrantTest {
         LocalConsumer consumer = pulling(ALL);
         QueueMessage urgent = QueueMessage.of("u").guarantee(Guarantee.FIRE_AND_FORGET);
         world.client.send("q", urgent);
-        Grant grant = consumer.grant(1);
+        PullGrant grant = consumer.grant(1);
         world.client.send("q", urgent);
         world.client.send("q", urgent);
         world.settle();
@@ -167,7 +167,7 @@ class GrantTest {
         send("red", 2);
         LocalConsumer consumer = pulling(ALL);
         takeNow(consumer, 1);
-        Grant held = consumer.grant(1);
+        PullGrant held = consumer.grant(1);
         world.settle();
         Inbox other = new Inbox();
         other.on(world.client, ALL);

@@ -19,6 +19,9 @@ import io.mpreg.api.queue.RoutedReceipt;
 import io.mpreg.api.queue.SendReceipt;
 import io.mpreg.api.queue.SendStrategy;
 import io.mpreg.api.queue.WaitingMessage;
+import io.mpreg.api.queue.pull.BrowsePage;
+import io.mpreg.api.queue.pull.BrowseSpec;
+import io.mpreg.api.queue.pull.PullConsumer;
 import io.mpreg.api.queue.temporary.TemporaryQueue;
 import io.mpreg.api.spi.Identity;
 import io.mpreg.api.stream.StreamPage;
@@ -165,6 +168,16 @@ final class InjectedQueues implements QueueClient {
         return new ConsumerHandle(node, node.register(tracked(spec, type, listener)));
     }
 
+    @Override
+    public <T> PullConsumer<T> openPull(ConsumerSpec spec, Type type) {
+        TrackedRegistration<PullConsumer<T>> tracked =
+                new TrackedRegistration<>(
+                        "the pull consumer of queue " + spec.queue(),
+                        (client, id) ->
+                                client.queues().openPull(id.map(spec::id).orElse(spec), type));
+        return new PullHandle<>(node, node.register(tracked));
+    }
+
     static <T> TrackedRegistration<Consumer> tracked(
             ConsumerSpec spec, Type type, DeliveryListener<T> listener) {
         return new TrackedRegistration<>(
@@ -176,6 +189,11 @@ final class InjectedQueues implements QueueClient {
     @Override
     public List<WaitingMessage> browse(String queue, int limit) {
         return queues(queue).browse(queue, limit);
+    }
+
+    @Override
+    public BrowsePage browse(BrowseSpec spec) {
+        return queues(spec.queue()).browse(spec);
     }
 
     @Override

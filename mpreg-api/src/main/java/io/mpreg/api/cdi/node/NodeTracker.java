@@ -142,15 +142,20 @@ public final class NodeTracker implements AutoCloseable {
         attachOwn();
         registrations.add(tracked);
         try {
-            boolean placed = false;
-            while (!placed) {
-                placed = tracked.registerWith(attachOwn(), this::isCurrent);
-            }
+            place(tracked);
         } catch (RuntimeException e) {
             forget(tracked);
             throw e;
         }
         return tracked;
+    }
+
+    /** Makes sure that the current node has a registration, waiting a bounded time for a node. */
+    public void place(TrackedRegistration<?> tracked) {
+        boolean placed = false;
+        while (!placed) {
+            placed = tracked.registerWith(attachOwn(), this::isCurrent);
+        }
     }
 
     /**

@@ -5,6 +5,7 @@ import io.mpreg.api.MpregClient;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.Registration;
 import io.mpreg.api.queue.Consumer;
+import io.mpreg.api.queue.pull.PullConsumer;
 import io.mpreg.api.topic.Subscription;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -79,7 +80,8 @@ public final class TrackedRegistration<R extends Registration> {
         return description;
     }
 
-    boolean isOpen() {
+    /** Returns whether neither the application nor a node has ended the registration. */
+    public boolean isOpen() {
         return open.get();
     }
 
@@ -130,6 +132,8 @@ public final class TrackedRegistration<R extends Registration> {
             } else if (made instanceof Subscription subscription) {
                 subscription.ended().whenComplete((none, failure) -> endedAt(made, failure));
             } else if (made instanceof Consumer consumer) {
+                consumer.ended().whenComplete((none, failure) -> endedAt(made, failure));
+            } else if (made instanceof PullConsumer<?> consumer) {
                 consumer.ended().whenComplete((none, failure) -> endedAt(made, failure));
             }
             return true;

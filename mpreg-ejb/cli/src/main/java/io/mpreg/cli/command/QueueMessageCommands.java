@@ -2,6 +2,7 @@ package io.mpreg.cli.command;
 
 import io.mpreg.api.Headers;
 import io.mpreg.api.Message;
+import io.mpreg.api.MpregRequestException;
 import io.mpreg.api.Payload;
 import io.mpreg.api.queue.Consumer;
 import io.mpreg.api.queue.ConsumerSpec;
@@ -92,11 +93,26 @@ public final class QueueMessageCommands extends BaseCommand {
                 description = "A part of the message; with --dead, of its cause.")
         @Nullable String filter;
 
+        @Option(
+                names = "--selector",
+                description = "A condition on the headers of waiting messages.")
+        @Nullable String selector;
+
+        @Option(
+                names = "--due",
+                description = "Leaves out the waiting messages that are not due yet.")
+        boolean due;
+
         @Option(names = "--limit", description = "The greatest number of messages. Default: 20.")
         int limit = 20;
 
         @Override
         public void run() {
+            if (dead && (selector != null || due)) {
+                throw MpregRequestException.field(
+                        due ? "--due" : "--selector",
+                        "it is for waiting messages; with --dead, use --filter");
+            }
             Table table =
                     new Table()
                             .text("message", row -> row.text("messageId"))
@@ -108,7 +124,15 @@ public final class QueueMessageCommands extends BaseCommand {
                     rest().list(
                                     RestClient.path(
                                             "queues", queue, dead ? "dead-letters" : "messages"),
-                                    Row.of("filter", filter, "payload", true),
+                                    Row.of(
+                                            "filter",
+                                            filter,
+                                            "selector",
+                                            selector,
+                                            "delayed",
+                                            due ? Boolean.FALSE : null,
+                                            "payload",
+                                            true),
                                     limit),
                     table);
         }
@@ -130,6 +154,9 @@ public final class QueueMessageCommands extends BaseCommand {
                 description = "Where a new group of a stream begins: " + PositionText.FORMS + ".")
         Optional<StreamPosition> from = Optional.empty();
 
+        @Option(names = "--selector", description = "A condition on the headers of the messages.")
+        Optional<String> selector = Optional.empty();
+
         @Mixin MessageStream stream = new MessageStream();
 
         @Override
@@ -139,6 +166,7 @@ public final class QueueMessageCommands extends BaseCommand {
             ConsumerSpec spec = ConsumerSpec.of(queue).prefetch(1).autoAck(false);
             spec = group.map(spec::group).orElse(spec);
             spec = from.map(spec::from).orElse(spec);
+            spec = selector.map(spec::selector).orElse(spec);
             try (Consumer consumer =
                     client().queues().<Payload>consume(spec, Payload.class, this::take)) {
                 consumer.start()

@@ -62,7 +62,12 @@ final class MessageResource {
     }
 
     private static QueuePage range(Inquiry in) {
-        return new QueuePage(in.text("queue"), MAX_SEARCHED, in.given().optionalText("cursor"));
+        return new QueuePage(
+                in.text("queue"),
+                MAX_SEARCHED,
+                in.given().optionalText("cursor"),
+                in.given().optionalText("selector"),
+                in.given().flag("delayed", true));
     }
 
     private static boolean hasId(Inquiry in, Ulid id) {

@@ -23,8 +23,8 @@ import io.mpreg.engine.queue.spi.QueueEngineSettings;
 import io.mpreg.engine.queue.spi.StoredMessage;
 import io.mpreg.engine.queue.spi.client.ConsumerEnd;
 import io.mpreg.engine.queue.spi.client.DeliverySink;
-import io.mpreg.engine.queue.spi.client.Grant;
 import io.mpreg.engine.queue.spi.client.NodeConsumer;
+import io.mpreg.engine.queue.spi.client.PullGrant;
 import io.mpreg.engine.queue.state.ConsumerState;
 import io.mpreg.engine.queue.state.ConsumerState.Seat;
 import io.mpreg.engine.queue.state.Copy;
@@ -199,7 +199,8 @@ public final class LocalConsumer extends ConsumerState implements NodeConsumer, 
     }
 
     /** Gives a pull consumer credit for some deliveries, once. Its former grant must have ended. */
-    public Grant grant(int max) {
+    @Override
+    public PullGrant grant(int max) {
         QueueArguments.atLeastOne("max", max);
         OpenGrant next = new OpenGrant();
         live.run(
@@ -515,7 +516,7 @@ public final class LocalConsumer extends ConsumerState implements NodeConsumer, 
         }
     }
 
-    private final class OpenGrant implements Grant {
+    private final class OpenGrant implements PullGrant {
         private final CompletableFuture<Integer> result = new CompletableFuture<>();
 
         /** Used only by the delivering task. */

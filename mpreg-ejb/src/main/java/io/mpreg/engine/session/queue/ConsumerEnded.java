@@ -42,6 +42,8 @@ record ConsumerEnded(ConsumerFeed feed, MpregException why) implements Outgoing 
 
     /* A consumer that started while its queue had no owner learns only now that its position is refused. */
     private boolean isDisconnected() {
-        return why.code() == ErrorCode.CONFLICT || why.code() == ErrorCode.BAD_REQUEST;
+        return why.code() == ErrorCode.CONFLICT
+                || why.code() == ErrorCode.BAD_REQUEST
+                || why.code() == ErrorCode.BAD_SELECTOR;
     }
 }

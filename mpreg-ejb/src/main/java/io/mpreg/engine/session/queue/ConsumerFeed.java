@@ -1,21 +1,17 @@
 package io.mpreg.engine.session.queue;
 
 import io.mpreg.api.MpregException;
+import io.mpreg.api.MpregRequestException;
 import io.mpreg.api.queue.Consumer;
+import io.mpreg.api.queue.ConsumerSpec;
 import io.mpreg.api.queue.Refusal;
 import io.mpreg.engine.queue.spi.client.ConsumerEnd;
 import io.mpreg.engine.queue.spi.client.DeliverySink;
 import io.mpreg.engine.queue.spi.client.NodeConsumer;
 import io.mpreg.engine.queue.spi.client.NodeDelivery;
+import io.mpreg.engine.queue.spi.client.NodeTakes;
 import io.mpreg.engine.session.core.SessionCore;
 import io.mpreg.engine.transport.Outgoing;
-import io.mpreg.engine.transport.SizeEstimate;
-import io.mpreg.wire.Payloads;
-import io.mpreg.wire.bin.BinaryWriter;
-import io.mpreg.wire.bin.Feature;
-import io.mpreg.wire.bin.QueueCodec;
-import io.mpreg.wire.bin.StreamMark;
-import io.mpreg.wire.json.JsonWriter;
 import io.mpreg.wire.text.LogText;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -26,7 +22,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One consumer of a session with its unsettled deliveries, which the prefetch bounds.
+ * One consumer of a session with its unsettled deliveries. The prefetch bounds them; of a pull
+ * consumer's, only the latest are remembered.
  *
  * <p><b>Threads.</b> Safe for use by any number of threads.
  */
@@ -39,9 +36,9 @@ final class ConsumerFeed implements DeliverySink<NodeDelivery> {
 
     private static final int UNKNOWN_PREFETCH = 1024;
 
-    private final SessionCore session;
+    final SessionCore session;
     private final String id;
-    private final boolean autoAck;
+    final boolean autoAck;
     private final Map<String, ConsumerFeed> consumers;
     private final Map<String, ConsumerFeed> index;
     private volatile boolean live = true;
@@ -51,8 +48,10 @@ final class ConsumerFeed implements DeliverySink<NodeDelivery> {
     private @Nullable NodeConsumer consumer;
     private @Nullable ArrayDeque<DeliveryPush> held = new ArrayDeque<>(2);
     private final Map<String, NodeDelivery> unsettled = new LinkedHashMap<>();
-    private final DeliveryWindow<DeliveryPush> window;
+    private final DeliveryWindow<Outgoing> window;
     private long prefetch = UNKNOWN_PREFETCH;
+    private @Nullable FeedTakes takes;
+    private int sweepAt = UNKNOWN_PREFETCH;
 
     /**
      * Creates a feed.
@@ -86,6 +85,41 @@ final class ConsumerFeed implements DeliverySink<NodeDelivery> {
                                 ended(known);
                             }
                         });
+    }
+
+    void attach(NodeTakes made) {
+        synchronized (this) {
+            takes = new FeedTakes(this, made);
+        }
+        attach(made.consumer(), (ConsumerSpec.MAX_PREFETCH + 1) / REMEMBERED);
+    }
+
+    /** Returns the takes of a pull consumer, or refuses the request of another. */
+    synchronized FeedTakes takes() {
+        if (takes == null) {
+            throw MpregRequestException.field(
+                    "consumer",
+                    "'" + id + "' gets its deliveries unasked; start one with queue.pull");
+        }
+        return takes;
+    }
+
+    /** Forgets the deliveries that have timed out, which no prefetch keeps few. */
+    void sweep() {
+        List<String> over;
+        synchronized (this) {
+            if (unsettled.size() < sweepAt) {
+                return;
+            }
+            over =
+                    unsettled.entrySet().stream()
+                            .filter(one -> one.getValue().isSettled())
+                            .map(Map.Entry::getKey)
+                            .toList();
+            over.forEach(unsettled::remove);
+            sweepAt = Math.max(UNKNOWN_PREFETCH, 2 * unsettled.size());
+        }
+        over.forEach(index::remove);
     }
 
     String id() {
@@ -141,6 +175,10 @@ final class ConsumerFeed implements DeliverySink<NodeDelivery> {
     void allow(int deliveries) {
         Consumer to;
         synchronized (this) {
+            if (takes != null) {
+                throw MpregRequestException.field(
+                        "consumer", "'" + id + "' is a pull consumer; ask with queue.take");
+            }
             prefetch += deliveries;
             to = consumer;
         }
@@ -158,6 +196,9 @@ final class ConsumerFeed implements DeliverySink<NodeDelivery> {
         boolean wanted;
         synchronized (this) {
             wanted = live;
+            if (takes != null) {
+                takes.delivered();
+            }
             if (wanted && !autoAck) {
                 unsettled.put(handle, delivery);
                 index.put(handle, this);
@@ -189,11 +230,32 @@ final class ConsumerFeed implements DeliverySink<NodeDelivery> {
      * Sends waiting deliveries while the window has room.
      */
     private synchronized void refill() {
-        DeliveryPush next;
+        Outgoing next;
         while (held == null && (next = window.next()) != null) {
             // A cancelled consumer's deliveries are released when the outbox discards them.
             session.send(next, false);
         }
+    }
+
+    /** Sends a message after the deliveries so far. It must report that it has {@link #left}. */
+    synchronized void sendInOrder(Outgoing message) {
+        if (window.admits(message)) {
+            session.send(message, false);
+        } else {
+            refill();
+        }
+    }
+
+    /** Records bytes that have left the outbox. */
+    void left(int bytes) {
+        if (window.left(bytes)) {
+            refill();
+        }
+    }
+
+    void forget(String delivery) {
+        index.remove(delivery);
+        take(delivery);
     }
 
     synchronized @Nullable NodeDelivery find(String delivery) {
@@ -252,121 +314,5 @@ final class ConsumerFeed implements DeliverySink<NodeDelivery> {
                     LogText.of(e));
         }
         return true;
-    }
-
-    private static final class DeliveryPush implements Outgoing {
-
-        private static final int ENVELOPE = 260;
-
-        private final ConsumerFeed feed;
-        private final NodeDelivery delivery;
-        private final String handle;
-        private final int size;
-        private final boolean buffered;
-        private volatile boolean written;
-
-        DeliveryPush(ConsumerFeed feed, NodeDelivery delivery, String handle) {
-            this.handle = handle;
-            this.feed = feed;
-            this.delivery = delivery;
-            this.buffered = delivery.buffer();
-            this.size =
-                    ENVELOPE
-                            + delivery.queue().length()
-                            + SizeEstimate.of(delivery.payload())
-                            + SizeEstimate.of(delivery.headers().values());
-        }
-
-        @Override
-        public int size() {
-            return size;
-        }
-
-        @Override
-        public boolean isWanted() {
-            return feed.live;
-        }
-
-        @Override
-        public void write(JsonWriter out) {
-            written = true;
-            out.begin()
-                    .field("op", "delivery")
-                    .field("consumer", feed.id)
-                    .field("queue", delivery.queue())
-                    .field("delivery", handle)
-                    .field("messageId", delivery.messageId().toString())
-                    .field("topic", delivery.topic().orElse(null))
-                    .field("payload", Payloads.toFrame(delivery.payload()))
-                    .field("headers", delivery.headers().values())
-                    .field("attempt", delivery.attempt())
-                    .field(
-                            "timestamp",
-                            feed.session.host().timestamps().text(delivery.timestamp()));
-            StreamMark mark = StreamMark.of(delivery);
-            if (mark != null) {
-                out.field("offset", mark.offset()).field("epoch", mark.epoch());
-                if (mark.missed() > 0) {
-                    out.field("missed", mark.missed());
-                }
-            }
-            if (buffered) {
-                out.field("receipt", true);
-            }
-            out.end();
-        }
-
-        @Override
-        public void write(BinaryWriter out) {
-            written = true;
-            StreamMark mark = StreamMark.of(delivery);
-            QueueCodec.delivery(
-                    out,
-                    new QueueCodec.Pushed(
-                            feed.id,
-                            delivery.queue(),
-                            handle,
-                            delivery.messageId(),
-                            delivery.topic(),
-                            delivery.payload(),
-                            delivery.headers(),
-                            delivery.attempt(),
-                            delivery.timestamp(),
-                            mark != null && feed.session.supports(Feature.STREAMS) ? mark : null,
-                            awaitsReceipt()));
-        }
-
-        /* Other clients do not tell when their listeners are free. */
-        private boolean awaitsReceipt() {
-            return buffered && feed.session.supports(Feature.RECEIPTS);
-        }
-
-        @Override
-        public void completed() {
-            if (written) {
-                delivery.unload();
-            }
-            if (feed.window.left(size)) {
-                feed.refill();
-            }
-            if (!written) {
-                // The consumer was cancelled, and the client never saw this delivery.
-                feed.index.remove(handle);
-                feed.take(handle);
-                delivery.nack(Refusal.release());
-            } else if (feed.autoAck) {
-                delivery.ack()
-                        .exceptionally(
-                                failure -> {
-                                    LOG.log(
-                                            Level.DEBUG,
-                                            "auto-ack failed; the message will be redelivered",
-                                            LogText.of(failure));
-                                    return false;
-                                });
-            } else if (buffered && !awaitsReceipt()) {
-                delivery.passed();
-            }
-        }
     }
 }

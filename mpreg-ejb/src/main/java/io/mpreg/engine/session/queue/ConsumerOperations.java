@@ -10,6 +10,7 @@ import io.mpreg.api.queue.ConsumerSpec;
 import io.mpreg.concurrent.Futures;
 import io.mpreg.engine.queue.spi.client.NodeConsumer;
 import io.mpreg.engine.queue.spi.client.NodeDelivery;
+import io.mpreg.engine.queue.spi.client.NodeTakes;
 import io.mpreg.engine.session.core.OperationRows;
 import io.mpreg.engine.session.core.PendingReply;
 import io.mpreg.engine.session.core.SessionCore;
@@ -45,7 +46,18 @@ public final class ConsumerOperations {
         // By hand, because the reply must precede the first delivery.
         rows.addByHand(ConsumerForms.CONSUME, CONSUME, WORKER, ConsumerOperations::consume);
 
+        rows.addByHand(ConsumerForms.PULL, CONSUME, WORKER, ConsumerOperations::pull);
+        rows.addVoid(
+                ConsumerForms.TAKE,
+                CONSUME,
+                READER,
+                (on, take) -> on.feed(take.consumer()).takes().begin(take));
         OperationRows<ConsumerOperations> finishing = rows.breaker(UNLESS_FORCED);
+        finishing.addVoid(
+                ConsumerForms.WITHDRAW,
+                CONSUME,
+                READER,
+                (on, named) -> on.feed(named.consumer()).takes().withdraw(named.take()));
         finishing.addVoid(ConsumerForms.CANCEL, CONSUME, WORKER, ConsumerOperations::cancel);
         finishing.addByHand("queue.ack", CONSUME, READER, ConsumerOperations::ack);
         finishing.addVoid(ConsumerForms.PASSED, CONSUME, READER, ConsumerOperations::passed);
@@ -54,6 +66,14 @@ public final class ConsumerOperations {
     }
 
     private void consume(Fields fields, PendingReply answer) {
+        start(fields, answer, false);
+    }
+
+    private void pull(Fields fields, PendingReply answer) {
+        start(fields, answer, true);
+    }
+
+    private void start(Fields fields, PendingReply answer, boolean pulls) {
         ConsumerSpec asked = ConsumerForms.CONSUME.request().read(fields);
         String id = asked.id().orElseGet(() -> session.host().ulids().next().toString());
         session.admission()
@@ -61,8 +81,15 @@ public final class ConsumerOperations {
         int prefetch = Math.min(asked.prefetch(), ConsumerSpec.MAX_PREFETCH);
         ConsumerFeed feed = new ConsumerFeed(session, id, asked.autoAck(), consumers, deliveries);
         ConsumerSpec spec = asked.id(id).prefetch(prefetch).autoAck(false);
-        NodeConsumer consumer = session.client().queues().attach(spec, feed);
-        feed.attach(consumer, prefetch);
+        NodeConsumer consumer;
+        if (pulls) {
+            NodeTakes takes = session.client().queues().attachPull(spec, feed);
+            feed.attach(takes);
+            consumer = takes.consumer();
+        } else {
+            consumer = session.client().queues().attach(spec, feed);
+            feed.attach(consumer, prefetch);
+        }
         // Replace only now, so that a refused request leaves the existing consumer intact.
         ConsumerFeed before = consumers.put(id, feed);
         if (before != null) {
@@ -108,11 +135,15 @@ public final class ConsumerOperations {
     }
 
     public void credit(String id, int n) {
+        feed(id).allow(n);
+    }
+
+    private ConsumerFeed feed(String id) {
         ConsumerFeed feed = consumers.get(id);
         if (feed == null) {
             throw MpregRequestException.notFound("consumer", id);
         }
-        feed.allow(n);
+        return feed;
     }
 
     private void ack(Fields fields, PendingReply answer) {

@@ -53,7 +53,12 @@ public final class MessageOperations {
     }
 
     private static QueuePage page(Listing listing) {
-        return new QueuePage(listing.queue(), listing.limit(), listing.cursor());
+        return new QueuePage(
+                listing.queue(),
+                listing.limit(),
+                listing.cursor(),
+                listing.selector(),
+                listing.delayed());
     }
 
     /** Takes messages from a source, which returns its cursor, until the reply is full. */

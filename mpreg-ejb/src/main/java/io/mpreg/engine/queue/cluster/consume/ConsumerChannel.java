@@ -26,6 +26,8 @@ final class ConsumerChannel {
     static final int EXTEND = 6;
     static final int KEEP_ALIVE = 7;
     static final int PASSED = 15;
+    static final int GRANT = 16;
+    static final int DRAIN = 17;
 
     // To the consumer. Each entry begins with the attachment or the ticket.
     static final int DELIVERY = 8;
@@ -35,6 +37,7 @@ final class ConsumerChannel {
     static final int RESET = 12;
     static final int RANK = 13;
     static final int START = 14;
+    static final int GRANT_ENDED = 18;
 
     private static final int CONGESTED_FRAMES = 64;
     private final Member to;

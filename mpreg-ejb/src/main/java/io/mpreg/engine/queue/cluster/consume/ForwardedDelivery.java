@@ -38,6 +38,7 @@ import org.jspecify.annotations.Nullable;
 public final class ForwardedDelivery implements NodeDelivery {
     private static final Logger LOG = System.getLogger(ForwardedDelivery.class.getName());
     private static final int OVERHEAD = 256;
+    private static final Payload DISCARDED = new Payload("", new byte[0]);
 
     /** A wait of less than this part of the timeout is not worth a renewal. */
     private static final int NEGLIGIBLE_PART = 20;
@@ -55,7 +56,7 @@ public final class ForwardedDelivery implements NodeDelivery {
     private final boolean redelivered;
     private final long sentAt;
     private final @Nullable StreamMark mark;
-    private final MessageContent content;
+    private volatile MessageContent content;
     private final AtomicBoolean settled;
     private volatile @Nullable Object body;
 
@@ -166,6 +167,16 @@ public final class ForwardedDelivery implements NodeDelivery {
                 passed();
             }
             Correlation.leave(before);
+        }
+    }
+
+    @Override
+    public void discardPayload() {
+        MessageContent whole = content;
+        // The prefetch and the owner's limit of bytes bound the deliveries of other consumers.
+        if (attachment.request.client().pulls()) {
+            content = new MessageContent(whole.topic(), whole.headers(), DISCARDED);
+            body = null;
         }
     }
 

@@ -4,6 +4,7 @@ import io.mpreg.api.stream.StreamStart;
 import io.mpreg.engine.cluster.spi.Member;
 import io.mpreg.engine.queue.live.LocalConsumer;
 import io.mpreg.engine.queue.spi.client.ConsumerEnd;
+import io.mpreg.engine.queue.spi.client.PullGrant;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
@@ -24,6 +25,9 @@ interface OwnerAttachment {
     CompletableFuture<Void> ended();
 
     void request(int deliveries);
+
+    /** Gives a pull consumer credit. The grant fails if the queue is leaving this owner. */
+    PullGrant grant(int max);
 
     /** Ends the stay. The result completes when the owner knows. */
     CompletableFuture<?> end(ConsumerEnd how);
@@ -53,6 +57,11 @@ interface OwnerAttachment {
         @Override
         public void request(int deliveries) {
             consumer.request(deliveries);
+        }
+
+        @Override
+        public PullGrant grant(int max) {
+            return consumer.grant(max);
         }
 
         @Override

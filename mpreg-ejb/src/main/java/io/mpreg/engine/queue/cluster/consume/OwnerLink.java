@@ -73,6 +73,9 @@ final class OwnerLink {
                         Optional.ofNullable(attachments.get(subject))
                                 .ifPresent(
                                         to -> to.started(new StreamStart(in.number(), in.flag())));
+                case ConsumerChannel.GRANT_ENDED ->
+                        Optional.ofNullable(attachments.get(subject))
+                                .ifPresent(to -> to.grantEnded(in.flag(), (int) in.number()));
                 case ConsumerChannel.ENDED ->
                         Optional.ofNullable(attachments.get(subject))
                                 .ifPresent(to -> to.fail(ErrorCodec.read(in)));

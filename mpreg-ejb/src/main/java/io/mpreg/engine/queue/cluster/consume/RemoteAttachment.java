@@ -7,12 +7,14 @@ import io.mpreg.engine.cluster.spi.ErrorCodec;
 import io.mpreg.engine.cluster.spi.Member;
 import io.mpreg.engine.queue.cluster.directory.OwnerContext;
 import io.mpreg.engine.queue.spi.client.ConsumerEnd;
+import io.mpreg.engine.queue.spi.client.PullGrant;
 import io.mpreg.engine.queue.state.ConsumerState.Seat;
 import io.mpreg.engine.time.Timers;
 import io.mpreg.wire.bin.BinaryReader;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.LongAdder;
@@ -53,6 +55,10 @@ final class RemoteAttachment implements OwnerAttachment, CooperativeTask {
     private boolean running;
     private boolean renewing;
     private boolean detached;
+    private @Nullable ForwardedGrant grant;
+
+    /** Ends the grant, once the listener has had the deliveries that came before that news. */
+    private @Nullable Runnable afterDeliveries;
 
     /** Held from the moment a delivery is taken until its listener has returned. */
     private final ReentrantLock listening;
@@ -80,7 +86,8 @@ final class RemoteAttachment implements OwnerAttachment, CooperativeTask {
                         request.id(),
                         request.spec().autoAck(false),
                         request.client().context().caller(),
-                        seat);
+                        seat,
+                        request.client().pulls());
         CompletableFuture<Boolean> answer =
                 link.ask(
                         ConsumerChannel.ATTACH,
@@ -135,6 +142,39 @@ final class RemoteAttachment implements OwnerAttachment, CooperativeTask {
     @Override
     public void request(int deliveries) {
         link.tell(ConsumerChannel.CREDIT, number, out -> out.number(deliveries));
+    }
+
+    @Override
+    public PullGrant grant(int max) {
+        ForwardedGrant made;
+        synchronized (this) {
+            long next = grant == null ? 1 : grant.number() + 1;
+            made = new ForwardedGrant(link, number, next, new CompletableFuture<>());
+            grant = made;
+        }
+        made.send(max);
+        return made;
+    }
+
+    /**
+     * Takes the owner's word that the grant has ended.
+     *
+     * @param answered false if the queue is leaving the owner
+     */
+    void grantEnded(boolean answered, int deliveries) {
+        Runnable ending;
+        synchronized (this) {
+            CompletableFuture<Integer> result = Objects.requireNonNull(grant).ended();
+            ending =
+                    answered
+                            ? () -> result.complete(deliveries)
+                            : () -> result.completeExceptionally(link.unavailable());
+            if (running) {
+                afterDeliveries = ending;
+                return;
+            }
+        }
+        ending.run();
     }
 
     @Override
@@ -240,15 +280,33 @@ final class RemoteAttachment implements OwnerAttachment, CooperativeTask {
             listening.lock();
             try {
                 ForwardedDelivery next = take();
-                if (next == null) {
-                    return false;
+                if (next != null) {
+                    next.hand(context.shared().events);
+                    continue;
                 }
-                next.hand(context.shared().events);
             } finally {
                 listening.unlock();
             }
+            endGrant();
+            return false;
         }
         return true;
+    }
+
+    private void endGrant() {
+        Runnable ending = null;
+        if (request.client().pulls()) {
+            synchronized (this) {
+                // A later run may have begun, and has the deliveries of its grant before it.
+                if (!running) {
+                    ending = afterDeliveries;
+                    afterDeliveries = null;
+                }
+            }
+        }
+        if (ending != null) {
+            ending.run();
+        }
     }
 
     private synchronized @Nullable ForwardedDelivery take() {

@@ -15,6 +15,7 @@ import io.mpreg.engine.queue.live.QueueArguments;
 import io.mpreg.engine.queue.spi.client.ConsumerEnd;
 import io.mpreg.engine.queue.spi.client.NodeConsumer;
 import io.mpreg.engine.queue.spi.client.NodeDelivery;
+import io.mpreg.engine.queue.spi.client.PullGrant;
 import io.mpreg.engine.queue.spi.subscription.Tenancy;
 import io.mpreg.engine.queue.state.ConsumerState.Seat;
 import io.mpreg.engine.time.Deadlines;
@@ -23,6 +24,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
@@ -38,6 +40,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class RoamingConsumer implements NodeConsumer {
     private static final Duration POLL = Duration.ofMillis(100);
+    private static final Set<String> OPTIONS = Set.of("from", "selector", "keyAffinity");
     private static final Duration GOODBYE = Duration.ofSeconds(2);
 
     /** The consumer's identity in the cluster. */
@@ -56,6 +59,9 @@ public final class RoamingConsumer implements NodeConsumer {
     private final CompletableFuture<Void> ended = new CompletableFuture<>();
     private final long since;
     private long existedAt;
+
+    /** The latest grant of a pull consumer. */
+    private volatile @Nullable RoamingGrant grant;
 
     /** The time of the request that an owner has first accepted, or else of the last request. */
     private long seatedAt;
@@ -147,6 +153,17 @@ public final class RoamingConsumer implements NodeConsumer {
     }
 
     @Override
+    public PullGrant grant(int max) {
+        RoamingGrant made = new RoamingGrant(max, context, this::wake);
+        // Set first: if the attachment is lost from here on, the loop breaks the grant off.
+        grant = made;
+        if (!made.place(life.present())) {
+            wake();
+        }
+        return made;
+    }
+
+    @Override
     public void end(ConsumerEnd how) {
         OwnerAttachment at = leave();
         CompletableFuture<?> known = at == null ? started : at.end(how);
@@ -200,6 +217,10 @@ public final class RoamingConsumer implements NodeConsumer {
             }
         } catch (MpregException e) {
             refused(e);
+        }
+        RoamingGrant open = grant;
+        if (open != null && wantsOwner() && open.supervise(life.present(), location, queue())) {
+            loop.wakeAfter(POLL);
         }
     }
 
@@ -326,7 +347,9 @@ public final class RoamingConsumer implements NodeConsumer {
 
     /* No later owner would decide otherwise. */
     private static boolean isFinal(MpregException why) {
-        return why.code() == ErrorCode.FORBIDDEN || "from".equals(why.details().get("field"));
+        return why.code() == ErrorCode.FORBIDDEN
+                || why.code() == ErrorCode.BAD_SELECTOR
+                || OPTIONS.contains(String.valueOf(why.details().get("field")));
     }
 
     private MpregException displaced(MpregException conflict) {

@@ -1,7 +1,6 @@
 package io.mpreg.engine.queue.cluster.consume;
 
 import io.mpreg.api.Payload;
-import io.mpreg.api.queue.ConsumerSpec;
 import io.mpreg.engine.cluster.spi.ErrorCodec;
 import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.queue.cluster.directory.OwnerContext;
@@ -11,7 +10,7 @@ import io.mpreg.engine.queue.live.LocalConsumer;
 import io.mpreg.engine.queue.live.LocalDelivery;
 import io.mpreg.engine.queue.live.QueueContext;
 import io.mpreg.engine.queue.spi.client.ConsumerEnd;
-import io.mpreg.engine.queue.state.ConsumerState.Seat;
+import io.mpreg.engine.queue.spi.client.PullGrant;
 import io.mpreg.engine.time.Deadlines;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -41,24 +40,30 @@ final class ServedConsumer {
     private int sweepAt = MIN_SWEEP;
     private @Nullable LocalConsumer consumer;
 
+    // The latest grant; used only by the loop of the member.
+    private @Nullable PullGrant grant;
+    private long grantNumber;
+
     ServedConsumer(ConsumerChannel channel, long attachment, LongAdder dropped) {
         this.channel = channel;
         this.attachment = attachment;
         this.dropped = dropped;
     }
 
-    void attach(LiveQueue queue, ConsumerSpec spec, String id, ClientContext client, Seat seat) {
+    void attach(LiveQueue queue, AttachRequest request, ClientContext client) {
         QueueContext shared = queue.shared();
+        LocalConsumer.Client standIn =
+                new LocalConsumer.Client(
+                        client,
+                        new Completions(Runnable::run, shared.batches),
+                        Math.min(MAX_UNSETTLED_BYTES, shared.memory.limit() / MEMORY_PART),
+                        Optional.of(channel.node()),
+                        request.seat());
         consumer =
                 queue.attach(
-                        spec,
-                        id,
-                        new LocalConsumer.Client(
-                                client,
-                                new Completions(Runnable::run, shared.batches),
-                                Math.min(MAX_UNSETTLED_BYTES, shared.memory.limit() / MEMORY_PART),
-                                Optional.of(channel.node()),
-                                seat),
+                        request.spec(),
+                        request.id(),
+                        request.pulls() ? standIn.pulling() : standIn,
                         Payload.class,
                         this::pass);
         long rank = consumer.rank();
@@ -86,6 +91,27 @@ final class ServedConsumer {
 
     LocalConsumer consumer() {
         return Objects.requireNonNull(consumer);
+    }
+
+    /** Gives a pull consumer credit. The news of its end follows its deliveries. */
+    void grant(long number, int max) {
+        grantNumber = number;
+        grant = consumer().grant(max);
+        grant.ended()
+                .whenComplete(
+                        (deliveries, failure) ->
+                                channel.write(
+                                        ConsumerChannel.GRANT_ENDED,
+                                        attachment,
+                                        out ->
+                                                out.flag(failure == null)
+                                                        .number(failure == null ? deliveries : 0)));
+    }
+
+    void drain(long number) {
+        if (grant != null && number == grantNumber) {
+            grant.drain();
+        }
     }
 
     private void pass(LocalDelivery delivery) {

@@ -111,7 +111,7 @@ final class ServedMember {
         return queue.unpinAfter(
                 () -> {
                     ServedConsumer served = new ServedConsumer(channel, attachment, dropped);
-                    served.attach(queue, spec, request.id(), client, request.seat());
+                    served.attach(queue, request, client);
                     consumers.put(attachment, served);
                     return YES;
                 });
@@ -125,6 +125,14 @@ final class ServedMember {
         }
         if (entry == ConsumerChannel.CREDIT) {
             served.consumer().request((int) in.number());
+            return YES;
+        }
+        if (entry == ConsumerChannel.GRANT) {
+            served.grant(in.number(), (int) in.number());
+            return YES;
+        }
+        if (entry == ConsumerChannel.DRAIN) {
+            served.drain(in.number());
             return YES;
         }
         LocalDelivery delivery = served.find(in.number(), entry == ConsumerChannel.NACK);

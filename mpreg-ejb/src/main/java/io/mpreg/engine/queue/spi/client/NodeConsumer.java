@@ -9,6 +9,9 @@ import io.mpreg.api.queue.Consumer;
  */
 public interface NodeConsumer extends Consumer {
 
+    /** Gives a pull consumer credit for one take. Its previous grant must have ended. */
+    PullGrant grant(int max);
+
     /** Ends the consumer and waits a bounded time for its listener. */
     void end(ConsumerEnd how);
 

@@ -20,6 +20,11 @@ public interface NodeDelivery extends Delivery<Object> {
     /** Drops a large payload from the heap, if this node can read it again on demand. */
     default void unload() {}
 
+    /** Drops a large payload from the heap, because the listener will not ask for it again. */
+    default void discardPayload() {
+        unload();
+    }
+
     /**
      * Tells the queue that the delivery waits in a buffer before its listener. Call it within
      * {@link DeliverySink#onDelivery}.

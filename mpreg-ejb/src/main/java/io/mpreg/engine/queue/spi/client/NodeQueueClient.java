@@ -33,6 +33,9 @@ public interface NodeQueueClient extends QueueClient {
     /** Starts a consumer of raw payloads, with the checks of {@code consume}. */
     NodeConsumer attach(ConsumerSpec spec, DeliverySink<NodeDelivery> listener);
 
+    /** Starts a pull consumer of raw payloads, with the checks of {@code openPull}. */
+    NodeTakes attachPull(ConsumerSpec spec, DeliverySink<NodeDelivery> listener);
+
     /**
      * Lists a page of waiting messages.
      *

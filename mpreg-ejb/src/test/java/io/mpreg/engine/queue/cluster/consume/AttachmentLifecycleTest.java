@@ -7,6 +7,7 @@ import io.mpreg.engine.cluster.spi.Member;
 import io.mpreg.engine.queue.cluster.consume.AttachmentLifecycle.Event;
 import io.mpreg.engine.queue.cluster.consume.AttachmentLifecycle.State;
 import io.mpreg.engine.queue.spi.client.ConsumerEnd;
+import io.mpreg.engine.queue.spi.client.PullGrant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -49,6 +50,11 @@ class AttachmentLifecycleTest {
         @Override
         public CompletableFuture<Void> ended() {
             return new CompletableFuture<>();
+        }
+
+        @Override
+        public PullGrant grant(int max) {
+            throw new AssertionError("the lifecycle makes no grants");
         }
 
         @Override

@@ -8,7 +8,10 @@ import java.util.concurrent.CompletableFuture;
  *
  * <p><b>Threads.</b> Thread-safe.
  */
-public interface Grant {
+public interface PullGrant {
+
+    /** The result of a grant whose consumer has left its owner, with or without deliveries. */
+    int BROKEN = -1;
 
     /** Ends the wait for a first message. It does nothing after the grant has ended. */
     void drain();

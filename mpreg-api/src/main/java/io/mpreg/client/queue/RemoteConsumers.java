@@ -1,0 +1,163 @@
+package io.mpreg.client.queue;
+
+import io.mpreg.api.codec.ValueCodec;
+import io.mpreg.api.queue.Consumer;
+import io.mpreg.api.queue.ConsumerSpec;
+import io.mpreg.api.queue.DeliveryListener;
+import io.mpreg.api.queue.Refusal;
+import io.mpreg.api.queue.pull.PullConsumer;
+import io.mpreg.api.spi.Taker;
+import io.mpreg.client.connection.Connection;
+import io.mpreg.client.connection.RegistrationIds;
+import io.mpreg.client.request.ClientFailures;
+import io.mpreg.client.request.Request;
+import io.mpreg.wire.Fields;
+import io.mpreg.wire.bin.QueueCodec;
+import io.mpreg.wire.form.ErrorForms;
+import io.mpreg.wire.form.Operation;
+import io.mpreg.wire.queue.ConsumerForms;
+import java.lang.reflect.Type;
+import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
+
+/**
+ * The consumers of a connection, and the receiver of their pushes.
+ *
+ * <p><b>Threads.</b> Safe for use by any number of threads.
+ */
+public final class RemoteConsumers {
+
+    private final Connection connection;
+    private final ValueCodec codec;
+    private final RegistrationIds ids;
+    private final NewerOptions newer;
+    private final Map<String, RemoteConsumer<?>> live = new ConcurrentHashMap<>();
+    private final Map<String, RemoteTakes<?>> pulling = new ConcurrentHashMap<>();
+    private final AtomicBoolean observing = new AtomicBoolean();
+
+    /** The source of the numbers of takes. A replaced consumer's last push may reach the next. */
+    private final AtomicLong takes = new AtomicLong();
+
+    RemoteConsumers(
+            Connection connection, ValueCodec codec, RegistrationIds ids, NewerOptions newer) {
+        this.connection = connection;
+        this.codec = codec;
+        this.ids = ids;
+        this.newer = newer;
+    }
+
+    <T> Consumer consume(ConsumerSpec spec, Type type, DeliveryListener<T> listener) {
+        return start(ConsumerForms.CONSUME, spec, type, listener);
+    }
+
+    <T> PullConsumer<T> openPull(ConsumerSpec spec, Type type) {
+        if (observing.compareAndSet(false, true)) {
+            connection.observe(state -> pulling.values().forEach(RemoteTakes::checkLink));
+        }
+        return Taker.open(
+                spec,
+                connection.threads().callbacks(),
+                connection.threads()::nanos,
+                listener -> {
+                    RemoteTakes<T> made =
+                            new RemoteTakes<>(
+                                    connection,
+                                    takes,
+                                    listener,
+                                    counted ->
+                                            start(
+                                                    ConsumerForms.PULL,
+                                                    spec.autoAck(false),
+                                                    type,
+                                                    counted));
+                    pulling.put(made.id(), made);
+                    made.ended().whenComplete((none, failure) -> pulling.remove(made.id(), made));
+                    return made;
+                });
+    }
+
+    private <T> RemoteConsumer<T> start(
+            Operation<ConsumerSpec, ConsumerForms.Started> operation,
+            ConsumerSpec spec,
+            Type type,
+            DeliveryListener<T> listener) {
+        String id = ids.unique(spec.id(), "k");
+        RemoteConsumer<T> made =
+                new RemoteConsumer<>(
+                        id,
+                        operation,
+                        spec,
+                        new QueueListener<>(codec, type, listener),
+                        connection,
+                        live::remove);
+        Request request = newer.checked(made.request(), spec);
+        RemoteConsumer<?> before = live.put(id, made);
+        try {
+            made.started(
+                    ClientFailures.awaitNewOperation(
+                            operation.name(), connection.request(request)));
+        } catch (RuntimeException e) {
+            if (before == null) {
+                live.remove(id, made);
+            } else {
+                live.replace(id, made, before);
+            }
+            throw e;
+        }
+        connection.registrations().add(made);
+        if (before != null) {
+            before.replaced();
+        }
+        return made;
+    }
+
+    /** Handles a delivery in JSON. */
+    public void delivery(Fields push) {
+        QueueCodec.Pushed pushed = QueueJson.delivery(push);
+        if (pushed.receipt()) {
+            newer.offerReceipts();
+        }
+        delivery(pushed);
+    }
+
+    public void delivery(QueueCodec.Pushed push) {
+        RemoteConsumer<?> consumer = live.get(push.consumer());
+        if (consumer != null) {
+            consumer.delivery(push);
+        } else {
+            // The consumer was closed while the delivery was in flight.
+            var release =
+                    new ConsumerForms.Nack(
+                            push.delivery(),
+                            new Refusal(Refusal.Action.RELEASE, Duration.ZERO, ""));
+            connection.request(Request.of(ConsumerForms.NACK, release).onLink(connection.epoch()));
+        }
+    }
+
+    /** Handles a {@code consumer.ended} push. */
+    public void ended(Fields push) {
+        RemoteConsumer<?> consumer = live.get(push.text("consumer"));
+        if (consumer != null) {
+            consumer.endedBy(ErrorForms.ERROR.read(push));
+        }
+    }
+
+    /** Handles a {@code take.ended} push. */
+    public void takeEnded(Fields push) {
+        RemoteTakes<?> consumer = pulling.get(push.text("consumer"));
+        if (consumer != null) {
+            consumer.takeEnded(push);
+        }
+    }
+
+    void flush() {
+        live.values().forEach(RemoteConsumer::flush);
+    }
+
+    void closed() {
+        live.values().forEach(RemoteConsumer::replaced);
+    }
+}
