@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.mpreg.api.Attachment;
 import io.mpreg.api.MpregTimeoutException;
 import io.mpreg.api.Payload;
+import io.mpreg.api.Ulid;
 import io.mpreg.api.cache.AtomicOperation;
 import io.mpreg.api.cache.CacheClient;
 import io.mpreg.api.cache.RegionSpec;
@@ -166,6 +167,9 @@ class OlderNodeTest {
                             () -> client.queues().bind(QueueBinding.of("q", "t").selector("n = 1")))
                     .hasMessageStartingWith("selector: the node is too old");
             assertThatThrownBy(() -> client.topics().publish(urgent))
+                    .hasMessageStartingWith("mpreg.copies: the node is too old");
+            DeferredOperation deferred = new DeferredOperation.Publish(new Ulid(1, 1), urgent.payload(Payload.json("1")));
+            assertThatThrownBy(() -> client.transactions().prepare(new Ulid(1, 0), List.of(deferred)))
                     .hasMessageStartingWith("mpreg.copies: the node is too old");
             assertThat(asked).containsOnly("hello");
         }

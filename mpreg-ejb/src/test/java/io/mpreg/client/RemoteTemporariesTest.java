@@ -5,13 +5,21 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.mpreg.api.Attachment;
 import io.mpreg.api.ErrorCode;
+import io.mpreg.api.Ulid;
 import io.mpreg.api.codec.ApplicationCodec;
 import io.mpreg.api.codec.Codecs;
 import io.mpreg.api.queue.Consumer;
+import io.mpreg.api.queue.ConsumerSpec;
 import io.mpreg.api.queue.QueueBinding;
 import io.mpreg.api.queue.QueueClient;
+import io.mpreg.api.queue.QueueStats;
 import io.mpreg.api.queue.QueueType;
+import io.mpreg.api.queue.pull.PullConsumer;
 import io.mpreg.api.queue.temporary.TemporaryQueue;
+import io.mpreg.api.transaction.Acknowledgement;
+import io.mpreg.api.transaction.BranchId;
+import io.mpreg.api.transaction.BranchState;
+import io.mpreg.api.transaction.TransactionWork;
 import io.mpreg.client.connection.ClientSettings;
 import io.mpreg.client.link.Connector;
 import io.mpreg.client.link.Link;
@@ -25,6 +33,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -138,6 +147,28 @@ class RemoteTemporariesTest {
         fails(ErrorCode.FORBIDDEN, () -> ann.client.queues().bind(QueueBinding.of(name, "other")));
         assertThat(ann.client.queues().browse(name, 1)).isEmpty();
         assertThat(got).containsExactly(1);
+    }
+
+    @Test
+    void itsClientTakesAndHoldsWithoutARuleAndACommitOutlastsIt() {
+        consumer.close();
+        operator.send(queue.name(), 1);
+        operator.send(queue.name(), 2);
+        PullConsumer<Integer> pull = ann.client.queues().openPull(ConsumerSpec.of(queue.name()).autoAck(false), Integer.class);
+        Supplier<TransactionWork> next =
+                () -> new TransactionWork(List.of(), List.of(Acknowledgement.of(pull.take(Duration.ZERO).orElseThrow())));
+        BranchId branch = new BranchId(1, new byte[] {1}, new byte[] {1});
+
+        ann.client.transactions().execute(new Ulid(1, 0), next.get());
+        ann.client.transactions().branches().prepare(branch, next.get());
+        assertThat(operator.info(queue.name()).orElseThrow().stats())
+                .extracting(QueueStats::acknowledged, QueueStats::held)
+                .map(Object::toString)
+                .containsExactly("1", "1");
+
+        queue.close();
+        assertThat(ann.client.transactions().branches().commit(branch)).isEqualTo(BranchState.COMMITTED);
+        assertThat(ann.client.transactions().branches().recover()).isEmpty();
     }
 
     /** A user's client. The node works while it sends, so that a blocking call needs no thread. */

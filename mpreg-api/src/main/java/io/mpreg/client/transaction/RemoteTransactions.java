@@ -3,6 +3,7 @@ package io.mpreg.client.transaction;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.MpregRequestException;
 import io.mpreg.api.Ulid;
+import io.mpreg.api.topic.CopyOptions;
 import io.mpreg.api.transaction.BranchClient;
 import io.mpreg.api.transaction.DeferredOperation;
 import io.mpreg.api.transaction.TransactionClient;
@@ -151,8 +152,15 @@ public final class RemoteTransactions implements TransactionClient {
                                 .map(DeferredCall::newerField)
                                 .flatMap(Optional::stream)
                                 .findFirst());
+        if (operations.stream().anyMatch(RemoteTransactions::hasCopyOptions)) {
+            request.withCopiesField(CopyOptions.HEADER);
+        }
         return op.reply()
                 .read(ClientFailures.awaitNewOperation(op.name(), connection.request(request)));
+    }
+
+    private static boolean hasCopyOptions(DeferredOperation operation) {
+        return operation instanceof DeferredOperation.Publish publish && Request.hasCopyOptions(publish.publication());
     }
 
     private static String target(DeferredOperation operation) {

@@ -6,6 +6,7 @@ import io.mpreg.api.MpregRequestException;
 import io.mpreg.api.queue.Durability;
 import io.mpreg.api.queue.QueueMessage;
 import io.mpreg.api.queue.SendStrategy;
+import io.mpreg.api.queue.temporary.TemporaryQueue;
 import io.mpreg.api.topic.Publication;
 import io.mpreg.api.transaction.Acknowledgement;
 import io.mpreg.api.transaction.DeferredOperation;
@@ -73,7 +74,9 @@ final class OperationRunner {
                             + MAX_NAME);
         }
         Permissions permissions = context(sender).permissions();
-        if (!permissions.allowsAny(Action.CONSUME)) {
+        if (TemporaryQueue.isTemporary(acknowledgement.queue())) {
+            permissions.authorizeTemporary(Action.CONSUME, acknowledgement.queue());
+        } else if (!permissions.allowsAny(Action.CONSUME)) {
             permissions.authorize(Action.CONSUME, acknowledgement.queue());
         }
     }
