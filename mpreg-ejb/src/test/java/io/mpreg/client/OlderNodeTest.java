@@ -168,8 +168,11 @@ class OlderNodeTest {
                     .hasMessageStartingWith("selector: the node is too old");
             assertThatThrownBy(() -> client.topics().publish(urgent))
                     .hasMessageStartingWith("mpreg.copies: the node is too old");
-            DeferredOperation deferred = new DeferredOperation.Publish(new Ulid(1, 1), urgent.payload(Payload.json("1")));
-            assertThatThrownBy(() -> client.transactions().prepare(new Ulid(1, 0), List.of(deferred)))
+            DeferredOperation deferred =
+                    new DeferredOperation.Publish(
+                            new Ulid(1, 1), urgent.payload(Payload.json("1")));
+            assertThatThrownBy(
+                            () -> client.transactions().prepare(new Ulid(1, 0), List.of(deferred)))
                     .hasMessageStartingWith("mpreg.copies: the node is too old");
             assertThat(asked).containsOnly("hello");
         }

@@ -154,9 +154,17 @@ class RemoteTemporariesTest {
         consumer.close();
         operator.send(queue.name(), 1);
         operator.send(queue.name(), 2);
-        PullConsumer<Integer> pull = ann.client.queues().openPull(ConsumerSpec.of(queue.name()).autoAck(false), Integer.class);
+        PullConsumer<Integer> pull =
+                ann.client
+                        .queues()
+                        .openPull(ConsumerSpec.of(queue.name()).autoAck(false), Integer.class);
         Supplier<TransactionWork> next =
-                () -> new TransactionWork(List.of(), List.of(Acknowledgement.of(pull.take(Duration.ZERO).orElseThrow())));
+                () ->
+                        new TransactionWork(
+                                List.of(),
+                                List.of(
+                                        Acknowledgement.of(
+                                                pull.take(Duration.ZERO).orElseThrow())));
         BranchId branch = new BranchId(1, new byte[] {1}, new byte[] {1});
 
         ann.client.transactions().execute(new Ulid(1, 0), next.get());
@@ -167,7 +175,8 @@ class RemoteTemporariesTest {
                 .containsExactly("1", "1");
 
         queue.close();
-        assertThat(ann.client.transactions().branches().commit(branch)).isEqualTo(BranchState.COMMITTED);
+        assertThat(ann.client.transactions().branches().commit(branch))
+                .isEqualTo(BranchState.COMMITTED);
         assertThat(ann.client.transactions().branches().recover()).isEmpty();
     }
 

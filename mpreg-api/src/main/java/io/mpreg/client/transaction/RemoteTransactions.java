@@ -160,7 +160,8 @@ public final class RemoteTransactions implements TransactionClient {
     }
 
     private static boolean hasCopyOptions(DeferredOperation operation) {
-        return operation instanceof DeferredOperation.Publish publish && Request.hasCopyOptions(publish.publication());
+        return operation instanceof DeferredOperation.Publish publish
+                && Request.hasCopyOptions(publish.publication());
     }
 
     private static String target(DeferredOperation operation) {

@@ -33,7 +33,7 @@ public final class Permissions {
     private final boolean unrestricted;
 
     /** The temporary queues of this client, on which it needs no right. */
-    private final Predicate<String> held;
+    private final Predicate<String> temporaries;
 
     Permissions(AccessPolicy policy, Caller caller, Grant[] grants, UserLimits limits) {
         this(policy, caller, grants, limits, name -> false);
@@ -44,8 +44,8 @@ public final class Permissions {
             Caller caller,
             Grant[] grants,
             UserLimits limits,
-            Predicate<String> held) {
-        this.held = held;
+            Predicate<String> temporaries) {
+        this.temporaries = temporaries;
         this.policy = policy;
         this.caller = caller;
         this.grants = grants;
@@ -58,7 +58,7 @@ public final class Permissions {
     }
 
     /** Returns these permissions with every right on the temporary queues of one client. */
-    public Permissions holding(Predicate<String> temporaryQueues) {
+    public Permissions withTemporaries(Predicate<String> temporaryQueues) {
         return new Permissions(policy, caller, grants, limits, temporaryQueues);
     }
 
@@ -86,7 +86,7 @@ public final class Permissions {
 
     /** Returns whether an action is allowed on a topic or name. */
     public boolean allows(Action action, String name) {
-        return unrestricted || grant(action).allows(name) || held.test(name);
+        return unrestricted || grant(action).allows(name) || temporaries.test(name);
     }
 
     /** Returns whether a role or rule allows an action on any name; a denial may still apply. */
@@ -269,7 +269,7 @@ public final class Permissions {
      */
     public boolean reads(Action action, String name) {
         return unrestricted
-                || held.test(name)
+                || temporaries.test(name)
                 || (allows(action, name) && DataSources.readsContents(this, action, name));
     }
 

@@ -83,17 +83,17 @@ final class LocalQueues implements NodeQueueClient {
     private final ClientSends sends;
     private final OwnerCalls owner;
     private final QueuePlacement.ConsumerScope consumers;
-    private final TemporaryQueues.Holder temporaries;
+    private final TemporaryQueues.Scope temporaries;
 
     LocalQueues(
             QueuePlacement placement,
             ClientContext client,
             ClientSends sends,
-            TemporaryQueues.Holder temporaries) {
+            TemporaryQueues.Scope temporaries) {
         this.temporaries = temporaries;
         this.placement = placement;
         this.shared = placement.served().shared();
-        this.permissions = client.permissions().holding(temporaries::holds);
+        this.permissions = client.permissions().withTemporaries(temporaries::has);
         this.context =
                 new ClientContext(
                         client.caller(),
@@ -454,9 +454,9 @@ final class LocalQueues implements NodeQueueClient {
         }
     }
 
-    /* Of the queues below "mpreg.", a client uses only the temporary ones that it holds. */
+    /* Of the queues below "mpreg.", a client uses only its own temporary ones. */
     private void admit(String queue) {
-        if (temporaries.holds(queue)) {
+        if (temporaries.has(queue)) {
             return;
         }
         if (TemporaryQueue.isTemporary(queue) && placement.served().find(queue) == null) {

@@ -134,7 +134,7 @@ public final class QueueEngine implements AutoCloseable {
                 placement,
                 context,
                 new ClientSends(placement, topics, exported, context, autoCreate),
-                temporaries.holder(context));
+                temporaries.scope(context));
     }
 
     /** Creates an operator's access to the queues that this node owns or leads. */

@@ -29,10 +29,10 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The temporary queues of this node, each with the client that holds it.
+ * The temporary queues of this node, each with its client.
  *
  * <p><b>Threads.</b> Thread-safe without a lock, because the end of a queue is reported under that
- * of {@link OwnQueues}. Whoever takes a hold out of the map ends it.
+ * of {@link OwnQueues}. Whoever takes a handle out of the map ends it.
  */
 public final class TemporaryQueues {
     private static final int MAX_PER_CLIENT = 1_000;
@@ -45,7 +45,7 @@ public final class TemporaryQueues {
     private final QueueContext shared;
     private final OwnQueues own;
     private final SecureRandom random = new SecureRandom();
-    private final Map<String, Hold> holds = new ConcurrentHashMap<>();
+    private final Map<String, Handle> handles = new ConcurrentHashMap<>();
 
     public TemporaryQueues(ServedQueues served) {
         this.shared = served.shared();
@@ -64,23 +64,23 @@ public final class TemporaryQueues {
     }
 
     /** Creates the access of one client. */
-    public Holder holder(ClientContext client) {
-        return new Holder(client);
+    public Scope scope(ClientContext client) {
+        return new Scope(client);
     }
 
     /** Ends the queues of an application in this JVM that has stopped. */
     public void left(String application) {
-        holds.values().stream()
-                .filter(hold -> !hold.isOfSession())
-                .filter(hold -> hold.holder.client.caller().application().equals(application))
-                .forEach(Hold::close);
+        handles.values().stream()
+                .filter(handle -> !handle.isOfSession())
+                .filter(handle -> handle.scope.client.caller().application().equals(application))
+                .forEach(Handle::close);
     }
 
     private void changed(String name) {
-        Hold hold = holds.get(name);
-        if (hold != null && hold.queue.isClosed() && holds.remove(name, hold)) {
+        Handle handle = handles.get(name);
+        if (handle != null && handle.queue.isClosed() && handles.remove(name, handle)) {
             // A deleted queue leaves its node's list before it is closed.
-            hold.end(
+            handle.end(
                     own.find(name) == null
                             ? ended(name)
                             : MpregException.of(
@@ -98,17 +98,17 @@ public final class TemporaryQueues {
     }
 
     /** The temporary queues of one client. */
-    public final class Holder {
+    public final class Scope {
         private final ClientContext client;
         private final AtomicInteger count = new AtomicInteger();
 
-        private Holder(ClientContext client) {
+        private Scope(ClientContext client) {
             this.client = client;
         }
 
-        public boolean holds(String queue) {
-            Hold hold = holds.get(queue);
-            return hold != null && hold.holder == this;
+        public boolean has(String queue) {
+            Handle handle = handles.get(queue);
+            return handle != null && handle.scope == this;
         }
 
         /** Creates a queue that ends with the client's application. */
@@ -121,7 +121,7 @@ public final class TemporaryQueues {
             return create(type, secret());
         }
 
-        private Hold create(QueueType type, String key) {
+        private Handle create(QueueType type, String key) {
             String name = TemporaryQueue.PREFIX + secret();
             client.permissions().authorizeTemporary(Action.CONSUME, name);
             QueueSettings settings =
@@ -134,42 +134,42 @@ public final class TemporaryQueues {
                             .withReplicas(1);
             StoredQueue wanted = StoredQueue.fresh(name, settings, client.caller().owner());
             reserve();
-            Hold hold;
+            Handle handle;
             try {
-                hold = new Hold(this, own.createTemporary(wanted, client.permissions()), key);
+                handle = new Handle(this, own.createTemporary(wanted, client.permissions()), key);
             } catch (RuntimeException e) {
                 count.decrementAndGet();
                 throw e;
             }
-            holds.put(name, hold);
+            handles.put(name, handle);
             changed(name);
-            return hold;
+            return handle;
         }
 
         /** Takes the queue of an earlier session, whose end the node may not have noticed yet. */
         public SessionQueue takeOver(String name, String key) {
-            Hold before = holds.get(name);
+            Handle before = handles.get(name);
             if (before == null || !before.admits(client, key)) {
                 throw ended(name);
             }
-            if (before.holder == this) {
+            if (before.scope == this) {
                 return before;
             }
             reserve();
-            Hold hold = new Hold(this, before.queue, key);
-            if (!holds.replace(name, before, hold)) {
+            Handle handle = new Handle(this, before.queue, key);
+            if (!handles.replace(name, before, handle)) {
                 count.decrementAndGet();
                 throw ended(name);
             }
             before.end(ended(name));
             changed(name);
-            return hold;
+            return handle;
         }
 
-        /** Deletes a queue; returns false if this client does not hold it. */
+        /** Deletes a queue; returns false if this client does not have it. */
         public boolean delete(String queue) {
-            Hold hold = holds.get(queue);
-            return hold != null && hold.holder == this && hold.delete();
+            Handle handle = handles.get(queue);
+            return handle != null && handle.scope == this && handle.delete();
         }
 
         private void reserve() {
@@ -185,17 +185,17 @@ public final class TemporaryQueues {
     }
 
     /** One client's time with a queue. */
-    private final class Hold implements SessionQueue {
-        private final Holder holder;
+    private final class Handle implements SessionQueue {
+        private final Scope scope;
         private final LiveQueue queue;
 
-        /** Empty unless the holder is a session. */
+        /** Empty unless the client is a session. */
         private final String key;
 
         private final CompletableFuture<Void> ended = new CompletableFuture<>();
 
-        Hold(Holder holder, LiveQueue queue, String key) {
-            this.holder = holder;
+        Handle(Scope scope, LiveQueue queue, String key) {
+            this.scope = scope;
             this.queue = queue;
             this.key = key;
         }
@@ -245,7 +245,7 @@ public final class TemporaryQueues {
         }
 
         boolean delete() {
-            if (!holds.remove(name(), this)) {
+            if (!handles.remove(name(), this)) {
                 return false;
             }
             try {
@@ -256,11 +256,11 @@ public final class TemporaryQueues {
         }
 
         void end(@Nullable MpregException failure) {
-            holder.count.decrementAndGet();
+            scope.count.decrementAndGet();
             if (failure == null) {
                 ended.complete(null);
             } else {
-                new Completions(holder.client.callbacks(), shared.batches)
+                new Completions(scope.client.callbacks(), shared.batches)
                         .run(() -> ended.completeExceptionally(failure));
             }
         }
