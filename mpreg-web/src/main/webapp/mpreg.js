@@ -36,6 +36,8 @@ const CORRELATED = /^(publish|queue\.send|queue\.sendVia|rpc\.call|rpc\.submit|c
 const BOUND = /^(queue\.(ack|nack|extend)|lock\.cancel|subscription\.ack|rpc\.(return|progress|cancel))$/;
 /** Operations whose replies hold 64-bit numbers that must not be rounded. */
 const EXACT = /^(lock|counter)\./;
+/** The header with the types of other headers. */
+const TYPES = "mpreg.types";
 const LEASE_MS = 10_000;
 /** The part of a lease that its holder gives up, for late timers and for clocks that run at different rates. */
 const LEASE_MARGIN = 0.1;
@@ -43,7 +45,7 @@ const LOCK_RETRY_MS = 1000;
 const DRAIN_POLL_MS = 20;
 const ACK_RETRY_MS = 1000;
 /** The features of a node without which it would ignore an option. */
-const FEATURES = ["streams", "shared", "throttle", "atomics", "workflows", "copies", "pull"];
+const FEATURES = ["streams", "shared", "throttle", "atomics", "workflows", "copies", "pull", "selectors"];
 /** Operations that carry commands. */
 const WITH_COMMANDS = /^rpc\.(call|submit|explain)$/;
 
@@ -425,8 +427,30 @@ function choiceOf({ selector, keyAffinity, delayed }) {
   return (selector && "selector") || (keyAffinity && "keyAffinity") || (delayed === false && "delayed");
 }
 
+/* Headers travel as strings, so one more of them names those that selectors compare as numbers or booleans. */
+function typed(headers) {
+  const types = new Map();
+  const texts = { ...headers };
+  for (const [name, value] of Object.entries(headers)) {
+    const whole = typeof value === "bigint" || Number.isSafeInteger(value);
+    const type = whole ? "long" : { number: "double", boolean: "boolean" }[typeof value];
+    if (type) {
+      types.set(name.replace(/[%,= ]/g, encodeURIComponent), type);
+      texts[name] = String(value);
+    }
+  }
+  if (types.size === 0) {
+    return headers;
+  }
+  const others = (headers[TYPES]?.split(",") ?? []).filter((one) => !types.has(one.trim().split("=")[0]));
+  return { ...texts, [TYPES]: [...others, ...Array.from(types, (pair) => pair.join("="))].sort().join(",") };
+}
+
 /* Returns the option of a request that needs a feature of the node, if there is one. */
 function demandOf(op, fields) {
+  if (op === "subscribe" && fields.selector) {
+    return { field: "selector", feature: "selectors", what: "selectors" };
+  }
   if (op === "subscribe" && fields.shared) {
     return { field: "shared", feature: "shared", what: "shared names" };
   }
@@ -842,7 +866,7 @@ export class Mpreg {
    *
    * @param {string} topic
    * @param {any} [payload]
-   * @param {{headers?: Record<string, string>, messageId?: string, correlationId?: string, guarantee?: string,
+   * @param {{headers?: Record<string, string|number|bigint|boolean>, messageId?: string, correlationId?: string, guarantee?: string,
    *   priority?: string, ttlMs?: number, requiredAcks?: number}} [options]
    * @returns {Promise<{messageId: string, correlationId: string, matched: number, queues?: string[], durables?: string[],
    *   duplicate?: boolean}>}
@@ -866,7 +890,7 @@ export class Mpreg {
    * @param {(message: Message) => void} callback
    * @param {{subscription?: string, group?: string, backlogSeconds?: number, sinceMessageId?: string,
    *   filter?: Record<string, string>, credit?: number, onSlow?: string, keyHeader?: string, durable?: string,
-   *   persistent?: boolean, shared?: boolean}} [options]
+   *   persistent?: boolean, shared?: boolean, selector?: string}} [options]
    * @returns {Promise<Registration & {replayed: number, truncated: boolean, request: (n: number) => Promise<any>,
    *   ended: Promise<MpregError|null>}>}
    */
@@ -2333,6 +2357,7 @@ export class Mpreg {
   /* The node would end the connection for a text that is too long. */
   #text(request) {
     const frame = { ...request.fields, op: request.op, id: request.id };
+    frame.headers &&= typed(frame.headers);
     for (const name in frame) {
       if (frame[name] === Infinity && name.endsWith("Ms")) {
         frame[name] = EVER_MS;

@@ -765,7 +765,7 @@ test("reads and changes the federation", async () => {
 test("leaves a stopping node without a failed request", async () => {
   const it = node({ "queue.send": (frame, socket) => frame.payload > 1 && { via: it.sockets.indexOf(socket) } });
   const mpreg = await it.connect();
-  assert.deepEqual(it.seen[0].features, ["leaving", "streams", "shared", "throttle", "atomics", "workflows", "copies", "pull", "redelivered"]);
+  assert.deepEqual(it.seen[0].features, ["leaving", "streams", "shared", "throttle", "atomics", "workflows", "copies", "pull", "selectors", "redelivered"]);
   const first = mpreg.send("q", 1);
   it.last().push({ op: "node.leaving" });
   await new Promise((resolve) => mpreg.onState(resolve));
@@ -832,4 +832,35 @@ test("a client that closes acknowledges what its callback has got", async () => 
   await first;
   mpreg.close();
   assert.deepEqual(acks(it), ["d:1"]);
+});
+
+test("numbers and booleans in headers travel as strings with their types", async () => {
+  const it = node({ publish: () => ({}), "queue.send": () => ({}) });
+  const mpreg = await it.connect();
+  await mpreg.publish("a", 1, { headers: { n: 5, "a, b=%": 0.5, big: 2n ** 62n, ok: false, text: "7" } });
+  await mpreg.send("q", 1, { headers: { n: 1.5, m: "2", "mpreg.types": "n=int,m=int" } });
+  assert.deepEqual(it.of("publish")[0].headers, {
+    n: "5",
+    "a, b=%": "0.5",
+    big: "4611686018427387904",
+    ok: "false",
+    text: "7",
+    "mpreg.types": "a%2C%20b%3D%25=double,big=long,n=long,ok=boolean",
+  });
+  assert.deepEqual(it.of("queue.send")[0].headers, { n: "1.5", m: "2", "mpreg.types": "m=int,n=double" });
+  mpreg.close();
+});
+
+test("a selector reaches only a node that heeds it", async () => {
+  const selecting = { selector: "n > 1" };
+  const current = node({ hello: ({ features }) => ({ features }), subscribe: () => ({ replayed: 0 }) });
+  const mpreg = await current.connect();
+  await mpreg.subscribe("a", () => {}, selecting);
+  assert.equal(current.of("subscribe")[0].selector, "n > 1");
+  mpreg.close();
+
+  const older = await node({ hello: () => ({ features: ["shared"] }) }).connect();
+  const subscribing = older.subscribe("a", () => {}, selecting);
+  await assert.rejects(subscribing, /selector: the node is too old/);
+  older.close();
 });

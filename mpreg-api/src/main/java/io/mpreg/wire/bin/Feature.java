@@ -53,7 +53,7 @@ public final class Feature {
     /** Workflows: their operations and fields, and the types of failures in binary form. */
     public static final String WORKFLOWS = "workflows";
 
-    /** The field {@code selector} of requests. */
+    /** The option {@code selector} of a subscription. */
     public static final String SELECTORS = "selectors";
 
     /** The options of a publication's copies, and the selectors of bindings. */

@@ -125,6 +125,8 @@ class MainTest extends ScriptedNode {
                 "queue ls --on tcp://127.0.0.1:7400",
                 "queue ls --user ann",
                 "queue consume a --raw --json",
+                "queue consume a --selector=",
+                "sub a --selector=",
                 "queue send a 1 -H customer=M\uFFFDller",
                 "cache invalidate r --key M\uFFFDller",
                 "cache put r k",

@@ -7,6 +7,7 @@ import io.mpreg.cli.terminal.Formats;
 import io.mpreg.cli.terminal.Row;
 import io.mpreg.cli.terminal.Terminal;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
@@ -36,6 +37,12 @@ final class MessageStream {
             description = "Writes only the bytes of the payloads, with nothing between them.")
     boolean raw;
 
+    @Option(
+            names = "--selector",
+            paramLabel = "CONDITION",
+            description = "Takes only messages whose headers meet it, such as \"amount > 100\".")
+    Optional<String> selector = Optional.empty();
+
     private final BlockingQueue<Arrival> arrivals = new ArrayBlockingQueue<>(64);
     private volatile boolean over;
 
@@ -58,6 +65,10 @@ final class MessageStream {
     /** Refuses wrong options, before a message is taken. */
     void check(Terminal terminal) {
         BaseCommand.positive("--count", count);
+        // A script's unset variable must not take all messages.
+        if (selector.filter(String::isBlank).isPresent()) {
+            throw CommandFailure.wrongUse("--selector is empty; leave it out for all messages");
+        }
         if (raw && (terminal.isJson() || terminal.isInteractive())) {
             throw CommandFailure.wrongUse("--raw writes to a file or a pipe, and not with --json");
         }

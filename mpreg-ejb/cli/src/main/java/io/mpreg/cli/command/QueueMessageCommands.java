@@ -154,9 +154,6 @@ public final class QueueMessageCommands extends BaseCommand {
                 description = "Where a new group of a stream begins: " + PositionText.FORMS + ".")
         Optional<StreamPosition> from = Optional.empty();
 
-        @Option(names = "--selector", description = "A condition on the headers of the messages.")
-        Optional<String> selector = Optional.empty();
-
         @Mixin MessageStream stream = new MessageStream();
 
         @Override
@@ -166,7 +163,7 @@ public final class QueueMessageCommands extends BaseCommand {
             ConsumerSpec spec = ConsumerSpec.of(queue).prefetch(1).autoAck(false);
             spec = group.map(spec::group).orElse(spec);
             spec = from.map(spec::from).orElse(spec);
-            spec = selector.map(spec::selector).orElse(spec);
+            spec = stream.selector.map(spec::selector).orElse(spec);
             try (Consumer consumer =
                     client().queues().<Payload>consume(spec, Payload.class, this::take)) {
                 consumer.start()

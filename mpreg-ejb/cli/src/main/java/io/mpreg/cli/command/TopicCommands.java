@@ -82,11 +82,6 @@ public final class TopicCommands extends BaseCommand {
                 description = "Shares the messages with the members of this group.")
         @Nullable String group;
 
-        @Option(
-                names = "--selector",
-                description = "A condition on the headers, such as \"amount > 100\".")
-        String selector = "";
-
         @Mixin MessageStream stream = new MessageStream();
 
         @Override
@@ -96,7 +91,7 @@ public final class TopicCommands extends BaseCommand {
             SubscriptionSpec spec =
                     SubscriptionSpec.of(patterns)
                             .backlog(backlog)
-                            .selector(selector)
+                            .selector(stream.selector.orElse(""))
                             .onSlow(SlowConsumerPolicy.DISCONNECT);
             Subscription subscription =
                     client().topics()
