@@ -37,6 +37,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -136,6 +137,51 @@ class QueueStressTest {
         engine.close();
         start(journal());
         assertThat(client.info("q").orElseThrow().stats().depth()).isZero();
+    }
+
+    @Test
+    void selectorsAndOwnersOfKeysRaceForTheSameMessages() throws Exception {
+        int messages = 3_000;
+        start(journal());
+        client.create(QueueSpec.builder("q").maxDepth(messages).build());
+        Map<String, Integer> lastByKey = new ConcurrentHashMap<>();
+        Map<Integer, Boolean> got = new ConcurrentHashMap<>();
+        List<String> faults = new CopyOnWriteArrayList<>();
+        CountDownLatch left = new CountDownLatch(messages);
+        for (int i = 0; i < 6; i++) {
+            String skipped = "c" + i % 3;
+            client.<Integer>consume(
+                    ConsumerSpec.of("q")
+                            .selector("colour <> '" + skipped + "'")
+                            .keyAffinity(i < 3)
+                            .prefetch(1 + 7 * i),
+                    Integer.class,
+                    delivery -> {
+                        int number = delivery.body();
+                        String key = delivery.headers().get("key").orElse("own" + number);
+                        Integer before = lastByKey.put(key, number);
+                        if (got.put(number, true) != null
+                                || (before != null && before > number)
+                                || delivery.headers().get("colour").orElseThrow().equals(skipped)) {
+                            faults.add(number + " after " + before + " without " + skipped);
+                        }
+                        delivery.ack();
+                        left.countDown();
+                    });
+        }
+        Random random = new Random(1);
+        for (int i = 0; i < messages; i++) {
+            QueueMessage message = QueueMessage.of(i).header("colour", "c" + random.nextInt(3));
+            String key = "k" + random.nextInt(20);
+            var unused =
+                    client.sendAsync(
+                            "q",
+                            i % 2 == 0 ? message : message.orderingKey(key).header("key", key));
+        }
+
+        assertThat(left.await(TIMEOUT_SECONDS, TimeUnit.SECONDS)).as("%s left", left).isTrue();
+        assertThat(faults).isEmpty();
+        QueueValidator.check(engine.served().get("q"));
     }
 
     @Test

@@ -209,7 +209,7 @@ public abstract class ConsumerState {
 
     /** Returns the number of deliverable copies of the consumer's ordering keys. */
     final int keyed() {
-        return keys == null ? 0 : keys.line.deliverable();
+        return keys == null ? 0 : keys.line.size();
     }
 
     /** Returns whether a copy is deliverable that no other consumer can take. */

@@ -1,5 +1,7 @@
 package io.mpreg.engine.queue.state;
 
+import io.mpreg.engine.queue.dispatch.Candidate;
+import io.mpreg.engine.queue.dispatch.CopyLine;
 import io.mpreg.engine.queue.dispatch.CopyPosition;
 import io.mpreg.engine.queue.dispatch.OrderedRing;
 import io.mpreg.engine.queue.spi.BrowsePosition;
@@ -15,39 +17,34 @@ import org.jspecify.annotations.Nullable;
  * The deliverable copies, in the order of the queue's type. A selector takes copies from the
  * middle, and they return there, so no change may cost more in a deeper queue.
  */
-abstract sealed class DeliveryOrder {
+abstract sealed class DeliveryOrder implements CopyLine.Order<Copy> {
 
     static DeliveryOrder of(boolean byPriority) {
         return byPriority ? new ByPriority() : new ByOrder(true);
     }
 
-    abstract CopyPosition positionOf(Copy copy);
+    @Override
+    public final boolean isReady(Copy copy) {
+        return copy.state == Copy.State.READY;
+    }
 
-    abstract void insert(Copy copy);
-
-    /** Returns the first copy, even an ended one. */
-    abstract @Nullable Copy peek();
-
-    /** Removes and returns the first copy. */
-    abstract @Nullable Copy poll();
-
-    /** Removes and returns the ready copy at a position. */
-    abstract @Nullable Copy remove(CopyPosition position);
-
-    /** Removes the copies that are no longer ready. The others keep their identity. */
-    abstract void removeEnded();
+    @Override
+    public final Candidate describe(Copy copy) {
+        return new Candidate(
+                positionOf(copy),
+                copy.ref,
+                copy.id(),
+                copy.sentAt,
+                copy.terms.priority(),
+                copy.size,
+                copy.cached);
+    }
 
     /** Visits the copies in order, including ended ones, until the sink returns false. */
     abstract boolean forEach(Predicate<Copy> sink);
 
     /** Visits the copies after a position until the sink returns false. */
     abstract void after(BrowsePosition place, Predicate<Copy> sink);
-
-    /**
-     * Shows the copies from a position on until the sink returns false. Packed copies stay packed,
-     * so the sink must not change or keep what it gets.
-     */
-    abstract boolean show(CopyPosition from, Predicate<Copy> sink);
 
     /**
      * First in, first out. The first copies lie in a ring, and the rest of a deep queue in blocks.
@@ -69,12 +66,12 @@ abstract sealed class DeliveryOrder {
         }
 
         @Override
-        CopyPosition positionOf(Copy copy) {
+        public CopyPosition positionOf(Copy copy) {
             return new CopyPosition(0, copy.order);
         }
 
         @Override
-        void insert(Copy copy) {
+        public void insert(Copy copy) {
             int count = blocks.size();
             if (count == 0
                     ? ring.size() < RING_COPIES || !ring.isLast(copy.order)
@@ -111,12 +108,12 @@ abstract sealed class DeliveryOrder {
         }
 
         @Override
-        @Nullable Copy peek() {
+        public @Nullable Copy peek() {
             return fillRing() ? ring.get(0) : null;
         }
 
         @Override
-        @Nullable Copy poll() {
+        public @Nullable Copy poll() {
             return fillRing() ? ring.remove(0) : null;
         }
 
@@ -131,7 +128,7 @@ abstract sealed class DeliveryOrder {
 
         /* An ended copy may have the order number of a ready one. */
         @Override
-        @Nullable Copy remove(CopyPosition position) {
+        public @Nullable Copy remove(CopyPosition position) {
             long order = position.order();
             for (int i = ring.after(order - 1);
                     i < ring.size() && ring.get(i).order == order;
@@ -155,7 +152,7 @@ abstract sealed class DeliveryOrder {
         }
 
         @Override
-        void removeEnded() {
+        public void removeEnded() {
             ring.removeIf(copy -> copy.state != Copy.State.READY);
             blocks.removeIf(Block::removeEnded);
         }
@@ -171,7 +168,7 @@ abstract sealed class DeliveryOrder {
         }
 
         @Override
-        boolean show(CopyPosition from, Predicate<Copy> sink) {
+        public boolean show(CopyPosition from, Predicate<Copy> sink) {
             return from.priority() < 0
                     || after(from.priority() > 0 ? -1 : from.order() - 1, false, sink);
         }
@@ -335,12 +332,12 @@ abstract sealed class DeliveryOrder {
         private @Nullable ByOrder spare;
 
         @Override
-        CopyPosition positionOf(Copy copy) {
+        public CopyPosition positionOf(Copy copy) {
             return new CopyPosition(copy.terms.priority(), copy.order);
         }
 
         @Override
-        void insert(Copy copy) {
+        public void insert(Copy copy) {
             Integer priority = copy.terms.priority();
             ByOrder level = levels.get(priority);
             if (level == null) {
@@ -352,12 +349,12 @@ abstract sealed class DeliveryOrder {
         }
 
         @Override
-        @Nullable Copy peek() {
+        public @Nullable Copy peek() {
             return levels.isEmpty() ? null : levels.firstEntry().getValue().peek();
         }
 
         @Override
-        @Nullable Copy poll() {
+        public @Nullable Copy poll() {
             var first = levels.firstEntry();
             if (first == null) {
                 return null;
@@ -370,7 +367,7 @@ abstract sealed class DeliveryOrder {
         }
 
         @Override
-        @Nullable Copy remove(CopyPosition position) {
+        public @Nullable Copy remove(CopyPosition position) {
             ByOrder level = levels.get(position.priority());
             if (level == null) {
                 return null;
@@ -383,7 +380,7 @@ abstract sealed class DeliveryOrder {
         }
 
         @Override
-        void removeEnded() {
+        public void removeEnded() {
             levels.values().forEach(ByOrder::removeEnded);
             levels.values().removeIf(ByOrder::isEmpty);
         }
@@ -399,7 +396,7 @@ abstract sealed class DeliveryOrder {
         }
 
         @Override
-        boolean show(CopyPosition from, Predicate<Copy> sink) {
+        public boolean show(CopyPosition from, Predicate<Copy> sink) {
             return after(levels.tailMap(from.priority()), from.priority(), from.order() - 1, sink);
         }
 

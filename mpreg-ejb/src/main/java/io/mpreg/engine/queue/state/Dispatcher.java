@@ -6,6 +6,7 @@ import io.mpreg.engine.queue.dispatch.Candidate;
 import io.mpreg.engine.queue.dispatch.Candidate.Verdict;
 import io.mpreg.engine.queue.dispatch.Choice;
 import io.mpreg.engine.queue.dispatch.Choice.Source;
+import io.mpreg.engine.queue.dispatch.CopyLine;
 import io.mpreg.engine.queue.dispatch.CopyPosition;
 import io.mpreg.engine.queue.dispatch.Line;
 import io.mpreg.engine.queue.dispatch.OneShotCredit;
@@ -58,8 +59,8 @@ public final class Dispatcher {
         }
         ReadyCopies shared = consumer.group.ready;
         Map<Source, Line> lines = new EnumMap<>(Source.class);
-        lines.put(Source.OWN, consumer.ready);
-        lines.put(Source.GROUP, shared);
+        lines.put(Source.OWN, consumer.ready.line);
+        lines.put(Source.GROUP, shared.line);
         if (consumer.options.keyAffinity()) {
             consumer.keys = shared.newOwner(() -> counters.forgottenKeys++);
             lines.put(Source.KEYS, consumer.keys.line);
@@ -70,14 +71,14 @@ public final class Dispatcher {
             watch(consumer.keys.line, consumer, choice, Source.KEYS);
         }
         if (selects) {
-            watch(consumer.ready, consumer, choice, Source.OWN);
-            watch(shared, consumer, choice, Source.GROUP);
+            watch(consumer.ready.line, consumer, choice, Source.OWN);
+            watch(shared.line, consumer, choice, Source.GROUP);
         }
     }
 
-    private void watch(ReadyCopies line, ConsumerState consumer, Choice choice, Source source) {
+    private void watch(CopyLine<Copy> line, ConsumerState consumer, Choice choice, Source source) {
         line.watch(
-                consumer,
+                choice,
                 (position, newest) -> {
                     choice.entered(source, position, newest);
                     if (!groups.isPaused()
@@ -89,9 +90,11 @@ public final class Dispatcher {
 
     /** Ends the choice of a consumer, and frees its ordering keys. */
     void detached(ConsumerState consumer) {
-        consumer.choice = null;
-        consumer.ready.unwatch(consumer);
-        consumer.group.ready.unwatch(consumer);
+        if (consumer.choice != null) {
+            consumer.ready.line.unwatch(consumer.choice);
+            consumer.group.ready.line.unwatch(consumer.choice);
+            consumer.choice = null;
+        }
         if (consumer.keys != null) {
             consumer.group.ready.disown(consumer.keys);
             consumer.keys = null;
@@ -195,11 +198,11 @@ public final class Dispatcher {
         return copy;
     }
 
-    private static ReadyCopies line(ConsumerState consumer, Source source) {
+    private static CopyLine<Copy> line(ConsumerState consumer, Source source) {
         return switch (source) {
-            case OWN -> consumer.ready;
+            case OWN -> consumer.ready.line;
             case KEYS -> Objects.requireNonNull(consumer.keys).line;
-            case GROUP -> consumer.group.ready;
+            case GROUP -> consumer.group.ready.line;
         };
     }
 

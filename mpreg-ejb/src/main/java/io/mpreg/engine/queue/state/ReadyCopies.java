@@ -1,8 +1,6 @@
 package io.mpreg.engine.queue.state;
 
-import io.mpreg.engine.queue.dispatch.Candidate;
-import io.mpreg.engine.queue.dispatch.CopyPosition;
-import io.mpreg.engine.queue.dispatch.Line;
+import io.mpreg.engine.queue.dispatch.CopyLine;
 import io.mpreg.engine.queue.dispatch.RestingKeys;
 import io.mpreg.engine.queue.spi.BrowsePosition;
 import java.util.ArrayDeque;
@@ -27,23 +25,15 @@ import org.jspecify.annotations.Nullable;
  * owned key wait here, and the next one is listed in the owner's line as soon as the one before is
  * in flight.
  */
-final class ReadyCopies implements Line {
+final class ReadyCopies {
 
-    /** The number of ended copies that are never worth a pass over the queue. */
-    private static final int FEW_ENDED = 1024;
+    /** The deliverable copies. */
+    final CopyLine<Copy> line;
 
     private final DeliveryOrder ready;
     private final Map<String, KeyQueue> byKey = new LinkedHashMap<>(0);
 
-    /**
-     * The number of live copies in {@link #ready}. Ended copies stay there until they reach the
-     * head, or outnumber the live ones.
-     */
-    private int deliverable;
-
-    /** The number of all copies in {@link #ready}. */
-    private int held;
-
+    /** The number of ready copies that wait for their key, or are listed in an owner's line. */
     private int behind;
 
     /** False in a subscription queue, where a key replaces messages instead. */
@@ -51,45 +41,37 @@ final class ReadyCopies implements Line {
 
     private final boolean byPriority;
 
-    // Null while no consumer needs them.
-    private @Nullable Map<ConsumerState, Watcher> watchers;
+    /** Null until the first consumer with key affinity. */
     private @Nullable RestingKeys<Owner> resting;
 
     ReadyCopies(boolean byPriority, boolean ordersByKey) {
         this.byPriority = byPriority;
         this.ordersByKey = ordersByKey;
         ready = DeliveryOrder.of(byPriority);
+        line = new CopyLine<>(ready);
     }
 
     int size() {
-        return deliverable + behind;
+        return line.size() + behind;
     }
 
     int deliverable() {
-        return deliverable;
+        return line.size();
     }
 
     /** Adds a copy for the first time. */
     void add(Copy copy) {
-        sweep();
+        line.sweep();
         if (claimKey(copy)) {
-            insert(copy, true);
+            line.add(copy, true);
         } else {
             behind++;
         }
     }
 
-    /* Without consumers nothing takes the expired copies from the head. */
-    private void sweep() {
-        if (held - deliverable > deliverable + FEW_ENDED) {
-            removeEnded();
-        }
-    }
-
     /** Frees the heap of the copies that have ended. */
     void removeEnded() {
-        ready.removeEnded();
-        held = deliverable;
+        line.removeEnded();
     }
 
     /** Gives a copy its ordering key; returns false if it has to wait for its turn. */
@@ -119,7 +101,7 @@ final class ReadyCopies implements Line {
     void putBack(Copy copy) {
         KeyQueue sameKey = copy.terms.orderingKey().map(byKey::get).orElse(null);
         if (sameKey == null || sameKey.current == copy) {
-            insert(copy, false);
+            line.add(copy, false);
         } else {
             behind++;
             recall(copy);
@@ -128,26 +110,7 @@ final class ReadyCopies implements Line {
 
     /** Removes and returns the next deliverable copy, which keeps its ordering key. */
     @Nullable Copy take() {
-        while (deliverable > 0) {
-            Copy copy = ready.poll();
-            if (copy == null) {
-                throw new IllegalStateException(deliverable + " deliverable copies are missing");
-            }
-            held--;
-            if (copy.state == Copy.State.READY) {
-                deliverable--;
-                return copy;
-            }
-        }
-        return null;
-    }
-
-    /** Removes and returns the deliverable copy at a position, which keeps its ordering key. */
-    Copy take(CopyPosition position) {
-        Copy copy = Objects.requireNonNull(ready.remove(position), "no copy at the position");
-        held--;
-        deliverable--;
-        return copy;
+        return line.take();
     }
 
     /**
@@ -157,7 +120,9 @@ final class ReadyCopies implements Line {
      */
     void leave(Copy copy, boolean waited) {
         if (copy.terms.orderingKey().isEmpty() || !ordersByKey) {
-            deliverable -= waited ? 1 : 0;
+            if (waited) {
+                line.remove(copy);
+            }
             return;
         }
         String key = copy.terms.orderingKey().get();
@@ -170,7 +135,9 @@ final class ReadyCopies implements Line {
             }
             return;
         }
-        deliverable -= waited ? 1 : 0;
+        if (waited) {
+            line.remove(copy);
+        }
         if (!passOn(sameKey)) {
             byKey.remove(key);
         }
@@ -184,7 +151,7 @@ final class ReadyCopies implements Line {
                 sameKey.current = next;
                 if (next.state == Copy.State.READY) {
                     behind--;
-                    insert(next, false);
+                    line.add(next, false);
                 }
                 return true;
             }
@@ -230,86 +197,11 @@ final class ReadyCopies implements Line {
         return all;
     }
 
-    private void insert(Copy copy, boolean newest) {
-        ready.insert(copy);
-        deliverable++;
-        held++;
-        if (watchers != null) {
-            CopyPosition position = ready.positionOf(copy);
-            watchers.values().forEach(watcher -> watcher.entered(position, newest));
-        }
-    }
-
-    // The deliverable copies by their positions
-
-    void watch(ConsumerState consumer, Watcher watcher) {
-        watchers = watchers == null ? new LinkedHashMap<>() : watchers;
-        watchers.put(consumer, watcher);
-    }
-
-    void unwatch(ConsumerState consumer) {
-        if (watchers != null && watchers.remove(consumer) != null && watchers.isEmpty()) {
-            watchers = null;
-        }
-    }
-
-    @Override
-    public @Nullable CopyPosition first(CopyPosition from, CopyPosition to) {
-        Copy first = firstCopy(from, to);
-        return first == null ? null : ready.positionOf(first);
-    }
-
-    /** Returns the deliverable copy at a position. It must be one that is never packed. */
-    Copy at(CopyPosition position) {
-        return Objects.requireNonNull(firstCopy(position, CopyPosition.END));
-    }
-
-    private @Nullable Copy firstCopy(CopyPosition from, CopyPosition to) {
-        Copy head;
-        while (held > deliverable && (head = ready.peek()) != null && head.state.hasEnded()) {
-            ready.poll();
-            held--;
-        }
-        @Nullable Copy[] first = {null};
-        show(
-                from,
-                to,
-                copy -> {
-                    first[0] = copy;
-                    return false;
-                });
-        return first[0];
-    }
-
-    @Override
-    public void visit(CopyPosition from, CopyPosition to, Predicate<Candidate> sink) {
-        show(from, to, copy -> sink.test(candidate(copy)));
-    }
-
-    private Candidate candidate(Copy copy) {
-        return new Candidate(
-                ready.positionOf(copy),
-                copy.ref,
-                copy.id(),
-                copy.sentAt,
-                copy.terms.priority(),
-                copy.size,
-                copy.cached);
-    }
-
-    private void show(CopyPosition from, CopyPosition to, Predicate<Copy> sink) {
-        ready.show(
-                from,
-                copy ->
-                        ready.positionOf(copy).isBefore(to)
-                                && (copy.state != Copy.State.READY || sink.test(copy)));
-    }
-
     // Key affinity
 
     Owner newOwner(Runnable onForgottenKey) {
         resting = resting == null ? new RestingKeys<>(onForgottenKey) : resting;
-        return new Owner(new ReadyCopies(byPriority, false));
+        return new Owner(new CopyLine<>(DeliveryOrder.of(byPriority)));
     }
 
     /** Records that an owner has taken a copy with a key, from here or from its own line. */
@@ -410,11 +302,11 @@ final class ReadyCopies implements Line {
     /** A consumer with key affinity. */
     static final class Owner {
         /** The copies of its keys that it may take now. The group counts them as waiting ones. */
-        final ReadyCopies line;
+        final CopyLine<Copy> line;
 
         private final Set<Loan> loans = new LinkedHashSet<>();
 
-        private Owner(ReadyCopies line) {
+        private Owner(CopyLine<Copy> line) {
             this.line = line;
         }
     }
@@ -458,16 +350,13 @@ final class ReadyCopies implements Line {
             if (owner == null || copy == listed) {
                 return;
             }
-            ReadyCopies line = owner.line;
-            if (listed != null && listed.state == Copy.State.READY) {
-                line.take(line.ready.positionOf(listed));
-            } else if (listed != null) {
-                line.leave(listed, true);
+            if (listed != null) {
+                owner.line.remove(listed);
             }
             listed = copy;
             if (copy != null) {
-                line.sweep();
-                line.insert(copy, false);
+                owner.line.sweep();
+                owner.line.add(copy, false);
             }
         }
 

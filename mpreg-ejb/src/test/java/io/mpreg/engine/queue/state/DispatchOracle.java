@@ -3,6 +3,7 @@ package io.mpreg.engine.queue.state;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.mpreg.engine.queue.dispatch.CopyPosition;
+import io.mpreg.engine.queue.dispatch.Line;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.NavigableSet;
@@ -27,14 +28,14 @@ final class DispatchOracle {
 
     private NavigableSet<CopyPosition> matches() {
         TreeSet<CopyPosition> found = new TreeSet<>();
-        List<ReadyCopies> lines = new ArrayList<>();
+        List<Line> lines = new ArrayList<>();
         if (!consumer.gone && state.groups.isActive(consumer)) {
-            lines.add(consumer.group.ready);
+            lines.add(consumer.group.ready.line);
         }
         if (consumer.keys != null) {
             lines.add(consumer.keys.line);
         }
-        for (ReadyCopies line : lines) {
+        for (Line line : lines) {
             line.visit(
                     CopyPosition.START,
                     CopyPosition.END,

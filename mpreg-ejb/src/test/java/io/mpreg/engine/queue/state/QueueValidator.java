@@ -3,6 +3,7 @@ package io.mpreg.engine.queue.state;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.mpreg.engine.queue.cursor.GroupFeed;
+import io.mpreg.engine.queue.dispatch.CopyPosition;
 import io.mpreg.engine.queue.live.LiveQueue;
 import io.mpreg.engine.queue.spi.ConsumerName;
 import java.util.ArrayList;
@@ -101,7 +102,12 @@ public final class QueueValidator {
                             .isFalse();
                 }
                 if (consumer.keys != null) {
-                    List<Copy> listed = consumer.keys.line.all();
+                    List<CopyPosition> positions = new ArrayList<>();
+                    consumer.keys.line.visit(
+                            CopyPosition.START,
+                            CopyPosition.END,
+                            one -> positions.add(one.position()));
+                    List<Copy> listed = positions.stream().map(consumer.keys.line::at).toList();
                     assertThat(listed).hasSize(consumer.keyed()).allMatch(places::containsKey);
                     assertThat(listed.stream().map(copy -> copy.terms.orderingKey()))
                             .doesNotHaveDuplicates();
