@@ -129,6 +129,31 @@ class GrantTest {
     }
 
     @Test
+    void aMessageThatArrivesDuringAScanAndBeforeTheDrainIsSeen() {
+        send("blue", 1);
+        var grant = pulling(RED).grant(1);
+        store.duringRead =
+                () -> {
+                    store.duringRead = () -> {};
+                    send("red", 1);
+                    grant.drain();
+                };
+        world.settle();
+
+        assertThat(grant.ended()).isCompletedWithValue(1);
+    }
+
+    @Test
+    void aBroadcastBehindASkippedOneOfItsKeyIsSeen() {
+        LocalConsumer consumer = pulling(RED);
+        QueueMessage keyed = QueueMessage.of("b").guarantee(Guarantee.BROADCAST).orderingKey("k");
+        world.client.send("q", keyed.header("colour", "blue"));
+        world.client.send("q", keyed.header("colour", "red"));
+
+        assertThat(takeNow(consumer, 1)).isCompletedWithValue(1);
+    }
+
+    @Test
     void steadyArrivalsDoNotPutOffTheAnswer() {
         send("blue", 1);
         LocalConsumer consumer = pulling(RED);

@@ -57,6 +57,14 @@ class KeyAffinityTest {
     }
 
     @Test
+    void aSelectorChangesNothingInThatOrder() {
+        send("a1", "b1", "a2", "a3", "c1", "b2");
+
+        assertThat(holding(KEEPING.selector("n <> '0'")).bodies())
+                .containsExactly("a1", "b1", "a2", "a3", "c1", "b2");
+    }
+
+    @Test
     void aKeyStaysWithItsConsumerWhileItHasNoMessageAndWhileTheConsumerIsBusy() {
         send("a1");
         Inbox owner = holding(KEEPING.prefetch(1));
