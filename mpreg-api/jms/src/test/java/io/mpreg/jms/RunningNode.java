@@ -64,8 +64,18 @@ public final class RunningNode implements AutoCloseable {
         return new RunningNode(configuration);
     }
 
+    /** Returns the node, until it restarts. */
+    public LocalNode node() {
+        return node;
+    }
+
+    /** Returns the threads and the clock of the node. */
+    public Platform platform() {
+        return new Platform(Clock.system(), timers, workers, RunningNode::daemon);
+    }
+
     private LocalNode open() {
-        Platform platform = new Platform(Clock.system(), timers, workers, RunningNode::daemon);
+        Platform platform = platform();
         var settings = NodeConfiguration.read(key -> Optional.ofNullable(keys.get(key))).node();
         return keys.containsKey(DATA_DIR)
                 ? LocalNode.start(settings, platform)

@@ -1,0 +1,101 @@
+package io.mpreg.jms.feed;
+
+import io.mpreg.api.MpregException;
+import io.mpreg.api.Payload;
+import io.mpreg.api.queue.Delivery;
+import io.mpreg.api.queue.Refusal;
+import io.mpreg.api.transaction.Acknowledgement;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
+
+/**
+ * A delivery in the hands of a session, which keeps it alive until one of its methods ends it.
+ *
+ * <p><b>Threads.</b> Thread-safe.
+ */
+public final class Received {
+
+    private static final System.Logger LOG = System.getLogger(Received.class.getName());
+
+    private final Feed feed;
+    private final Delivery<Payload> delivery;
+    private final DeliveryKeeper.Lease lease;
+
+    Received(Feed feed, Delivery<Payload> delivery, DeliveryKeeper keeper) {
+        this.feed = feed;
+        this.delivery = delivery;
+        this.lease = keeper.keep(delivery);
+    }
+
+    Delivery<Payload> delivery() {
+        return delivery;
+    }
+
+    /** Returns its part in a transaction; empty if its queue has ended with its consumer. */
+    public Optional<Acknowledgement> acknowledgement() {
+        return isDropped() ? Optional.empty() : Optional.of(Acknowledgement.of(delivery));
+    }
+
+    private boolean isDropped() {
+        return feed.source().hasDropped(delivery.queue());
+    }
+
+    /**
+     * Acknowledges it.
+     *
+     * @return completes with false, and never fails, if the message may come again
+     */
+    public CompletableFuture<Boolean> acknowledge() {
+        return settle(delivery::ack).thenApply(done -> done || isDropped());
+    }
+
+    /** Lets go of a delivery that a transaction has settled. */
+    public void forget() {
+        // Each layer between here and the queue remembers it until it is settled through them.
+        reject(Refusal.release());
+    }
+
+    CompletableFuture<Boolean> reject(Refusal refusal) {
+        return settle(() -> delivery.nack(refusal));
+    }
+
+    private CompletableFuture<Boolean> settle(Supplier<CompletionStage<Boolean>> how) {
+        lease.end();
+        try {
+            return how.get().toCompletableFuture().exceptionally(Received::unsettled);
+        } catch (MpregException e) {
+            return CompletableFuture.completedFuture(unsettled(e));
+        }
+    }
+
+    private static boolean unsettled(Throwable failure) {
+        LOG.log(System.Logger.Level.DEBUG, "a delivery was not settled, and comes again", failure);
+        return false;
+    }
+
+    /**
+     * Gives back deliveries that the application has seen, and waits until their queues have them.
+     * Each counts as a failed attempt, and comes again before the later messages of its queue.
+     */
+    public static void redeliver(List<Received> seen, String reason) {
+        Map<Feed, List<Received>> byFeed = new LinkedHashMap<>();
+        for (Received one : seen) {
+            byFeed.computeIfAbsent(one.feed, any -> new ArrayList<>()).add(one);
+        }
+        Refusal refusal = Refusal.delay(Duration.ZERO, reason);
+        byFeed.forEach((feed, own) -> feed.rewind(own, refusal));
+        byFeed.keySet().forEach(Feed::awaitReturns);
+    }
+
+    /** Gives back what its consumer has taken in advance, which a lost link has made void too. */
+    public void dropFollowers() {
+        feed.rewind(List.of(), Refusal.release());
+    }
+}

@@ -1,0 +1,148 @@
+package io.mpreg.jms.link;
+
+import io.mpreg.client.ClientThreads;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.Executor;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The threads and the timer of a connection: the application's, or else its own.
+ *
+ * <p><b>Threads.</b> Thread-safe.
+ */
+public final class ConnectionThreads implements AutoCloseable {
+
+    private static final System.Logger LOG = System.getLogger(ConnectionThreads.class.getName());
+    private static final Duration RETRY = Duration.ofMillis(100);
+
+    private final ClientThreads threads;
+
+    /** Null if the threads are the application's. */
+    private final @Nullable ExecutorService pool;
+
+    private volatile boolean closed;
+
+    private ConnectionThreads(ClientThreads threads, @Nullable ExecutorService pool) {
+        this.threads = threads;
+        this.pool = pool;
+    }
+
+    /** Uses the application's threads, and never closes them. */
+    public static ConnectionThreads of(ClientThreads given) {
+        return new ConnectionThreads(given, null);
+    }
+
+    /**
+     * Creates daemon threads with the caller's class loader. The pool grows with the sessions and
+     * consumers, which each have few tasks at a time, so that one listener cannot starve another.
+     */
+    public static ConnectionThreads own() {
+        ClassLoader loader = Thread.currentThread().getContextClassLoader();
+        AtomicInteger number = new AtomicInteger();
+        return new ConnectionThreads(
+                ClientThreads.own(),
+                Executors.newCachedThreadPool(
+                        work -> {
+                            Thread thread =
+                                    new Thread(work, "mpreg-jms-" + number.incrementAndGet());
+                            thread.setDaemon(true);
+                            thread.setContextClassLoader(loader);
+                            return thread;
+                        }));
+    }
+
+    /** Returns the threads for a client that the connection opens. */
+    public ClientThreads forClient() {
+        return new Borrowed(threads);
+    }
+
+    /** Runs a task that may block. It is dropped if the threads have stopped. */
+    public void execute(Runnable task) {
+        execute(task, () -> {});
+    }
+
+    /** Runs a task that may block, or else the other one if the threads have stopped. */
+    public void execute(Runnable task, Runnable ifStopped) {
+        try {
+            (pool == null ? threads.callbacks() : pool).execute(task);
+        } catch (RuntimeException refused) {
+            // Servers refuse tasks with different exceptions, also when they are merely busy.
+            if (closed || schedule(RETRY, () -> execute(task, ifStopped)).isEmpty()) {
+                ifStopped.run();
+            }
+        }
+    }
+
+    /**
+     * Runs a short action on the timer's thread after a delay.
+     *
+     * @return a handle that cancels it
+     */
+    public Runnable after(Duration delay, Runnable action) {
+        return schedule(delay, action).orElse(() -> {});
+    }
+
+    private Optional<Runnable> schedule(Duration delay, Runnable action) {
+        try {
+            return Optional.of(threads.after(delay, action));
+        } catch (RuntimeException stopped) {
+            LOG.log(System.Logger.Level.DEBUG, "the timer has stopped", stopped);
+            return Optional.empty();
+        }
+    }
+
+    /** Returns the monotonic clock in milliseconds. */
+    public long millis() {
+        return threads.millis();
+    }
+
+    @Override
+    public void close() {
+        closed = true;
+        if (pool != null) {
+            pool.shutdown();
+            threads.close();
+        }
+    }
+
+    /** Threads that a client may use, but not close. */
+    private record Borrowed(ClientThreads lent) implements ClientThreads {
+
+        @Override
+        public Executor callbacks() {
+            return lent.callbacks();
+        }
+
+        @Override
+        public Runnable after(Duration delay, Runnable action) {
+            return lent.after(delay, action);
+        }
+
+        @Override
+        public boolean dedicate(Runnable work) {
+            return lent.dedicate(work);
+        }
+
+        @Override
+        public boolean sharesConnections() {
+            return lent.sharesConnections();
+        }
+
+        @Override
+        public long millis() {
+            return lent.millis();
+        }
+
+        @Override
+        public long nanos() {
+            return lent.nanos();
+        }
+
+        @Override
+        public void close() {}
+    }
+}

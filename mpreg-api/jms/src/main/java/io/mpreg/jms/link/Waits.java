@@ -1,0 +1,93 @@
+package io.mpreg.jms.link;
+
+import io.mpreg.api.ErrorCode;
+import io.mpreg.api.MpregException;
+import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.BooleanSupplier;
+
+/**
+ * The ways in which the provider blocks.
+ *
+ * <p><b>Threads.</b> Stateless.
+ */
+public final class Waits {
+
+    /** A bound for stages that a node may leave incomplete when it stops. */
+    public static final Duration LONGEST = Duration.ofSeconds(45);
+
+    private Waits() {}
+
+    /**
+     * Waits for a stage. An interrupt is kept for later: a settlement must not be cut short.
+     *
+     * @throws MpregException if the stage fails, or takes longer than {@link #LONGEST}
+     */
+    public static <T> T result(CompletionStage<T> stage) {
+        boolean interrupted = false;
+        try {
+            while (true) {
+                try {
+                    return stage.toCompletableFuture()
+                            .get(LONGEST.toMillis(), TimeUnit.MILLISECONDS);
+                } catch (InterruptedException e) {
+                    interrupted = true;
+                }
+            }
+        } catch (ExecutionException e) {
+            throw typed(e);
+        } catch (TimeoutException e) {
+            throw MpregException.of(
+                    ErrorCode.TIMED_OUT, "the node has not answered; see its log", Map.of(), e);
+        } finally {
+            if (interrupted) {
+                Thread.currentThread().interrupt();
+            }
+        }
+    }
+
+    /** Waits for a condition on a monitor that the caller holds. An interrupt is kept for later. */
+    public static void until(Object monitor, BooleanSupplier condition) {
+        boolean interrupted = false;
+        while (!condition.getAsBoolean()) {
+            try {
+                monitor.wait();
+            } catch (InterruptedException e) {
+                interrupted = true;
+            }
+        }
+        if (interrupted) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /** Returns the failure of an interrupted wait, and keeps the interrupt. */
+    public static MpregException interrupted(InterruptedException e) {
+        Thread.currentThread().interrupt();
+        return MpregException.of(
+                ErrorCode.CANCELLED, "the thread was interrupted while it waited", Map.of(), e);
+    }
+
+    /** Returns the failure of a stage without its wrappers. */
+    public static MpregException typed(Throwable failure) {
+        Throwable cause = failure;
+        while ((cause instanceof CompletionException || cause instanceof ExecutionException)
+                && cause.getCause() != null) {
+            cause = cause.getCause();
+        }
+        return cause instanceof MpregException known
+                ? known
+                : MpregException.of(
+                        ErrorCode.INTERNAL, "the client failed: " + cause, Map.of(), cause);
+    }
+
+    /** Returns whether a failure only says that the node, or a queue's owner, is away. */
+    public static boolean isAbsence(MpregException failure) {
+        return failure.code() == ErrorCode.UNAVAILABLE || failure.code() == ErrorCode.TIMED_OUT;
+    }
+}

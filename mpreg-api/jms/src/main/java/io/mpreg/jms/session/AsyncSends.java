@@ -1,0 +1,115 @@
+package io.mpreg.jms.session;
+
+import io.mpreg.jms.error.JmsErrors;
+import io.mpreg.jms.link.ConnectionThreads;
+import io.mpreg.jms.link.Waits;
+import jakarta.jms.CompletionListener;
+import jakarta.jms.Message;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.concurrent.CompletionStage;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The asynchronous sends of a session. Their listeners are called one at a time, in the order of
+ * the sends, and never on the sender's thread.
+ *
+ * <p><b>Threads.</b> Thread-safe.
+ */
+final class AsyncSends {
+
+    private static final System.Logger LOG = System.getLogger(AsyncSends.class.getName());
+
+    /** A further send waits. */
+    private static final int MAX_OPEN = 1024;
+
+    private final ConnectionThreads threads;
+
+    // Guarded by this.
+    private final Deque<OpenSend> open = new ArrayDeque<>();
+    private int unanswered;
+    private boolean running;
+    private @Nullable Thread completing;
+
+    AsyncSends(ConnectionThreads threads) {
+        this.threads = threads;
+    }
+
+    /** Waits until there is room for a send. A completion listener would wait for itself. */
+    synchronized void awaitRoom() {
+        Waits.until(this, () -> open.size() < MAX_OPEN || isCompleting());
+    }
+
+    /** Waits until the node has answered all sends. */
+    synchronized void awaitAnswers() {
+        Waits.until(this, () -> unanswered == 0);
+    }
+
+    /** Waits until all listeners have returned. */
+    synchronized void awaitCompleted() {
+        Waits.until(this, () -> open.isEmpty() && !running);
+    }
+
+    /** Returns whether the calling thread is in a completion listener. */
+    synchronized boolean isCompleting() {
+        return completing == Thread.currentThread();
+    }
+
+    void add(CompletionStage<?> answer, Message message, CompletionListener listener) {
+        OpenSend send = new OpenSend(message, listener);
+        synchronized (this) {
+            open.add(send);
+            unanswered++;
+        }
+        answer.whenComplete((receipt, failure) -> answered(send, failure));
+    }
+
+    private void answered(OpenSend send, @Nullable Throwable failure) {
+        synchronized (this) {
+            send.answered = true;
+            send.failure = failure;
+            if (--unanswered == 0) {
+                notifyAll();
+            }
+            if (running || !open.element().answered) {
+                return;
+            }
+            running = true;
+        }
+        // Without threads the listeners are still called, because close waits for them.
+        threads.execute(this::run, this::run);
+    }
+
+    private void run() {
+        for (OpenSend send = next(); send != null; send = next()) {
+            try {
+                if (send.failure == null) {
+                    send.listener.onCompletion(send.message);
+                } else {
+                    send.listener.onException(send.message, JmsErrors.of(send.failure));
+                }
+            } catch (Throwable e) {
+                LOG.log(System.Logger.Level.WARNING, "a completion listener failed", e);
+            }
+        }
+    }
+
+    private synchronized @Nullable OpenSend next() {
+        running = !open.isEmpty() && open.element().answered;
+        completing = running ? Thread.currentThread() : null;
+        notifyAll();
+        return running ? open.remove() : null;
+    }
+
+    private static final class OpenSend {
+        final Message message;
+        final CompletionListener listener;
+        boolean answered;
+        @Nullable Throwable failure;
+
+        OpenSend(Message message, CompletionListener listener) {
+            this.message = message;
+            this.listener = listener;
+        }
+    }
+}

@@ -1,0 +1,92 @@
+package io.mpreg.jms.session;
+
+import io.mpreg.api.Guarantee;
+import io.mpreg.api.jta.TransactionMode;
+import io.mpreg.api.queue.QueueMessage;
+import io.mpreg.api.topic.Publication;
+import io.mpreg.api.topic.TopicClient;
+import io.mpreg.api.transaction.DeferredOperation;
+import io.mpreg.jms.destination.MpregDestination;
+import io.mpreg.jms.link.ConnectionScope;
+import io.mpreg.jms.message.OutgoingMessage;
+import io.mpreg.jms.message.SendTerms;
+import io.mpreg.jms.source.Sources;
+import io.mpreg.jms.work.SessionWork;
+import jakarta.jms.CompletionListener;
+import jakarta.jms.DeliveryMode;
+import jakarta.jms.JMSException;
+import jakarta.jms.Message;
+import jakarta.jms.Session;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The sending side of a session: a message goes to the node at once, or into the transaction.
+ *
+ * <p><b>Threads.</b> Thread-safe.
+ */
+record Sender(ConnectionScope scope, Sources sources, SessionWork work, AsyncSends asyncSends) {
+
+    /**
+     * Sends a message.
+     *
+     * @param listener null to wait for the node
+     */
+    void send(
+            MpregDestination to,
+            Message message,
+            SendTerms terms,
+            @Nullable CompletionListener listener)
+            throws JMSException {
+        OutgoingMessage outgoing = OutgoingMessage.of(message, to, terms);
+        sources.prepare(to);
+        if (listener == null) {
+            // It must not overtake.
+            asyncSends.awaitAnswers();
+        } else {
+            asyncSends.awaitRoom();
+        }
+        if (work.mode() == Session.SESSION_TRANSACTED) {
+            work.defer(deferred(to, outgoing));
+            if (listener != null) {
+                asyncSends.add(CompletableFuture.completedFuture(true), message, listener);
+            }
+        } else if (to.isTopic()) {
+            Publication publication = publication(outgoing);
+            if (terms.deliveryMode() == DeliveryMode.NON_PERSISTENT) {
+                publication = publication.guarantee(Guarantee.FIRE_AND_FORGET);
+            }
+            TopicClient topics = scope.client().topics();
+            if (listener == null) {
+                topics.publish(publication);
+            } else {
+                asyncSends.add(topics.publishAsync(publication), message, listener);
+            }
+        } else if (listener == null) {
+            scope.queues().send(to.nativeName(), queued(outgoing));
+        } else {
+            asyncSends.add(
+                    scope.queues().sendAsync(to.nativeName(), queued(outgoing)), message, listener);
+        }
+    }
+
+    /* A node may repeat the forwarding of a committed message after a crash. */
+    private DeferredOperation deferred(MpregDestination to, OutgoingMessage outgoing)
+            throws JMSException {
+        Guarantee once = Guarantee.EXACTLY_ONCE;
+        return to.isTopic()
+                ? scope.operations().publish(publication(outgoing).guarantee(once))
+                : scope.operations().send(to.nativeName(), queued(outgoing).guarantee(once));
+    }
+
+    /* An injected client must not join a transaction that the session knows nothing of. */
+    private static QueueMessage queued(OutgoingMessage outgoing) {
+        return outgoing.toQueueMessage().transactions(TransactionMode.IGNORE);
+    }
+
+    private Publication publication(OutgoingMessage outgoing) {
+        return outgoing.header(Sources.ORIGIN, sources.origin())
+                .toPublication()
+                .transactions(TransactionMode.IGNORE);
+    }
+}

@@ -1,0 +1,149 @@
+package io.mpreg.jms.source;
+
+import io.mpreg.api.ErrorCode;
+import io.mpreg.api.MpregException;
+import io.mpreg.api.queue.ConsumerSpec;
+import io.mpreg.api.queue.QueueClient;
+import io.mpreg.api.queue.QueueSpec;
+import io.mpreg.api.queue.QueueType;
+import io.mpreg.api.queue.temporary.TemporaryQueue;
+import io.mpreg.jms.destination.MpregDestination;
+import io.mpreg.jms.error.JmsErrors;
+import io.mpreg.jms.link.ConnectionScope;
+import jakarta.jms.InvalidDestinationException;
+import jakarta.jms.JMSException;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The queues that stand for the destinations and subscriptions of one connection.
+ *
+ * <p><b>Threads.</b> Thread-safe.
+ */
+public final class Sources {
+
+    /** The header that names the client or connection of a publication, for {@code noLocal}. */
+    public static final String ORIGIN = "mpreg.jms.origin";
+
+    /** With more, the connection forgets which queues exist, and asks again. */
+    private static final int MAX_KNOWN = 1024;
+
+    private final ConnectionScope scope;
+    private final String clientId;
+    private final String origin;
+    private final TemporaryDestinations temporaries;
+    private final Set<String> known = ConcurrentHashMap.newKeySet();
+
+    /**
+     * Creates the sources of a connection whose client id is fixed.
+     *
+     * @param clientId empty for none
+     */
+    public Sources(ConnectionScope scope, String clientId) {
+        String connection = scope.operations().nextId().toString();
+        this.scope = scope;
+        this.clientId = clientId;
+        this.origin = clientId.isEmpty() ? connection : '@' + StoredNames.part(clientId);
+        this.temporaries = new TemporaryDestinations(scope, connection);
+    }
+
+    /** Returns the value of {@link #ORIGIN} for this connection. */
+    public String origin() {
+        return origin;
+    }
+
+    public TemporaryDestinations temporaries() {
+        return temporaries;
+    }
+
+    /** Makes a destination ready for a send or a browser. */
+    public void prepare(MpregDestination destination) throws InvalidDestinationException {
+        String name = destination.nativeName();
+        if (destination.isTopic()) {
+            temporaries.checkTopic(name);
+        } else if (!known.contains(name)) {
+            create(name);
+        }
+    }
+
+    /* A queue that a send creates would ignore priorities. */
+    private void create(String queue) {
+        if (!scope.options().createQueues() || TemporaryQueue.isTemporary(queue)) {
+            return;
+        }
+        try {
+            QueueClient queues = scope.queues();
+            if (queues.info(queue).isEmpty()) {
+                queues.create(QueueSpec.builder(queue).type(QueueType.PRIORITY).build());
+            }
+        } catch (MpregException e) {
+            // A user may be allowed to send or consume, but not to look or create.
+            if (e.code() != ErrorCode.FORBIDDEN) {
+                throw e;
+            }
+        }
+        if (known.size() >= MAX_KNOWN) {
+            known.clear();
+        }
+        known.add(queue);
+    }
+
+    /**
+     * Returns the source of a consumer of a queue, or of a subscription that ends with its
+     * consumer.
+     *
+     * @param selector empty for none
+     */
+    public Source of(MpregDestination from, String selector, boolean noLocal) throws JMSException {
+        String name = from.nativeName();
+        if (from.isTopic()) {
+            return counted(from, new PlainSubscription(scope, interest(from, selector, noLocal)));
+        }
+        create(name);
+        return counted(from, () -> Source.pull(scope.queues(), ConsumerSpec.of(name), selector));
+    }
+
+    /** Returns the source of the only consumer of a durable subscription. */
+    public Source durable(MpregDestination topic, String name, String selector, boolean noLocal)
+            throws JMSException {
+        if (clientId.isEmpty()) {
+            throw JmsErrors.illegalState(
+                    "a durable subscription that is not shared needs a client id; set one on the"
+                            + " connection or its factory");
+        }
+        Interest interest = interest(topic, selector, noLocal);
+        return counted(topic, new NamedSubscription(scope, named(true, name), false, interest));
+    }
+
+    /** Returns the source of a consumer of a shared subscription. */
+    public Source shared(MpregDestination topic, String name, String selector, boolean durable)
+            throws JMSException {
+        Interest interest = interest(topic, selector, false);
+        return counted(topic, new NamedSubscription(scope, named(durable, name), true, interest));
+    }
+
+    /** Deletes a durable subscription. */
+    public void unsubscribe(String name) throws JMSException {
+        named(true, name).unsubscribe(scope.client());
+    }
+
+    private SubscriptionName named(boolean durable, @Nullable String name) throws JMSException {
+        if (name == null || name.isEmpty()) {
+            throw JmsErrors.invalidDestination("the subscription has no name; give it one");
+        }
+        return new SubscriptionName(durable, clientId, name);
+    }
+
+    private Interest interest(MpregDestination topic, String selector, boolean noLocal)
+            throws JMSException {
+        return new Interest(topic.nativeName(), selector, noLocal ? origin : "");
+    }
+
+    private Source counted(MpregDestination from, Source source) throws JMSException {
+        String name = from.nativeName();
+        return from.isTemporary() || (!from.isTopic() && TemporaryQueue.isTemporary(name))
+                ? temporaries.consume(name, source)
+                : source;
+    }
+}
