@@ -35,6 +35,7 @@ import io.mpreg.engine.session.spi.Dialect;
 import io.mpreg.engine.time.Clock;
 import io.mpreg.engine.time.Platform;
 import io.mpreg.engine.time.ThreadTimers;
+import io.mpreg.test.TestNode;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -214,6 +215,16 @@ class PullClientTest {
         assertThat(begin(consumer, 9).join())
                 .hasSize(8)
                 .allMatch(one -> one.payload().size() == 600_000);
+    }
+
+    @Test
+    void theTestKitSkipsTheWaitOfATake() {
+        try (TestNode kit = TestNode.start()) {
+            QueueClient queues = kit.client().queues();
+            queues.send("later", QueueMessage.of(1).delay(Duration.ofSeconds(20)));
+            assertThat(queues.take("later", Integer.class, Duration.ofSeconds(10))).isEmpty();
+            assertThat(queues.take("later", Integer.class, LONG).map(Delivery::body)).hasValue(1);
+        }
     }
 
     @Test

@@ -2,7 +2,6 @@ package io.mpreg.engine.queue;
 
 import io.mpreg.api.MpregException;
 import io.mpreg.api.MpregRequestException;
-import io.mpreg.api.Payload;
 import io.mpreg.api.Ulid;
 import io.mpreg.api.queue.Consumer;
 import io.mpreg.api.queue.ConsumerSpec;
@@ -23,7 +22,6 @@ import io.mpreg.api.queue.pull.BrowsePage;
 import io.mpreg.api.queue.pull.BrowseSpec;
 import io.mpreg.api.queue.pull.PullConsumer;
 import io.mpreg.api.queue.temporary.TemporaryQueue;
-import io.mpreg.api.spi.Taker;
 import io.mpreg.api.stream.StreamPage;
 import io.mpreg.api.stream.StreamPosition;
 import io.mpreg.api.stream.StreamStart;
@@ -31,16 +29,13 @@ import io.mpreg.engine.gate.Action;
 import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.gate.ClientContext;
 import io.mpreg.engine.gate.Permissions;
-import io.mpreg.engine.queue.cluster.consume.ConsumerRequest;
+import io.mpreg.engine.queue.consumer.ClientConsumers;
 import io.mpreg.engine.queue.host.QueueEditor;
 import io.mpreg.engine.queue.host.ServedQueues;
 import io.mpreg.engine.queue.host.TemporaryQueues;
 import io.mpreg.engine.queue.live.LiveQueue;
-import io.mpreg.engine.queue.live.LocalConsumer;
 import io.mpreg.engine.queue.live.QueueArguments;
 import io.mpreg.engine.queue.live.QueueContext;
-import io.mpreg.engine.queue.live.SendTerms;
-import io.mpreg.engine.queue.pull.TimedTakes;
 import io.mpreg.engine.queue.record.RecordTable;
 import io.mpreg.engine.queue.spi.client.DeliverySink;
 import io.mpreg.engine.queue.spi.client.NodeConsumer;
@@ -51,7 +46,6 @@ import io.mpreg.engine.queue.spi.client.QueuePage;
 import io.mpreg.engine.queue.spi.client.RecordQueue;
 import io.mpreg.engine.queue.spi.client.SessionQueue;
 import io.mpreg.engine.queue.spi.subscription.QueueSubscription;
-import io.mpreg.engine.selector.MessageSelector;
 import io.mpreg.engine.topic.TopicPattern;
 import io.mpreg.wire.form.Nothing;
 import java.lang.System.Logger;
@@ -82,7 +76,7 @@ final class LocalQueues implements NodeQueueClient {
     private final Permissions permissions;
     private final ClientSends sends;
     private final OwnerCalls owner;
-    private final QueuePlacement.ConsumerScope consumers;
+    private final ClientConsumers consumers;
     private final TemporaryQueues.Scope temporaries;
 
     LocalQueues(
@@ -104,7 +98,13 @@ final class LocalQueues implements NodeQueueClient {
         this.sends = sends;
         this.owner =
                 new OwnerCalls(placement, permissions, new QueueAdministration(placement, context));
-        this.consumers = placement.newConsumerScope();
+        this.consumers =
+                new ClientConsumers(
+                        shared,
+                        context,
+                        sends.completions,
+                        this::admit,
+                        placement.newConsumerScope()::attach);
     }
 
     @Override
@@ -286,60 +286,22 @@ final class LocalQueues implements NodeQueueClient {
 
     @Override
     public <T> Consumer consume(ConsumerSpec spec, Type type, DeliveryListener<T> listener) {
-        return attach(spec, type, sink(listener), false);
+        return consumers.consume(spec, type, listener);
     }
 
     @Override
     public <T> PullConsumer<T> openPull(ConsumerSpec spec, Type type) {
-        return Taker.open(
-                spec,
-                context.callbacks(),
-                shared.platform.clock()::nanos,
-                listener -> attachPull(spec.autoAck(false), type, sink(listener)));
-    }
-
-    private static DeliverySink<NodeDelivery> sink(DeliveryListener<?> listener) {
-        @SuppressWarnings({"unchecked", "rawtypes"}) // The codec returns the requested type.
-        DeliveryListener<Object> any = (DeliveryListener) listener;
-        return any::onDelivery;
+        return consumers.openPull(spec, type);
     }
 
     @Override
     public NodeConsumer attach(ConsumerSpec spec, DeliverySink<NodeDelivery> listener) {
-        return attach(spec, Payload.class, listener, false);
+        return consumers.attach(spec, listener);
     }
 
     @Override
     public NodeTakes attachPull(ConsumerSpec spec, DeliverySink<NodeDelivery> listener) {
-        Taker.check(spec);
-        return attachPull(spec, Payload.class, listener);
-    }
-
-    private NodeTakes attachPull(
-            ConsumerSpec spec, Type type, DeliverySink<NodeDelivery> listener) {
-        return TimedTakes.open(shared.workers, listener, sink -> attach(spec, type, sink, true));
-    }
-
-    private NodeConsumer attach(
-            ConsumerSpec spec, Type type, DeliverySink<NodeDelivery> listener, boolean pulls) {
-        if (spec.prefetch() < 0) {
-            throw MpregRequestException.field(
-                    "prefetch", "it must not be negative, was " + spec.prefetch());
-        }
-        SendTerms.text("consumer", spec.id().orElse("-"));
-        spec.group().ifPresent(LocalQueues::checkGroup);
-        admit(spec.queue());
-        permissions.authorizeRead(Action.CONSUME, spec.queue());
-        // A consumer may start while its queue has no owner that could refuse the selector.
-        MessageSelector.parse("selector", spec.selector());
-        LocalConsumer.Client client = new LocalConsumer.Client(context, sends.completions);
-        return consumers.attach(
-                new ConsumerRequest(
-                        spec,
-                        spec.id().orElseGet(() -> shared.ulids.next().toString()),
-                        pulls ? client.pulling() : client,
-                        type,
-                        listener));
+        return consumers.attachPull(spec, listener);
     }
 
     @Override
@@ -424,7 +386,7 @@ final class LocalQueues implements NodeQueueClient {
 
     @Override
     public StreamStart seek(String queue, String group, StreamPosition from) {
-        checkGroup(group);
+        ClientConsumers.checkGroup(group);
         return owner.run(OwnerOperation.SEEK, queue, new OwnerOperation.Move(group, from));
     }
 
@@ -444,14 +406,8 @@ final class LocalQueues implements NodeQueueClient {
 
     @Override
     public boolean deleteGroup(String queue, String group) {
-        checkGroup(group);
+        ClientConsumers.checkGroup(group);
         return owner.run(OwnerOperation.DELETE_GROUP, queue, group);
-    }
-
-    private static void checkGroup(String name) {
-        if (!name.isEmpty()) {
-            SendTerms.text("group", name);
-        }
     }
 
     /* Of the queues below "mpreg.", a client uses only its own temporary ones. */

@@ -2,6 +2,7 @@ package io.mpreg.engine.queue.cluster;
 
 import static io.mpreg.engine.queue.cluster.OwnerLab.fails;
 import static io.mpreg.engine.queue.cluster.OwnerLab.numbers;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.time.Duration.ZERO;
 import static java.time.Duration.ofMinutes;
 import static java.time.Duration.ofSeconds;
@@ -97,6 +98,28 @@ class PullInAClusterTest {
         assertThat(bodies(begin(keeper, 1, ZERO))).containsExactly(0);
         assertThat(bodies(begin(open("c", SPEC.keyAffinity(true)), 1, ZERO))).isEmpty();
         assertThat(bodies(begin(keeper, 1, ZERO))).containsExactly(1);
+    }
+
+    @Test
+    void aConnectionToAnotherNodeGetsTheEndOfATakeAfterItsDeliveries() {
+        lab.create("a", "q");
+        lab.send("c", "q", 7, 9);
+        StringBuilder frames = new StringBuilder();
+        var session =
+                lab.nodes
+                        .node("b")
+                        .connect("page", frame -> frames.append(new String(frame, UTF_8)));
+        for (String request :
+                List.of(
+                        "{'op':'queue.pull','id':'1','consumer':'p','queue':'q','autoAck':true}",
+                        "{'op':'queue.take','id':'2','consumer':'p','max':5}")) {
+            session.accept(request.replace('\'', '"').getBytes(UTF_8));
+            lab.pass(100);
+        }
+        assertThat(frames)
+                .containsSubsequence(
+                        "\"payload\":7", "\"payload\":8", "take.ended", "\"delivered\":2}");
+        assertThat(lab.at("a").info("q").orElseThrow().stats().acknowledged()).isEqualTo(2);
     }
 
     @Test

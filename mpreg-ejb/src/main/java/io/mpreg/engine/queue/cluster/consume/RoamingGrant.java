@@ -1,6 +1,5 @@
 package io.mpreg.engine.queue.cluster.consume;
 
-import io.mpreg.api.MpregException;
 import io.mpreg.engine.queue.cluster.directory.OwnerContext;
 import io.mpreg.engine.queue.cluster.directory.QueueLocation;
 import io.mpreg.engine.queue.spi.client.PullGrant;
@@ -112,12 +111,8 @@ final class RoamingGrant implements PullGrant {
             ended.complete(BROKEN);
         } else if (since != NOT_DRAINED
                 && location.isOverdue(context.now() - since, context.settings())) {
-            fail(location.refusal(queue, false));
+            ended.completeExceptionally(location.refusal(queue, false));
         }
         return since != NOT_DRAINED && !ended.isDone();
-    }
-
-    private void fail(MpregException why) {
-        ended.completeExceptionally(why);
     }
 }

@@ -1,4 +1,4 @@
-package io.mpreg.engine.queue.pull;
+package io.mpreg.engine.queue.consumer;
 
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p><b>Threads.</b> Thread-safe.
  */
-public final class TimedTakes implements NodeTakes {
+final class TimedTakes implements NodeTakes {
 
     private final NodeConsumer consumer;
     private final Scheduler workers;
@@ -48,7 +48,7 @@ public final class TimedTakes implements NodeTakes {
      *
      * @param attach starts a consumer without credit for a listener
      */
-    public static NodeTakes open(
+    static NodeTakes open(
             Scheduler workers,
             DeliverySink<NodeDelivery> listener,
             Function<DeliverySink<NodeDelivery>, NodeConsumer> attach) {
