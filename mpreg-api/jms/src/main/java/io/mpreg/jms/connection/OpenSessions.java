@@ -1,5 +1,7 @@
 package io.mpreg.jms.connection;
 
+import io.mpreg.jms.link.Waits;
+
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.jms.error.JmsErrors;
@@ -183,7 +185,7 @@ public final class OpenSessions {
         }
         scope.reports().close();
         try {
-            steps.forEach(Runnable::run);
+            steps.forEach(Waits::despiteInterrupt);
         } finally {
             scope.link().close();
             scope.threads().close();

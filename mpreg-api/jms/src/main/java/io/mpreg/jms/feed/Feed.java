@@ -337,7 +337,7 @@ public final class Feed {
     void close() {
         closed = true;
         stop();
-        consumer.close();
+        Waits.despiteInterrupt(consumer::close);
         synchronized (this) {
             Waits.until(this, () -> !taking && returning == 0);
         }

@@ -147,7 +147,7 @@ public final class Inbox {
             first = feeds.remove(feed);
         }
         if (first) {
-            feed.source().close();
+            Waits.despiteInterrupt(feed.source()::close);
         }
     }
 

@@ -66,6 +66,18 @@ public final class Waits {
         }
     }
 
+    /** Runs a step that an earlier interrupt must not fail, and keeps that interrupt for later. */
+    public static void despiteInterrupt(Runnable step) {
+        boolean interrupted = Thread.interrupted();
+        try {
+            step.run();
+        } finally {
+            if (interrupted) {
+                Thread.currentThread().interrupt();
+            }
+        }
+    }
+
     /** Returns the failure of an interrupted wait, and keeps the interrupt. */
     public static MpregException interrupted(InterruptedException e) {
         Thread.currentThread().interrupt();

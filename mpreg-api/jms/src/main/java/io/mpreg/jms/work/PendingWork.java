@@ -63,7 +63,7 @@ final class PendingWork {
         TransactionWork work = work();
         try {
             if (!work.isEmpty()) {
-                execute(scope, work);
+                Waits.despiteInterrupt(() -> execute(scope, work));
             }
         } catch (RuntimeException e) {
             rollBack("the commit failed");

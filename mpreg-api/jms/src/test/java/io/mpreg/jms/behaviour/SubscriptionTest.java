@@ -154,4 +154,20 @@ class SubscriptionTest extends ProviderCase {
         assertThatThrownBy(() -> second.setClientID("other"))
                 .isInstanceOf(IllegalStateRuntimeException.class);
     }
+
+    @Test
+    void anInterruptedThreadStillCommitsAndLeavesNothingBehind() {
+        JMSContext context =
+                Way.REMOTE.to(node).clientId("shop").createContext(JMSContext.SESSION_TRANSACTED);
+        context.createSharedConsumer(NEWS, "pool");
+        context.createProducer().send(ORDERS, "a");
+
+        Thread.currentThread().interrupt();
+        context.commit();
+        context.close();
+
+        assertThat(Thread.interrupted()).isTrue();
+        assertThat(queues()).containsExactly("orders");
+        assertThat(node.client("test").locks().list()).isEmpty();
+    }
 }
