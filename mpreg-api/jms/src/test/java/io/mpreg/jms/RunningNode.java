@@ -76,7 +76,9 @@ public final class RunningNode implements AutoCloseable {
 
     private LocalNode open() {
         Platform platform = platform();
-        var settings = NodeConfiguration.read(key -> Optional.ofNullable(keys.get(key))).node();
+        var settings =
+                NodeConfiguration.read(key -> Optional.ofNullable(keys.get(key)), keys.keySet())
+                        .node();
         return keys.containsKey(DATA_DIR)
                 ? LocalNode.start(settings, platform)
                 : LocalNode.start(settings, platform, new NodeStores(new MemoryStore()));

@@ -1,12 +1,11 @@
 package io.mpreg.jms.connection;
 
-import io.mpreg.jms.link.Waits;
-
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.jms.error.JmsErrors;
 import io.mpreg.jms.link.ConnectionScope;
 import io.mpreg.jms.link.ExceptionReports;
+import io.mpreg.jms.link.Waits;
 import io.mpreg.jms.session.MpregSession.Domain;
 import io.mpreg.jms.session.MpregXaSession;
 import io.mpreg.jms.session.SessionState;

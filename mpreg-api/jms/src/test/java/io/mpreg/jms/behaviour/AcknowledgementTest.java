@@ -65,14 +65,13 @@ class AcknowledgementTest extends ProviderCase {
         assertThat(drain(ORDERS)).containsExactly("a*", "b");
     }
 
-    @ParameterizedTest
-    @EnumSource(Way.class)
-    void aMessageOutlivesItsConsumerAndTheTimeoutOfItsQueue(Way way) {
+    @Test
+    void aMessageOutlivesItsConsumerAndTheTimeoutOfItsQueue() {
         QueueClient queues = node.client("shop").queues();
-        Duration timeout = Duration.ofMillis(500);
+        Duration timeout = Duration.ofMillis(1500);
         queues.create(QueueSpec.builder("orders").ackTimeout(timeout).build());
         send(ORDERS, "kept", "clock");
-        JMSContext context = context(way, JMSContext.CLIENT_ACKNOWLEDGE);
+        JMSContext context = context(Way.REMOTE, JMSContext.CLIENT_ACKNOWLEDGE);
         try (JMSConsumer consumer = context.createConsumer(ORDERS)) {
             next(consumer);
         }

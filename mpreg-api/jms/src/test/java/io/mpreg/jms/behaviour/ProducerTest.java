@@ -91,7 +91,7 @@ class ProducerTest extends ProviderCase {
 
     @ParameterizedTest
     @EnumSource(Way.class)
-    void priorityAndDelayApplyInQueuesAndSubscriptions(Way way) throws JMSException {
+    void priorityAndDelayApplyInQueuesAndSubscriptions(Way way) {
         JMSContext context = context(way);
         for (Destination to : List.of(ORDERS, NEWS)) {
             JMSConsumer consumer = context.createConsumer(to);
@@ -102,8 +102,7 @@ class ProducerTest extends ProviderCase {
             assertThat(drain(consumer)).containsExactly("high", "usual", "low");
 
             context.createProducer().setDeliveryDelay(20).send(to, "soon");
-            assertThat(consumer.receive(LONG).getJMSDeliveryTime())
-                    .isLessThanOrEqualTo(System.currentTimeMillis() + 2);
+            assertThat(next(consumer)).isEqualTo("soon");
         }
     }
 

@@ -3,12 +3,19 @@ package io.mpreg.jms.behaviour;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.mpreg.api.Guarantee;
+import io.mpreg.api.MpregClient;
+import io.mpreg.api.Ulid;
+import io.mpreg.api.queue.QueueMessage;
+import io.mpreg.api.topic.Publication;
 import io.mpreg.api.transaction.BranchId;
 import io.mpreg.api.transaction.TransactionClient;
 import io.mpreg.jms.RunningNode;
 import jakarta.jms.IllegalStateRuntimeException;
 import jakarta.jms.JMSConsumer;
+import jakarta.jms.JMSException;
 import jakarta.jms.JMSProducer;
+import jakarta.jms.Message;
 import jakarta.jms.XAConnection;
 import jakarta.jms.XAJMSContext;
 import jakarta.jms.XASession;
@@ -198,5 +205,35 @@ class XaTest extends ProviderCase {
                 .hasMessageContaining("MPREG-1503");
         assertFails(XAException.XAER_RMFAIL, () -> resource.recover(XAResource.TMSTARTRSCAN));
         assertFails(XAException.XAER_RMFAIL, () -> resource.commit(OTHER, false));
+    }
+
+    @Test
+    void theRepetitionOfACommittedMessageIsDroppedAlsoAfterItsConsumption() throws Exception {
+        JMSConsumer subscriber = context(Way.DIRECT).createSharedDurableConsumer(NEWS, "audit");
+        XAJMSContext context = xaContext(Way.REMOTE);
+        Message queued = context.createTextMessage("queued");
+        Message published = context.createTextMessage("published");
+        XAResource resource = context.getXAResource();
+        resource.start(XID, XAResource.TMNOFLAGS);
+        context.createProducer().send(ORDERS, queued).send(NEWS, published);
+        resource.end(XID, XAResource.TMSUCCESS);
+        resource.prepare(XID);
+        resource.commit(XID, false);
+        assertThat(drain(ORDERS)).containsExactly("queued");
+        assertThat(next(subscriber)).isEqualTo("published");
+
+        MpregClient forwarder = node.client("shop");
+        Guarantee once = Guarantee.EXACTLY_ONCE;
+        forwarder
+                .queues()
+                .send("orders", QueueMessage.of("").messageId(id(queued)).guarantee(once));
+        forwarder.topics().publish(Publication.on("news").messageId(id(published)).guarantee(once));
+
+        assertThat(drain(ORDERS)).isEmpty();
+        assertThat(drain(subscriber)).isEmpty();
+    }
+
+    private static Ulid id(Message sent) throws JMSException {
+        return Ulid.parse(sent.getJMSMessageID().substring("ID:".length()));
     }
 }
