@@ -267,7 +267,10 @@ public record Fields(Map<?, ?> fields, Source source, String place) {
     public Headers correlatedHeaders() {
         Headers headers = headers();
         Optional<String> id = correlationId();
-        return id.isPresent() ? headers.with(Headers.CORRELATION_ID, id.get()) : headers;
+        // A header that has the id already keeps its type.
+        return id.isPresent() && !id.equals(headers.correlationId())
+                ? headers.with(Headers.CORRELATION_ID, id.get())
+                : headers;
     }
 
     public Optional<String> correlationId() {
