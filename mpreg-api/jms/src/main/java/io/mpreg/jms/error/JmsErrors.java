@@ -112,7 +112,7 @@ public final class JmsErrors {
     }
 
     private static BiFunction<String, String, JMSException> typeOfField(String path) {
-        String field = path.replaceFirst("[.\\[].*", "");
+        String field = path.replaceFirst("\\[.*", "");
         if (DESTINATION_FIELDS.contains(field)) {
             return InvalidDestinationException::new;
         }

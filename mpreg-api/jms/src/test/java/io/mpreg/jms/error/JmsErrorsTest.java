@@ -57,6 +57,7 @@ class JmsErrorsTest {
         "topic, InvalidDestinationException",
         "patterns[0], InvalidDestinationException",
         "headers, MessageFormatException",
+        "queue.send, JMSException",
         "ttlMs, JMSException"
     })
     void theFieldOfABadRequestDecidesItsType(String field, String type) {
