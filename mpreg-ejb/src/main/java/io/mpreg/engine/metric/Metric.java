@@ -98,6 +98,7 @@ public enum Metric {
             "cluster",
             "remote_cluster"),
     TRANSACTIONS_UNDECIDED(Type.GAUGE, "Prepared transactions that wait for an operator"),
+    TRANSACTIONS_BRANCHES(Type.GAUGE, "Prepared branches that wait for their transaction manager"),
     DENIED(Type.COUNTER, "Requests and connections denied", "action"),
     ALERTS(Type.GAUGE, "Active alerts", "severity"),
     OPERATIONS(Type.COUNTER, "Operations of a system", "system", "outcome"),

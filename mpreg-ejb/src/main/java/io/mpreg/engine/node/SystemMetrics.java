@@ -61,17 +61,11 @@ final class SystemMetrics {
                     }
                 };
         systems.cluster().ifPresent(cluster -> cluster.metrics(traffic));
-        systems.transactions()
-                .gauges(
-                        (name, count) -> {
-                            if (name.equals("transactions.undecided")) {
-                                metrics.add(
-                                        out ->
-                                                out.value(
-                                                        Metric.TRANSACTIONS_UNDECIDED,
-                                                        count.get()));
-                            }
-                        });
+        metrics.add(
+                out -> {
+                    out.value(Metric.TRANSACTIONS_UNDECIDED, systems.transactions().undecided());
+                    out.value(Metric.TRANSACTIONS_BRANCHES, systems.transactions().branches());
+                });
     }
 
     private static void queue(MetricSink out, String name, QueueGauges queue) {

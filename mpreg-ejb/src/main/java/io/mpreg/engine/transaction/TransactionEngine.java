@@ -103,8 +103,13 @@ public final class TransactionEngine implements AutoCloseable {
         registry.accept("transactions.duplicates", deliveries.duplicates::sum);
         registry.accept(
                 "transactions.evictedIds", () -> ids.evicted() + services.executed().evicted());
-        registry.accept("transactions.branches", () -> branches(false));
+        registry.accept("transactions.branches", this::branches);
         registry.accept("transactions.heuristic", () -> branches(true));
+    }
+
+    /** Returns the number of branches that wait for their transaction manager. */
+    public long branches() {
+        return branches(false);
     }
 
     private long branches(boolean heuristic) {

@@ -89,6 +89,26 @@ class CommitOnBothClientsTest {
         return deferred.send(queue, QueueMessage.of(payload));
     }
 
+    @Test
+    void concurrentRepetitionsOfAnAtomicCommitSendOnce() {
+        List<TransactionWork> all =
+                IntStream.range(0, 20)
+                        .mapToObj(i -> new TransactionWork(List.of(send("out", i)), List.of()))
+                        .toList();
+        Runnable each =
+                () ->
+                        all.forEach(
+                                work ->
+                                        node.direct
+                                                .transactions()
+                                                .execute(work.operations().get(0).id(), work));
+        Stream.generate(() -> CompletableFuture.runAsync(each, task -> new Thread(task).start()))
+                .limit(4)
+                .toList()
+                .forEach(CompletableFuture::join);
+        assertThat(node.direct.queues().browse("out", 100)).hasSameSizeAs(all);
+    }
+
     @ParameterizedTest
     @CsvSource({"false, false", "false, true", "true, false", "true, true"})
     void workOfManyRequestsCommitsWithItsAcknowledgements(boolean bridged, boolean branch)

@@ -8,17 +8,23 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.Ulid;
+import io.mpreg.api.codec.Codecs;
 import io.mpreg.api.queue.Delivery;
 import io.mpreg.api.queue.QueueSpec;
 import io.mpreg.api.transaction.Acknowledgement;
 import io.mpreg.api.transaction.Branch;
 import io.mpreg.api.transaction.BranchClient;
 import io.mpreg.api.transaction.BranchState;
+import io.mpreg.api.transaction.DeferredOperation;
 import io.mpreg.api.transaction.TransactionClient;
 import io.mpreg.api.transaction.TransactionWork;
 import io.mpreg.engine.gate.Caller;
+import io.mpreg.engine.session.spi.SessionClient;
+import io.mpreg.wire.transaction.BranchForms.Part;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -199,6 +205,31 @@ class BranchTest {
         branches().rollback(xid(0));
         node.settle();
         assertThat(node.waiting("in")).hasSize(250);
+    }
+
+    @Test
+    void partsThatAreNeverCompletedGiveTheirMemoryBack() {
+        CrashableNode small = new CrashableNode(Map.of("mpreg.node.memory", "16MiB"));
+        List<DeferredOperation> megabyte = List.of(small.send("out", "x".repeat(900_000)));
+        LocalTransactions first = ((SessionClient) small.client).transactions();
+        LocalTransactions second =
+                ((SessionClient) small.node.client("shop", Codecs.plain())).transactions();
+        BiConsumer<LocalTransactions, Integer> fill =
+                (client, stage) ->
+                        IntStream.range(0, 4)
+                                .forEach(
+                                        i ->
+                                                client.staged()
+                                                        .add(new Part(stage, megabyte, List.of())));
+        fill.accept(first, 1);
+        assertFails(ErrorCode.LIMIT_REACHED, () -> fill.accept(second, 1));
+        first.disconnected();
+        fill.accept(second, 2);
+        small.advance(61);
+        fill.accept(second, 3);
+        assertFails(
+                ErrorCode.UNAVAILABLE,
+                () -> second.staged().complete(new Part(2, List.of(), List.of()), 4));
     }
 
     @Test

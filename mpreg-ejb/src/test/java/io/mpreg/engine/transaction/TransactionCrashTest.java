@@ -2,9 +2,11 @@ package io.mpreg.engine.transaction;
 
 import static io.mpreg.engine.transaction.CrashableNode.assertFails;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
+import io.mpreg.api.MpregStorageException;
 import io.mpreg.api.Ulid;
 import io.mpreg.api.queue.Delivery;
 import io.mpreg.api.queue.QueueSpec;
@@ -251,13 +253,7 @@ class TransactionCrashTest {
         }
     }
 
-    @Test
-    void aCommitOnAFullDiskIsKeptAndFinishedWhenThereIsRoom() {
-        CrashableNode node = new CrashableNode();
-        List<DeferredOperation> orders = orders(node);
-        Ulid id = node.deferred.nextId();
-        node.transactions.prepare(id, orders);
-        node.settle();
+    private static void fill(CrashableNode node) {
         node.disk.files(8);
         assertFails(
                 ErrorCode.STORAGE_FULL,
@@ -268,6 +264,49 @@ class TransactionCrashTest {
                                             node.client.queues().send("ballast", PADDING.repeat(5));
                                             node.settle();
                                         }));
+    }
+
+    @Test
+    void branchesAreDecidedOnAFullDiskAndNewWorkIsRolledBack() {
+        CrashableNode node = new CrashableNode();
+        Stream.of("committed", "returned", "refused")
+                .forEach(text -> node.client.queues().send("in", text + PADDING.repeat(6)));
+        node.settle();
+        List<Delivery<String>> got = node.receive("in");
+        Relay relay = new Relay(true, "out");
+        for (int i = 0; i < 2; i++) {
+            node.transactions.branches().prepare(Relay.xid(i), relay.work(got.subList(i, i + 1)));
+            node.settle();
+        }
+        fill(node);
+        TransactionWork refused = relay.work(got.subList(2, 3));
+        assertThatThrownBy(() -> node.transactions.execute(node.deferred.nextId(), refused))
+                .isInstanceOfSatisfying(
+                        MpregStorageException.class,
+                        e -> assertThat(TransactionClient.isRolledBack(e)).isTrue());
+        assertThat(node.transactions.branches().commit(Relay.xid(0)))
+                .isEqualTo(BranchState.COMMITTED);
+        assertThat(node.transactions.branches().rollback(Relay.xid(1)))
+                .isEqualTo(BranchState.ROLLED_BACK);
+        assertThat(node.waiting("out")).isEmpty();
+        node.advance(3);
+        node.restart();
+        assertThat(node.transactions.branches().recover()).isEmpty();
+        node.disk.files(100);
+        node.advance(10);
+        assertThat(node.waiting("out")).singleElement().asString().startsWith("committed");
+        assertThat(node.waiting("in")).hasSize(2).noneMatch(text -> text.startsWith("committed"));
+        assertThat(node.metric("transactions.open")).isZero();
+    }
+
+    @Test
+    void aCommitOnAFullDiskIsKeptAndFinishedWhenThereIsRoom() {
+        CrashableNode node = new CrashableNode();
+        List<DeferredOperation> orders = orders(node);
+        Ulid id = node.deferred.nextId();
+        node.transactions.prepare(id, orders);
+        node.settle();
+        fill(node);
         assertFails(ErrorCode.STORAGE_FULL, () -> node.prepare(node.send("a", PADDING.repeat(6))));
         assertThat(node.transactions.commit(id)).isTrue();
         assertThat(stored(node)).isEmpty();
