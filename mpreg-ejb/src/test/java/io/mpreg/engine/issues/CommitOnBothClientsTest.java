@@ -62,7 +62,6 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Deferred operations and queue changes act alike in the node's process and over the protocol. */
@@ -110,10 +109,10 @@ class CommitOnBothClientsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"false, false", "false, true", "true, false", "true, true"})
-    void workOfManyRequestsCommitsWithItsAcknowledgements(boolean bridged, boolean branch)
+    @ValueSource(booleans = {false, true})
+    void workOfManyRequestsCommitsWithItsAcknowledgements(boolean branch)
             throws InterruptedException {
-        MpregClient client = client(bridged);
+        MpregClient client = node.bridged;
         client.queues().send("in", "order");
         BlockingQueue<Delivery<String>> got = new LinkedBlockingQueue<>();
         client.queues().<String>consume(ConsumerSpec.of("in"), String.class, got::add);

@@ -233,6 +233,17 @@ class BranchTest {
     }
 
     @Test
+    void aCommitWithoutSendsIsForcedToo() {
+        for (int i = 0; i < 4; i++) {
+            TransactionWork work = new Relay(false).work(received("order"));
+            node.transactions.execute(node.deferred.nextId(), work);
+            node.restart();
+            node.advance(2);
+            assertThat(node.waiting("in")).isEmpty();
+        }
+    }
+
+    @Test
     void anAtomicCommitIsRecognisedAfterARestart() {
         Ulid id = node.deferred.nextId();
         TransactionWork work = relay.work(received("order"));

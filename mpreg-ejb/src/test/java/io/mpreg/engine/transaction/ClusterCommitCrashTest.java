@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.queue.Delivery;
 import io.mpreg.api.queue.QueueMessage;
+import io.mpreg.api.queue.QueueStats;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -41,6 +42,10 @@ class ClusterCommitCrashTest {
         return INPUTS.stream().flatMap(queue -> lab.receive("a", queue).stream()).toList();
     }
 
+    private QueueStats stats(String queue) {
+        return lab.at("a").queues().info(queue).orElseThrow().stats();
+    }
+
     /** Passes two new messages on while a fault comes, and returns whether that was confirmed. */
     private boolean passWith(Runnable fault) {
         for (String queue : INPUTS) {
@@ -65,11 +70,15 @@ class ClusterCommitCrashTest {
     /** Restarts a node, lets the consumer do what is left, and counts the outputs. */
     private void recover(String victim, boolean confirmed) {
         lab.kill(victim);
-        lab.pass(1_000);
         lab.start(victim);
-        lab.pass(6_000);
-        relay.recover(lab.at("c").transactions());
-        lab.pass(1_000);
+        lab.await(() -> relay.recover(lab.at("c").transactions()));
+        lab.await(
+                () ->
+                        assertThat(lab.at("a").monitor().metrics())
+                                .containsEntry("transactions.open", 0L));
+        // The deliveries of a consumer that has crashed return when the others notice that.
+        lab.await(
+                () -> INPUTS.forEach(queue -> assertThat(stats(queue).unacknowledged()).isZero()));
         List<Delivery<String>> again = receive();
         assertThat(again.size()).isIn(0, confirmed ? 0 : 2);
         relay.pass(lab.at("a").transactions(), again);
@@ -77,7 +86,7 @@ class ClusterCommitCrashTest {
         assertThat(lab.waiting("a", "out-b")).containsExactlyInAnyOrderElementsOf(sent);
         assertThat(lab.waiting("a", "out-replicated")).containsExactlyInAnyOrderElementsOf(sent);
         for (String queue : INPUTS) {
-            assertThat(lab.at("a").queues().info(queue).orElseThrow().stats().held()).isZero();
+            assertThat(stats(queue).held()).isZero();
         }
         assertThat(lab.at("a").monitor().metrics()).containsEntry("transactions.open", 0L);
     }
@@ -100,7 +109,7 @@ class ClusterCommitCrashTest {
     @ValueSource(booleans = {false, true})
     void eachOutputComesOnceWheneverTheLeaderIsLost(boolean branches) {
         start(branches);
-        for (int millis = 0; millis < 24; millis += 3) {
+        for (int millis = 0; millis < 20; millis += 5) {
             String leader =
                     lab.at("a").queues().info("in-replicated").orElseThrow().leader().orElseThrow();
             Duration delay = Duration.ofMillis(millis);

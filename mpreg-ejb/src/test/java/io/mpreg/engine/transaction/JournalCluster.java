@@ -1,6 +1,7 @@
 package io.mpreg.engine.transaction;
 
 import io.mpreg.api.MpregClient;
+import io.mpreg.api.MpregUnavailableException;
 import io.mpreg.api.codec.Codecs;
 import io.mpreg.api.queue.ConsumerSpec;
 import io.mpreg.api.queue.Delivery;
@@ -28,6 +29,9 @@ final class JournalCluster implements AutoCloseable {
     private final Map<String, HeapDisk> replicas = new HashMap<>();
     private final Map<String, MpregClient> clients = new HashMap<>();
 
+    /** Whether the journals work every 2 ms; long waits are cheaper without that. */
+    private boolean hurried = true;
+
     JournalCluster(long seed) {
         random = new Random(seed);
         nodes = new SimulatedNodes(seed, Path.of("unused"));
@@ -53,7 +57,7 @@ final class JournalCluster implements AutoCloseable {
     private void work(String id, SimJournal journal, Platform platform) {
         platform.timers()
                 .schedule(
-                        Duration.ofMillis(2),
+                        Duration.ofMillis(hurried ? 2 : 50),
                         () -> {
                             if (journal.crashed()) {
                                 nodes.network().isolate(id);
@@ -83,7 +87,23 @@ final class JournalCluster implements AutoCloseable {
     }
 
     void pass(long millis) {
-        nodes.advance(Duration.ofMillis(millis));
+        hurried = false;
+        nodes.advance(Duration.ofMillis(Math.max(0, millis - 100)));
+        hurried = true;
+        nodes.advance(Duration.ofMillis(Math.min(millis, 100)));
+    }
+
+    /** Lets time pass, 30 seconds at most, until a check passes. */
+    void await(Runnable check) {
+        for (int i = 0; i < 60; i++) {
+            try {
+                check.run();
+                return;
+            } catch (MpregUnavailableException | AssertionError notYet) {
+                pass(500);
+            }
+        }
+        check.run();
     }
 
     MpregClient at(String id) {
