@@ -90,6 +90,11 @@ public final class TransactionEngine implements AutoCloseable {
                 .forEach(one -> one.await("its application has stopped"));
     }
 
+    /** Returns whether a transaction of any owner has not ended. */
+    public boolean has(Ulid id) {
+        return table.find(id).isPresent();
+    }
+
     /** Passes each metric to a registry. */
     public void gauges(BiConsumer<String, Supplier<Long>> registry) {
         registry.accept("transactions.open", () -> table.all().count());

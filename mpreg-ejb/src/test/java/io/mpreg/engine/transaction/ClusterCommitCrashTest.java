@@ -2,14 +2,22 @@ package io.mpreg.engine.transaction;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.mpreg.api.Guarantee;
 import io.mpreg.api.MpregException;
+import io.mpreg.api.codec.Codecs;
+import io.mpreg.api.queue.ConsumerSpec;
 import io.mpreg.api.queue.Delivery;
 import io.mpreg.api.queue.QueueMessage;
 import io.mpreg.api.queue.QueueStats;
+import io.mpreg.api.queue.Refusal;
+import io.mpreg.api.transaction.DeferredOperations;
+import io.mpreg.api.transaction.TransactionWork;
+import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -21,7 +29,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ClusterCommitCrashTest {
     private static final List<String> INPUTS = List.of("in-b", "in-replicated");
 
-    private final JournalCluster lab = new JournalCluster(Long.getLong("mpreg.seed", 1));
+    private final JournalCluster lab = new JournalCluster(Long.getLong("mpreg.seed", 2));
     private final List<String> sent = new ArrayList<>();
     private Relay relay;
 
@@ -60,7 +68,7 @@ class ClusterCommitCrashTest {
             relay.pass(lab.at("a").transactions(), got);
             return true;
         } catch (MpregException e) {
-            got.forEach(one -> one.nack("failed"));
+            got.forEach(one -> one.nack(Refusal.release()));
             return false;
         } finally {
             lab.pass(100);
@@ -77,8 +85,7 @@ class ClusterCommitCrashTest {
                         assertThat(lab.at("a").monitor().metrics())
                                 .containsEntry("transactions.open", 0L));
         // The deliveries of a consumer that has crashed return when the others notice that.
-        lab.await(
-                () -> INPUTS.forEach(queue -> assertThat(stats(queue).unacknowledged()).isZero()));
+        lab.await(() -> INPUTS.forEach(queue -> assertThat(stats(queue).inFlight()).isZero()));
         List<Delivery<String>> again = receive();
         assertThat(again.size()).isIn(0, confirmed ? 0 : 2);
         relay.pass(lab.at("a").transactions(), again);
@@ -103,6 +110,34 @@ class ClusterCommitCrashTest {
             assertThat(crashed || (confirmed && after > 2)).isTrue();
             recover(victim, confirmed);
         }
+    }
+
+    @Test
+    void anOutputThatIsSentExactlyOnceDoesNotComeAgainAfterItsAcknowledgement() {
+        lab.create("b", "out", 1);
+        DeferredOperations deferred = new DeferredOperations(Codecs.plain(), Clock.systemUTC());
+        QueueMessage once = QueueMessage.of("once").guarantee(Guarantee.EXACTLY_ONCE);
+        TransactionWork work = new TransactionWork(List.of(deferred.send("out", once)), List.of());
+        List<String> got = new ArrayList<>();
+        lab.at("b")
+                .queues()
+                .<String>consume(
+                        ConsumerSpec.of("out").autoAck(true),
+                        String.class,
+                        one -> {
+                            got.add(one.body());
+                            // Node a will not learn for good that its parked message has arrived.
+                            lab.journal("a").crashAfter(0);
+                        });
+        lab.at("a").transactions().execute(deferred.nextId(), work);
+        lab.pass(100);
+        assertThat(got).hasSize(1);
+        for (String node : List.of("b", "a")) {
+            lab.kill(node);
+            lab.start(node);
+        }
+        lab.pass(10_000);
+        assertThat(lab.waiting("c", "out")).isEmpty();
     }
 
     @ParameterizedTest
