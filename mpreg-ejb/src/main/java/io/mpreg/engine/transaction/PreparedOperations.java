@@ -5,12 +5,14 @@ import io.mpreg.api.MpregException;
 import io.mpreg.api.Ulid;
 import io.mpreg.api.queue.Durability;
 import io.mpreg.api.transaction.DeferredOperation;
+import io.mpreg.api.transaction.UndecidedTransaction;
 import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.queue.DeferredSends;
 import io.mpreg.wire.text.LogText;
 import io.mpreg.wire.transaction.TimeLeft;
 import io.mpreg.wire.transaction.TransientRefusals;
 import java.lang.System.Logger;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
@@ -58,6 +60,18 @@ final class PreparedOperations {
 
     List<DeferredOperation> list() {
         return operations.stream().map(AdmittedOperation::operation).toList();
+    }
+
+    /** Describes the transaction for an operator who must decide it. */
+    UndecidedTransaction undecided(String reason) {
+        return new UndecidedTransaction(
+                id,
+                sender.application(),
+                sender.principal(),
+                Instant.ofEpochMilli(since),
+                reason,
+                operations.size(),
+                listed(operations.stream().map(one -> one.operation().target())));
     }
 
     /**

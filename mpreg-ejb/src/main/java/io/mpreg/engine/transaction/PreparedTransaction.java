@@ -12,7 +12,6 @@ import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.queue.spi.hold.HoldId;
 import io.mpreg.engine.queue.spi.hold.HoldPart;
 import io.mpreg.engine.transaction.TransactionNotes.Mark;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -372,16 +371,7 @@ final class PreparedTransaction {
             TransactionMessages.waits(head.get(), reason);
             return;
         }
-        List<DeferredOperation> all = operations.list();
-        UndecidedTransaction listed =
-                new UndecidedTransaction(
-                        id,
-                        sender.application(),
-                        sender.principal(),
-                        Instant.ofEpochMilli(since),
-                        reason,
-                        all.size(),
-                        PreparedOperations.listed(all.stream().map(DeferredOperation::target)));
+        UndecidedTransaction listed = operations.undecided(reason);
         held = listed;
         TransactionMessages.waits(listed);
     }

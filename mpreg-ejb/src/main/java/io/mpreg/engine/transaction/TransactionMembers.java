@@ -4,6 +4,7 @@ import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.engine.cluster.Cluster;
 import io.mpreg.engine.cluster.Questions;
+import io.mpreg.engine.cluster.spi.Member;
 import io.mpreg.engine.cluster.spi.MemberAnswers;
 import io.mpreg.engine.cluster.spi.MemberQuestion;
 import io.mpreg.engine.cluster.spi.Standing;
@@ -36,12 +37,8 @@ final class TransactionMembers {
 
     /** Asks the member with a node id. An answer that does not come in time is UNAVAILABLE. */
     <Q, A> A ask(String node, MemberQuestion<Q, A> question, Q request) {
-        var member =
-                cluster.stream()
-                        .flatMap(all -> all.members().stream())
-                        .filter(one -> one.node().equals(node))
-                        .reduce((earlier, later) -> later)
-                        .orElseThrow(() -> silence(Set.of(node)));
+        Member member =
+                cluster.flatMap(all -> all.member(node)).orElseThrow(() -> silence(Set.of(node)));
         try {
             return questions.await(questions.ask(member, question, request));
         } catch (MpregException e) {
