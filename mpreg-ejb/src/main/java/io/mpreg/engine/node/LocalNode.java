@@ -4,6 +4,7 @@ import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregClient;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.NodeInfo;
+import io.mpreg.api.Ulid;
 import io.mpreg.api.codec.ValueCodec;
 import io.mpreg.api.spi.Identity;
 import io.mpreg.api.spi.MpregNode;
@@ -208,6 +209,11 @@ public final class LocalNode implements MpregNode, AutoCloseable {
      */
     public Optional<ClusterRepair> repair() {
         return ClusterRepair.of(systems);
+    }
+
+    /** Returns whether this node coordinates a transaction, of any owner, that has not ended. */
+    public boolean hasTransaction(Ulid id) {
+        return systems.transactions().has(id);
     }
 
     /**

@@ -3,7 +3,14 @@ package io.mpreg.engine.admin;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.mpreg.api.Payload;
+import io.mpreg.api.Ulid;
+import io.mpreg.api.queue.Consumer;
+import io.mpreg.api.queue.QueueClient;
+import io.mpreg.api.transaction.Acknowledgement;
+import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.node.SimulatedFederation;
+import io.mpreg.engine.queue.spi.hold.HoldId;
+import io.mpreg.engine.queue.spi.hold.QueueHolds;
 import io.mpreg.engine.system.NodeIdentity;
 import io.mpreg.engine.system.NodeSettings;
 import io.mpreg.wire.Fields;
@@ -44,6 +51,7 @@ class RecordedRestTest extends RestFixture {
     static final List<String> FILES =
             List.of(
                     "queues",
+                    "holds",
                     "streams",
                     "systems",
                     "locks",
@@ -231,10 +239,28 @@ class RecordedRestTest extends RestFixture {
             case "connect" ->
                     connect(words[1], words[2].substring(1, words[2].length() - 1).split("} \\{"));
             case "dead-letters" -> kill(words[1], words[2].split(" ", -1));
+            case "hold" -> hold(names[0], names[1], Ulid.parse(names[2]));
             case "network-times" -> timed = true;
             case "mask" -> masked = List.of(names);
             default -> throw new IllegalArgumentException(line);
         }
+    }
+
+    /** Holds a new message for a transaction of which its coordinator knows nothing. */
+    private void hold(String queue, String coordinator, Ulid transaction) {
+        QueueClient client = nodes.client(at).queues();
+        client.send(queue, 1);
+        List<Acknowledgement> got = new ArrayList<>();
+        Consumer consumer =
+                client.consume(queue, Integer.class, one -> got.add(Acknowledgement.of(one)));
+        pass(200);
+        QueueHolds holds = nodes.node(at).queues().holds();
+        nodes.await(
+                holds.hold(
+                        Caller.local("test"),
+                        new HoldId(transaction, coordinator),
+                        holds.locate(got).get(0)));
+        consumer.close();
     }
 
     private void federate(String own, String other) {

@@ -12,6 +12,7 @@ import io.mpreg.wire.SizeText;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -93,6 +94,54 @@ public final class QueueCommands extends BaseCommand {
                         .texts("name", "application", "address", "user", "node")
                         .number("unacked", "unacknowledged")
                         .numbers("prefetch"));
+    }
+
+    @Command(description = "Lists the transactions that hold messages of a queue.")
+    void holds(@Parameters(paramLabel = "QUEUE") String queue, @Mixin ListOptions options) {
+        terminal.table(
+                rest().list(path("queues", queue, "holds"), options.query(), options.limit),
+                new Table()
+                        .texts("transaction", "coordinator", "node")
+                        .numbers("messages")
+                        .time("since", "heldAt"));
+    }
+
+    /** The ways to end a hold, named as in the path. */
+    enum Ending {
+        COMMIT,
+        ROLLBACK
+    }
+
+    @Command(
+            name = "end-hold",
+            description = "Ends the hold of a transaction whose node has lost its data.")
+    void endHold(
+            @Parameters(index = "0", paramLabel = "QUEUE") String queue,
+            @Parameters(index = "1", paramLabel = "TRANSACTION") String transaction,
+            @Parameters(
+                            index = "2",
+                            paramLabel = "commit|rollback",
+                            description = "Acknowledges its messages, or delivers them again.")
+                    Ending ending,
+            @Mixin Confirmation confirmation) {
+        String effect = ending == Ending.COMMIT ? "acknowledged" : "delivered again";
+        confirmation.require(
+                terminal,
+                "The messages of "
+                        + queue
+                        + " that "
+                        + transaction
+                        + " holds will be "
+                        + effect
+                        + ".");
+        String verb = ending.name().toLowerCase(Locale.ROOT);
+        Row ended =
+                rest().send("POST", path("queues", queue, "holds", transaction, verb), Row.of());
+        terminal.result(ended, ended.text("messages") + " messages are " + effect + ".");
+        if (!ended.text("unanswered").isEmpty()) {
+            terminal.note(
+                    "No answer from " + ended.text("unanswered") + "; see 'mpreg queue holds'.");
+        }
     }
 
     @Command(description = "Creates a queue.")

@@ -159,6 +159,9 @@ final class QueueResource {
         if (!selectors.isEmpty()) {
             row.with("selectors", selectors);
         }
+        if (gauges.held() > 0) {
+            row.with("held", gauges.held());
+        }
         return row.with("settings", settings(info))
                 .with("etag", etag(info))
                 .with("bindings", showsPatterns(in, name) ? queues.patterns(name) : List.of())

@@ -80,6 +80,11 @@ public final class Routes {
         add("GET /queues/{queue}/consumers", consumers::list);
         addAtQueue("DELETE /queues/{queue}/consumers/{consumer}", ConsumerResource::disconnect);
 
+        HoldResource holds = new HoldResource(steps);
+        add("GET /queues/{queue}/holds", holds::list);
+        add("POST /queues/{queue}/holds/{transaction}/commit", holds::commit);
+        add("POST /queues/{queue}/holds/{transaction}/rollback", holds::rollBack);
+
         addAtQueue("GET /queues/{queue}/stream", StreamResource::read);
         add("POST /queues/{queue}/groups/seek", StreamResource::seek);
         add("POST /queues/{queue}/groups/delete", StreamResource::deleteGroup);
