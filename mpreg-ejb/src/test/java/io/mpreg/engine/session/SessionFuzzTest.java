@@ -136,8 +136,10 @@ class SessionFuzzTest {
             node.cache.regions().forEach(r -> node.connect().ok("cache.clear", "region", r));
         }
         assertThat(RpcProbe.openRequests(node.rpc)).isZero();
-        // A durable name outlasts its connection.
-        assertThat(node.exchange.subscriptionViews()).noneMatch(view -> view.attached());
+        // Durable names stay for a while.
+        node.time.advance(Duration.ofDays(2));
+        node.settle();
+        assertThat(node.exchange.subscriptionViews()).isEmpty();
     }
 
     @Test
@@ -163,8 +165,7 @@ class SessionFuzzTest {
         // Durable names stay for a while.
         node.time.advance(Duration.ofDays(2));
         node.settle();
-        // A durable name outlasts its connection.
-        assertThat(node.exchange.subscriptionViews()).noneMatch(view -> view.attached());
+        assertThat(node.exchange.statistics().subscriptions()).isZero();
     }
 
     private static byte[] broken(byte[] frame, Random random) {
