@@ -10,6 +10,7 @@ import io.mpreg.engine.gate.Denials;
 import io.mpreg.engine.metric.Metric;
 import io.mpreg.engine.metric.MetricSink;
 import io.mpreg.engine.metric.Metrics;
+import io.mpreg.engine.queue.spi.OwnerSettings;
 import io.mpreg.engine.queue.spi.QueueGauges;
 import io.mpreg.engine.session.Sessions;
 import java.util.List;
@@ -31,7 +32,7 @@ final class SystemMetrics {
                     Map<String, QueueGauges> queues = systems.queues().gauges();
                     // Each name would be a series of its own, and there may be one for each
                     // request.
-                    queues.keySet().removeIf(TemporaryQueue::isTemporary);
+                    queues.keySet().removeIf(SystemMetrics::isTemporaryOrParksForOne);
                     queues.forEach((name, gauges) -> queue(out, name, gauges));
                     streams.report(out, queues);
                 });
@@ -66,6 +67,11 @@ final class SystemMetrics {
                     out.value(Metric.TRANSACTIONS_UNDECIDED, systems.transactions().undecided());
                     out.value(Metric.TRANSACTIONS_BRANCHES, systems.transactions().branches());
                 });
+    }
+
+    private static boolean isTemporaryOrParksForOne(String queue) {
+        return TemporaryQueue.isTemporary(queue)
+                || queue.startsWith(OwnerSettings.PARKED + TemporaryQueue.PREFIX);
     }
 
     private static void queue(MetricSink out, String name, QueueGauges queue) {

@@ -2,9 +2,14 @@ package io.mpreg.engine.admin;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.mpreg.api.Payload;
+import io.mpreg.api.Ulid;
 import io.mpreg.api.queue.ConsumerSpec;
 import io.mpreg.api.queue.Delivery;
+import io.mpreg.api.queue.QueueMessage;
 import io.mpreg.api.queue.QueueType;
+import io.mpreg.api.transaction.DeferredOperation;
+import io.mpreg.api.transaction.TransactionWork;
 import io.mpreg.engine.metric.Metric;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,6 +29,21 @@ class ScrapeTest extends RestFixture {
     void aTemporaryQueueAddsNoSeries() {
         nodes.client("a").queues().createTemporary(QueueType.FIFO);
         assertThat(scrape().toString()).doesNotContain("mpreg.temporary.");
+    }
+
+    @Test
+    void aCommittedReplyToATemporaryQueueOfAnotherNodeAddsNoSeries() {
+        stop();
+        start("b", "c");
+        at = "b";
+        String name = nodes.client("c").queues().createTemporary(QueueType.FIFO).name();
+        var reply =
+                new DeferredOperation.Send(
+                        new Ulid(1, 1), name, QueueMessage.of(Payload.json("1")));
+        nodes.client("b")
+                .transactions()
+                .execute(new Ulid(1, 0), new TransactionWork(List.of(reply), List.of()));
+        assertThat(scrape()).noneMatch(line -> line.contains(name));
     }
 
     private void assertScraped(String... lines) {
