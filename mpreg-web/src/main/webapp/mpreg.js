@@ -42,6 +42,8 @@ const LEASE_MS = 10_000;
 /** The part of a lease that its holder gives up, for late timers and for clocks that run at different rates. */
 const LEASE_MARGIN = 0.1;
 const LOCK_RETRY_MS = 1000;
+/** The close code of a connection that the client gives up for another. */
+const RECONNECTING = 4000;
 const DRAIN_POLL_MS = 20;
 const ACK_RETRY_MS = 1000;
 /** The features of a node without which it would ignore an option. */
@@ -1113,17 +1115,21 @@ export class Mpreg {
    * @returns {Promise<Registration & {name: string, ended: Promise<MpregError|null>}>}
    */
   async createTemporaryQueue(type = "FIFO") {
-    const temporary = { fields: {}, resolve: (_failure) => {} };
+    const temporary = { fields: {}, closed: false, resolve: (_failure) => {} };
     const ended = new Promise((resolve) => (temporary.resolve = resolve));
     const { queue: name } = await this.#request("temporary.create", { type }, {}, ({ queue, key }) => {
       temporary.fields = { queue, key };
       this.#temporaries.set(queue, temporary);
     });
     const close = async () => {
-      if (!this.#temporaries.delete(name)) {
+      if (temporary.closed || !this.#temporaries.has(name)) {
         return false;
       }
-      await this.#unregister("queue.delete", { queue: name });
+      temporary.closed = true;
+      // Without a connection it stays listed, so that the next one resumes and deletes it.
+      if (this.#state === "connected") {
+        await this.#deleteTemporary(name);
+      }
       temporary.resolve(null);
       return true;
     };
@@ -2096,7 +2102,7 @@ export class Mpreg {
       await this.#restore();
     } catch (failure) {
       if (this.#socket === socket) {
-        socket.close(1000, "");
+        socket.close(RECONNECTING, "");
         this.#lost(socket, 1006, String(failure.message));
       }
       return;
@@ -2175,7 +2181,11 @@ export class Mpreg {
           placed: (reply) => (subscription.truncated ||= reply.truncated),
         };
       }),
-      ...of(this.#temporaries, ({ fields }) => ({ op: "temporary.resume", fields })),
+      ...of(this.#temporaries, (temporary) => ({
+        op: "temporary.resume",
+        fields: temporary.fields,
+        placed: () => temporary.closed && this.#deleteTemporary(temporary.fields.queue).catch(() => {}),
+      })),
       ...of(this.#consumers, ({ op, fields }) => ({ op, fields })),
       ...of(this.#functions, (provided) => ({
         op: "rpc.register",
@@ -2287,7 +2297,7 @@ export class Mpreg {
     const socket = this.#socket;
     if (this.#missed >= MISSED_BEATS && socket) {
       this.#lost(socket, 1006, "the node does not answer pings");
-      socket.close();
+      socket.close(RECONNECTING, "");
       return;
     }
     this.#nextBeat();
@@ -2556,6 +2566,17 @@ export class Mpreg {
       this.#subscriptions.delete(subscription.fields.subscription);
     }
     subscription.resolve(failure);
+  }
+
+  async #deleteTemporary(name) {
+    try {
+      await this.request("queue.delete", { queue: name });
+      this.#temporaries.delete(name);
+    } catch (failure) {
+      if (failure.code !== UNAVAILABLE) {
+        throw failure;
+      }
+    }
   }
 
   #endTemporary(name, failure) {

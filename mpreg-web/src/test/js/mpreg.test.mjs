@@ -336,6 +336,19 @@ test("a temporary queue is resumed before its consumer, until the node ends it",
   assert.equal(await queue.close(), false);
 });
 
+test("a temporary queue that is closed without a connection is deleted on the next one", async () => {
+  const it = node({ "temporary.create": () => ({ queue: "mpreg.temporary.1", key: "k" }) });
+  const mpreg = await it.connect();
+  const queue = await mpreg.createTemporaryQueue();
+  it.last().end(1006);
+  assert.equal(await queue.close(), true);
+  await mpreg.request("ping");
+  await mpreg.request("ping");
+  it.last().end(1006);
+  await mpreg.request("ping");
+  assert.deepEqual(it.ops().filter((op) => op.includes(".")), ["temporary.create", "temporary.resume", "queue.delete"]);
+});
+
 test("a subscription whose reply is late is taken back", async () => {
   const it = node({ subscribe: () => null });
   const mpreg = await it.connect();
@@ -530,6 +543,7 @@ test("replaces a connection that does not answer pings", async () => {
   silent.on = false;
   await mpreg.publish("a");
   assert.equal(it.sockets[0].ended, true);
+  assert.equal(it.sockets[0].closedWith, 4000);
   assert(it.sockets.length >= 2);
   mpreg.close();
 });

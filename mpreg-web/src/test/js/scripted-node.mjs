@@ -41,7 +41,8 @@ export function node(answers = {}) {
       this.ended = true;
       this.onclose({ code, reason });
     }
-    close() {
+    close(code) {
+      this.closedWith = code;
       if (!this.ended) {
         setTimeout(() => this.end(1000));
       }

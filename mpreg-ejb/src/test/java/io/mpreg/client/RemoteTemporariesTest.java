@@ -103,6 +103,33 @@ class RemoteTemporariesTest {
     }
 
     @Test
+    void itOutlastsALinkThatTheClientGivesUpForItsSilence() {
+        Session former = ann.session;
+        ann.stalled = true;
+        while (ann.stalled) {
+            pass(Duration.ofSeconds(1));
+        }
+        pass(Duration.ofSeconds(40));
+        operator.send(queue.name(), 1);
+        pass(Duration.ofSeconds(1));
+
+        assertThat(ann.session).isNotSameAs(former);
+        assertThat(got).containsExactly(1);
+        assertThat(queue.ended()).isNotDone();
+    }
+
+    @Test
+    void aCloseWithoutALinkReachesTheNodeAndTheConsumersOnTheNextOne() {
+        ann.cut();
+        queue.close();
+        ann.away = false;
+        pass(Duration.ofSeconds(5));
+
+        assertThat(operator.list()).isEmpty();
+        fails(ErrorCode.NOT_FOUND, () -> consumer.ended().toCompletableFuture().getNow(null));
+    }
+
+    @Test
     void aClientThatReturnsTooLateLearnsOfTheEnd() {
         ann.cut();
         ann.session.closed("cut");
@@ -185,6 +212,10 @@ class RemoteTemporariesTest {
         final String user;
         final RemoteMpregClient client;
         boolean away;
+
+        /** True while the node's frames do not arrive, until the client closes the link. */
+        boolean stalled;
+
         Session session;
         Link.Inbound inbound;
 
@@ -210,7 +241,15 @@ class RemoteTemporariesTest {
             if (away) {
                 return CompletableFuture.failedFuture(ClientFailures.unavailable("no way"));
             }
-            Session opened = nodes.connect(user, Set.of(), to::frame);
+            Session opened =
+                    nodes.connect(
+                            user,
+                            Set.of(),
+                            frame -> {
+                                if (!stalled) {
+                                    to.frame(frame);
+                                }
+                            });
             session = opened;
             inbound = to;
             return CompletableFuture.completedFuture(
@@ -223,7 +262,13 @@ class RemoteTemporariesTest {
 
                         @Override
                         public void close() {
-                            opened.closed("closed", CloseCode.NORMAL);
+                            close(CloseCode.NORMAL);
+                        }
+
+                        @Override
+                        public void close(int code) {
+                            stalled = false;
+                            opened.closed("closed", code);
                             to.closed("closed");
                         }
                     });

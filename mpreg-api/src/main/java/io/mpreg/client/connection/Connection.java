@@ -262,7 +262,7 @@ public final class Connection implements AutoCloseable {
     void dropLink() {
         LinkAttempt attempt = links.usable();
         if (attempt != null) {
-            attempt.end();
+            attempt.giveUp("closed by the client");
         }
     }
 

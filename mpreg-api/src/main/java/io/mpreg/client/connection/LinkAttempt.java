@@ -10,6 +10,7 @@ import io.mpreg.client.request.LinkTerms;
 import io.mpreg.client.request.Request;
 import io.mpreg.wire.Fields;
 import io.mpreg.wire.bin.Feature;
+import io.mpreg.wire.ws.CloseCode;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
@@ -107,7 +108,7 @@ final class LinkAttempt implements Link.Inbound {
                         settings.missedBeats(),
                         connector.target(),
                         () -> direct(Request.op("ping")),
-                        this::end);
+                        () -> giveUp("it has not answered pings"));
         this.heartbeatInterval = settings.heartbeat();
     }
 
@@ -166,7 +167,7 @@ final class LinkAttempt implements Link.Inbound {
                                         System.Logger.Level.DEBUG,
                                         "the hello request failed",
                                         failure);
-                                end("the hello request failed: " + failure.getMessage());
+                                giveUp("the hello request failed: " + failure.getMessage());
                             }
                         });
     }
@@ -263,7 +264,7 @@ final class LinkAttempt implements Link.Inbound {
                                                             && entry.isFor(number + 1))) {
                         endWhenDrained(patience.minus(DRAIN_POLL));
                     } else {
-                        end("the node is leaving");
+                        end("the node is leaving", CloseCode.NORMAL);
                     }
                 });
     }
@@ -343,14 +344,19 @@ final class LinkAttempt implements Link.Inbound {
     }
 
     void end() {
-        end("closed by the client");
+        end("closed by the client", CloseCode.NORMAL);
     }
 
-    private void end(String reason) {
+    /** Ends the link of a client that goes on, so that the node keeps its temporary queues. */
+    void giveUp(String reason) {
+        end(reason, CloseCode.RECONNECTING);
+    }
+
+    private void end(String reason, int code) {
         Link way = link;
         closed(reason);
         if (way != null) {
-            way.close();
+            way.close(code);
         }
     }
 

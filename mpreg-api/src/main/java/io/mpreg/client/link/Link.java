@@ -39,6 +39,11 @@ public interface Link {
     /** Closes the link and calls {@link Inbound#closed}, unless it has been called already. */
     void close();
 
+    /** Like {@link #close()}, with a close code for the node if the link can carry one. */
+    default void close(int code) {
+        close();
+    }
+
     /** The receiver of a link's events. Calls never overlap. */
     interface Inbound {
 

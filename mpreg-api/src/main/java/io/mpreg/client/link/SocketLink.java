@@ -390,12 +390,17 @@ final class SocketLink implements Link, FrameReader.Sink {
 
     @Override
     public void close() {
+        close(CloseCode.NORMAL);
+    }
+
+    @Override
+    public void close(int code) {
         if (!over.compareAndSet(false, true)) {
             return;
         }
         boolean mine;
         synchronized (lock) {
-            queue.addClose(CloseCode.NORMAL);
+            queue.addClose(code);
             mine = begin();
         }
         closeRequested = true;

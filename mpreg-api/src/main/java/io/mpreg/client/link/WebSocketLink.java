@@ -1,6 +1,7 @@
 package io.mpreg.client.link;
 
 import io.mpreg.client.request.ClientFailures;
+import io.mpreg.wire.ws.CloseCode;
 import java.io.ByteArrayOutputStream;
 import java.net.http.WebSocket;
 import java.nio.ByteBuffer;
@@ -152,11 +153,15 @@ final class WebSocketLink implements Link, WebSocket.Listener {
 
     @Override
     public void close() {
+        close(CloseCode.NORMAL);
+    }
+
+    @Override
+    public void close(int code) {
         WebSocket way = socket;
         if (over.compareAndSet(false, true)) {
             if (way != null) {
-                way.sendClose(WebSocket.NORMAL_CLOSURE, "")
-                        .whenComplete((done, failure) -> way.abort());
+                way.sendClose(code, "").whenComplete((done, failure) -> way.abort());
             }
             inbound.closed("closed");
         }

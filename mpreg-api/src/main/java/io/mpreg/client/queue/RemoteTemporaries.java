@@ -102,7 +102,9 @@ final class RemoteTemporaries {
                                     refused(ClientFailures.unwrapped(failure));
                                 } else if (!live.containsKey(name())) {
                                     // It was closed while the link could not take its deletion.
-                                    var unused = connection.requestEarly(deletion());
+                                    connection
+                                            .requestEarly(deletion())
+                                            .thenRun(() -> connection.registrations().remove(this));
                                 }
                                 return true;
                             });
@@ -137,11 +139,13 @@ final class RemoteTemporaries {
             }
         }
 
-        /* Without a link the node ends the queue, because no session claims it. */
+        /* Until the node has confirmed the deletion, each new link claims the queue to repeat it. */
         @Override
         public void close() {
-            if (quit()) {
-                var unused = Deregistration.send(connection, deletion());
+            if (live.remove(name(), this)) {
+                if (Deregistration.send(connection, deletion()).isPresent()) {
+                    connection.registrations().remove(this);
+                }
                 ended.complete(null);
             }
         }

@@ -23,6 +23,9 @@ public final class CloseCode {
     public static final int INTERNAL_ERROR = 1011;
     public static final int TRY_LATER = 1013;
 
+    /** The client gives a connection up, and will come back on another. */
+    public static final int RECONNECTING = 4000;
+
     private static final int LAST_ASSIGNED = 1014;
     private static final int FIRST_REGISTERED = 3000;
     private static final int LAST = 4999;

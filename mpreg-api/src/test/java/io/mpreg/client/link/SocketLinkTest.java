@@ -14,6 +14,7 @@ import io.mpreg.client.RawServer;
 import io.mpreg.client.request.Request;
 import io.mpreg.wire.bin.BinaryReader;
 import io.mpreg.wire.bin.StringCache;
+import io.mpreg.wire.ws.CloseCode;
 import java.io.ByteArrayOutputStream;
 import java.time.Duration;
 import java.util.Arrays;
@@ -319,6 +320,12 @@ class SocketLinkTest {
         assertThat(noted.end()).isEqualTo("closed by the node with 1001: bye");
         assertThatThrownBy(() -> link.send(new byte[1]))
                 .isInstanceOf(MpregUnavailableException.class);
+    }
+
+    @Test
+    void tellsTheNodeThatItsClientWillComeBack() throws Exception {
+        open().close(CloseCode.RECONNECTING);
+        assertThat(server.next().payload()).isEqualTo(new byte[] {0x0F, (byte) 0xA0});
     }
 
     @Test

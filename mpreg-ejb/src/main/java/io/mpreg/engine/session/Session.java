@@ -165,21 +165,21 @@ public final class Session implements FrameReceiver {
     @Override
     public void failed(Throwable failure) {
         LOG.log(Level.DEBUG, "a client connection failed", LogText.of(failure));
-        core.closed(String.valueOf(failure), false);
+        core.closed(String.valueOf(failure), false, false);
     }
 
     @Override
     public void closed(String reason) {
-        core.closed(reason, false);
+        core.closed(reason, false, false);
     }
 
     @Override
     public void closed(String reason, int code) {
-        core.closed(
-                reason,
+        boolean last =
                 code == CloseCode.NORMAL
                         || code == CloseCode.GOING_AWAY
-                        || code == CloseCode.NO_STATUS);
+                        || code == CloseCode.NO_STATUS;
+        core.closed(reason, last || code == CloseCode.RECONNECTING, last);
     }
 
     private void releaseMemory() {

@@ -327,7 +327,7 @@ public final class SessionCore {
                         "MPREG-1500: session " + id + " is closed after an internal error",
                         LogText.of(failure));
             }
-            closed("the node failed: " + failure, true);
+            closed("the node failed: " + failure, true, false);
         }
     }
 
@@ -454,10 +454,11 @@ public final class SessionCore {
      * running invocations count as lost, and open requests are abandoned.
      *
      * @param orderly true if the client or the node has ended it on purpose
+     * @param last true if the client will not come back on another connection
      */
-    public void closed(String reason, boolean orderly) {
+    public void closed(String reason, boolean orderly, boolean last) {
         if (markClosed(reason, !orderly && !endExpected)) {
-            closedByClient = orderly;
+            closedByClient = last;
             cleanUpLater();
         }
     }
@@ -472,7 +473,7 @@ public final class SessionCore {
         return broken;
     }
 
-    /** Returns whether the session has ended in order, and not by a decision of the node. */
+    /** Returns whether the session was closed by a client that will not come back. */
     public boolean isClosedByClient() {
         return closedByClient;
     }
