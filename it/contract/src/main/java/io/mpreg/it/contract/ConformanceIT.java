@@ -81,6 +81,20 @@ public class ConformanceIT {
         }
     }
 
+    /* WildFly has another version of the selector library in its own modules. */
+    @Test
+    void evaluatesSelectorsByItsOwnLibrary() throws Exception {
+        try (Protocol client = Protocol.connect()) {
+            client.ok(
+                    "subscribe", Map.of("patterns", List.of("selected"), "selector", "n + 1 > 2"));
+            for (String n : List.of("1", "2")) {
+                Map<String, String> headers = Map.of("n", n, "mpreg.types", "n=int");
+                client.ok("publish", Map.of("topic", "selected", "payload", n, "headers", headers));
+            }
+            assertThat(client.push()).containsEntry("payload", "2");
+        }
+    }
+
     @Test
     void endsWithSixteenMalformedFramesInARow() throws Exception {
         try (Protocol client = Protocol.connect()) {
