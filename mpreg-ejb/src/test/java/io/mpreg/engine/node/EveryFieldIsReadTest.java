@@ -49,6 +49,8 @@ class EveryFieldIsReadTest {
                     Map.entry("operation", "'INCREMENT'"),
                     Map.entry("type", "'SET'"),
                     Map.entry("delivery", "'none'"),
+                    Map.entry("consumer", "'none'"),
+                    Map.entry("xid", "'1:00:01'"),
                     Map.entry("rule", "'strong'"),
                     Map.entry("cluster", "'west'"),
                     Map.entry("policy", "'near'"),
@@ -133,6 +135,9 @@ class EveryFieldIsReadTest {
                     case "commands[0]" -> "'name':'one','function':'mpreg.echo',";
                     case "after[0]" ->
                             "'dependency':'paid','type':'PUBSUB_MESSAGE','pattern':'a.b',";
+                    case "acknowledgements[0]" ->
+                            (next.equals("queue") ? "" : "'queue':'orders',")
+                                    + (next.equals("delivery") ? "" : "'delivery':'none',");
                     case "retry" -> next.equals("attempts") ? "" : "'attempts':2,";
                     case "compensate" -> next.equals("function") ? "" : "'function':'mpreg.echo',";
                     case "cacheable" -> next.equals("ttlMs") ? "" : "'ttlMs':1000,";
