@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.mpreg.api.Attachment;
 import io.mpreg.api.ErrorCode;
+import io.mpreg.api.Guarantee;
 import io.mpreg.api.Ulid;
 import io.mpreg.api.codec.ApplicationCodec;
 import io.mpreg.api.codec.Codecs;
@@ -12,10 +13,12 @@ import io.mpreg.api.queue.Consumer;
 import io.mpreg.api.queue.ConsumerSpec;
 import io.mpreg.api.queue.QueueBinding;
 import io.mpreg.api.queue.QueueClient;
+import io.mpreg.api.queue.QueueSpec;
 import io.mpreg.api.queue.QueueStats;
 import io.mpreg.api.queue.QueueType;
 import io.mpreg.api.queue.pull.PullConsumer;
 import io.mpreg.api.queue.temporary.TemporaryQueue;
+import io.mpreg.api.topic.Publication;
 import io.mpreg.api.transaction.Acknowledgement;
 import io.mpreg.api.transaction.BranchId;
 import io.mpreg.api.transaction.BranchState;
@@ -48,6 +51,7 @@ class RemoteTemporariesTest {
                             "mpreg.security.default=deny",
                             "mpreg.security.rule.a=allow subscribe on t.# to user:ann",
                             "mpreg.security.rule.b=allow consume on work to user:bob",
+                            "mpreg.security.rule.d=allow browse,monitor,call on # to user:sue",
                             "mpreg.security.rule.c=allow all on # to application:operator"));
     private final QueueClient operator = nodes.node().client("operator", Codecs.plain()).queues();
     private final Line ann = new Line("ann");
@@ -79,13 +83,20 @@ class RemoteTemporariesTest {
         }
     }
 
+    private void publish(int number) {
+        nodes.node()
+                .client("operator", Codecs.plain())
+                .topics()
+                .publish(Publication.on("t.a").payload(number).guarantee(Guarantee.AT_LEAST_ONCE));
+    }
+
     @Test
     void itKeepsItsMessagesAndBindingsThroughABreakWhetherOrNotTheNodeHasNoticed() {
         ann.client.queues().bind(QueueBinding.of(queue.name(), "t.#"));
         ann.cut();
         ann.session.closed("cut");
         pass(Duration.ofSeconds(10));
-        operator.sendVia("t.a", 1);
+        publish(1);
         ann.away = false;
         pass(Duration.ofSeconds(40));
 
@@ -95,7 +106,7 @@ class RemoteTemporariesTest {
         pass(Duration.ofSeconds(1));
         former.closed("cut");
         pass(Duration.ofSeconds(40));
-        operator.sendVia("t.a", 2);
+        publish(2);
         pass(Duration.ofSeconds(1));
 
         assertThat(got).containsExactly(1, 2);
@@ -156,6 +167,26 @@ class RemoteTemporariesTest {
         pass(Duration.ofMillis(10));
         assertThat(last.ended()).isCompleted();
         assertThat(operator.list()).isEmpty();
+    }
+
+    @Test
+    void itsClientLearnsThatItHasOverflowed() {
+        consumer.close();
+        ann.client.queues().configure(QueueSpec.builder(queue.name()).maxDepth(1).build());
+        ann.client.queues().bind(QueueBinding.of(queue.name(), "t.#"));
+        publish(1);
+        publish(2);
+        pass(Duration.ofMillis(10));
+        fails(ErrorCode.LIMIT_REACHED, () -> queue.ended().toCompletableFuture().getNow(null));
+    }
+
+    @Test
+    void whoeverOverseesAllCallsDoesNotBrowseIt() {
+        try (RemoteMpregClient sue = new Line("sue").client) {
+            assertThat(sue.queues().info(queue.name())).isPresent();
+            fails(ErrorCode.FORBIDDEN, () -> sue.queues().browse(queue.name(), 1));
+            fails(ErrorCode.FORBIDDEN, () -> sue.queues().deadLetters(queue.name(), 1));
+        }
     }
 
     @Test

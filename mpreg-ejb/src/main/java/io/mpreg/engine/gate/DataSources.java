@@ -5,6 +5,7 @@ import io.mpreg.api.MpregRequestException;
 import io.mpreg.api.Payload;
 import io.mpreg.api.monitor.MonitorEvent;
 import io.mpreg.api.queue.TopicQueues;
+import io.mpreg.api.queue.temporary.TemporaryQueue;
 import io.mpreg.api.rpc.Cacheability;
 import io.mpreg.engine.topic.TopicName;
 import io.mpreg.engine.topic.TopicPattern;
@@ -119,7 +120,8 @@ public final class DataSources {
                     && (topics.isTotal() || (topics.isDefault() && !topics.isEmpty()));
         }
         if (name.startsWith(TopicName.CONTROL_PREFIX)) {
-            return reader.overseesAllCalls();
+            // A temporary queue, and so its parking queue, has one client's replies and topics.
+            return reader.overseesAllCalls() && !name.contains(TemporaryQueue.PREFIX);
         }
         return !name.startsWith(TOPIC_QUEUES)
                 || pattern(name).map(reader.grant(Action.SUBSCRIBE)::covers).orElse(true);

@@ -28,6 +28,16 @@ record CandidateQueue(BindingInterest binding, List<String> patterns) {
         patterns = List.copyOf(patterns);
     }
 
+    /** Leaves out the queues that only get additional copies. */
+    static List<CandidateQueue> competing(List<CandidateQueue> all) {
+        for (int i = 0; i < all.size(); i++) {
+            if (all.get(i).binding().isAdditional()) {
+                return all.stream().filter(one -> !one.binding().isAdditional()).toList();
+            }
+        }
+        return all;
+    }
+
     String name() {
         return binding.queue();
     }

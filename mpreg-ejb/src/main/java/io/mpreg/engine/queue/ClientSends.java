@@ -141,7 +141,29 @@ final class ClientSends {
                 known == null || known.isLeaving()
                         ? null
                         : known.writer().refusal(message.guarantee());
-        return full == null || namesCluster(message) || isArrival(message) ? null : full;
+        return full == null
+                        || namesCluster(message)
+                        || isArrival(message)
+                        || isAdditional(name, message)
+                ? null
+                : full;
+    }
+
+    /* The node itself sends the copies of a publication. */
+    private boolean isAdditional(String queue, QueueMessage message) {
+        return context.caller().origin() == Caller.Origin.NODE
+                && TemporaryQueue.isTemporary(queue)
+                && message.topic().isPresent();
+    }
+
+    /* Such a copy is never refused for lack of room, so an arrival needs no holding queue. */
+    private CompletableFuture<SendReceipt> sendAdditional(
+            String queue, QueueMessage message, QueueSend copy) {
+        return placement.send(
+                queue,
+                copy.asAdditional(),
+                message.park() ? SendOptions.PARKED : SendOptions.PLAIN,
+                false);
     }
 
     /* Every arrival asks for parking, so that other sends need not ask federation. */
@@ -177,6 +199,9 @@ final class ClientSends {
                         content(message.topic(), message),
                         terms,
                         message.timeToLive().isPresent());
+        if (isAdditional(name, message)) {
+            return sendAdditional(name, message, send);
+        }
         return dependsOnAbsence(name, message)
                 ? placement.whenKnown(
                         send.content().size(), () -> dispatch(name, message, send, false))
@@ -274,6 +299,9 @@ final class ClientSends {
                                     ? terms
                                     : terms(message.guarantee(guarantee.get()));
                     QueueSend copy = new QueueSend(id, content, bound, ownLife);
+                    if (TemporaryQueue.isTemporary(queue)) {
+                        return sendAdditional(queue, message, copy);
+                    }
                     if (isArrival(message)) {
                         return deliver(queue, copy, false);
                     }

@@ -70,13 +70,17 @@ public final class DeferredSends {
         private final MessageContent content;
         private final boolean restored;
 
+        /** True for the copy of a temporary queue, which looks for room only in the commit. */
+        private final boolean additional;
+
         /** The queue whose capacity is taken; null if none is. */
         private @Nullable LiveQueue queue;
 
         private int taken;
 
-        private Reservation(String name, QueueMessage message, boolean restored) {
+        private Reservation(String name, QueueMessage message, boolean restored, boolean copy) {
             this.restored = restored;
+            this.additional = copy && TemporaryQueue.isTemporary(name);
             this.name = name;
             this.message = message;
             this.content = content(message);
@@ -113,7 +117,8 @@ public final class DeferredSends {
     /** Checks a send as a client's queue API does, and reserves its room. */
     public Reservation reserve(ClientContext context, String queue, QueueMessage message) {
         String destination = sends(context).checkSend(queue, message);
-        return reserveCopy(destination, entry(destination, queue, Optional.empty(), message));
+        return reserveRoom(
+                destination, entry(destination, queue, Optional.empty(), message), false);
     }
 
     /** Returns the message as a queue stores it: as it is, unless that is a link queue. */
@@ -148,11 +153,18 @@ public final class DeferredSends {
         return new MessageContent(encoded.topic(), encoded.headers(), payload);
     }
 
-    /** Reserves room for a message that has been checked. */
+    /** Reserves room for the copy of a checked message in a queue that its topic leads to. */
     public Reservation reserveCopy(String queue, QueueMessage given) {
+        return reserveRoom(queue, given, true);
+    }
+
+    private Reservation reserveRoom(String queue, QueueMessage given, boolean copy) {
         QueueMessage message = withDefaults(queue, given);
         SendTerms.of(message, shared);
-        Reservation reservation = new Reservation(queue, message, false);
+        Reservation reservation = new Reservation(queue, message, false, copy);
+        if (reservation.additional) {
+            return reservation;
+        }
         // A FIRE_AND_FORGET message never waits in the queue.
         LiveQueue destination =
                 message.guarantee() == Guarantee.FIRE_AND_FORGET || !placement.exists(queue)
@@ -176,9 +188,17 @@ public final class DeferredSends {
      * Returns the copy of a topic-routed message for a queue, with the guarantee of the binding.
      */
     public QueueMessage routedCopy(String queue, QueueMessage message) {
-        return message.guaranteeSet()
-                ? message
-                : topics.guarantee(message, queue).map(message::guarantee).orElse(message);
+        if (message.guaranteeSet()) {
+            return message;
+        }
+        // FIRE_AND_FORGET refuses a delay, and a temporary queue must not fail a transaction.
+        return topics.guarantee(message, queue)
+                .filter(
+                        bound ->
+                                bound != Guarantee.FIRE_AND_FORGET
+                                        || !TemporaryQueue.isTemporary(queue))
+                .map(message::guarantee)
+                .orElse(message);
     }
 
     /** Returns the strategy of a send that names none. */
@@ -206,9 +226,13 @@ public final class DeferredSends {
         return placement.parking().unconfirmed(all, ordered);
     }
 
-    /** Reserves room after a restart, even beyond the limits. */
-    public Reservation restore(String queue, QueueMessage message) {
-        Reservation reservation = new Reservation(queue, withDefaults(queue, message), true);
+    /**
+     * Reserves room after a restart, even beyond the limits.
+     *
+     * @param copy true if the message's topic has led to the queue
+     */
+    public Reservation restore(String queue, QueueMessage message, boolean copy) {
+        Reservation reservation = new Reservation(queue, withDefaults(queue, message), true, copy);
         return reservation.take(placement.served().find(queue), reservation.content.size(), true);
     }
 
@@ -228,7 +252,10 @@ public final class DeferredSends {
             ref =
                     atomic.send(
                             reservations.stream()
-                                    .filter(one -> !dropIfEnded(one, pinned))
+                                    .filter(
+                                            one ->
+                                                    !dropIfEnded(one, pinned)
+                                                            && makeRoom(one, pinned))
                                     .map(one -> member(one, age, pinned))
                                     .toList(),
                             note,
@@ -251,6 +278,28 @@ public final class DeferredSends {
             reservation.release();
         }
         return ended;
+    }
+
+    /* Returns false for an additional copy that does not fit, which ends its queue. */
+    private boolean makeRoom(Reservation reservation, Map<String, LiveQueue> pinned) {
+        if (!reservation.additional || reservation.queue != null) {
+            return true;
+        }
+        LiveQueue queue = Objects.requireNonNull(pinned.get(reservation.name));
+        if (!queue.name().equals(reservation.name)) {
+            placement.parking().expectAdditional(reservation.name);
+            return true;
+        }
+        if (reservation.message.guarantee() == Guarantee.FIRE_AND_FORGET) {
+            return true;
+        }
+        int size = reservation.content.size();
+        if (!queue.writer().reserveAdditional(size)) {
+            return false;
+        }
+        reservation.queue = queue;
+        reservation.taken = size;
+        return true;
     }
 
     private AtomicSends.Member member(
@@ -277,7 +326,7 @@ public final class DeferredSends {
             queue = pinned.computeIfAbsent(name, any -> placement.pinUnroutable());
         }
         if (!queue.name().equals(name)) {
-            send = Parking.wrap(send);
+            send = Parking.wrap(reservation.additional ? send.asAdditional() : send);
         }
         reservation.take(queue, send.content().size(), true);
         return new AtomicSends.Member(

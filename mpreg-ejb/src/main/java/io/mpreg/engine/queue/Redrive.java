@@ -257,7 +257,8 @@ final class Redrive implements Runnable, DeadLetterJob {
                         false,
                         true,
                         "",
-                        key(dead));
+                        key(dead),
+                        false);
         return removing(dead, placement.send(to, send, SendOptions.PLAIN, false));
     }
 

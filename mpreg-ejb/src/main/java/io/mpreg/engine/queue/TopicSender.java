@@ -44,6 +44,9 @@ import java.util.concurrent.atomic.LongAdder;
  * all refuse, it fails as the first one did. A queue that is away has not refused: the send fails,
  * as a guaranteed publication does.
  *
+ * <p>Temporary queues take no part in any of that. Each gets an additional copy, unless the send
+ * has failed at once.
+ *
  * <p><b>Threads.</b> Thread-safe.
  */
 final class TopicSender {
@@ -108,7 +111,7 @@ final class TopicSender {
      * queue.
      */
     Optional<Guarantee> guarantee(QueueMessage message, String queue) {
-        return candidates(
+        return matching(
                         TopicName.of(message.topic().orElseThrow()),
                         message.messageId().orElseThrow(),
                         message.priority(),
@@ -128,8 +131,45 @@ final class TopicSender {
 
     private CompletableFuture<RoutedReceipt> attempt(Routed routed, int tries) {
         long began = shared.platform.clock().nanos();
-        List<CandidateQueue> candidates =
-                candidates(routed.topic, routed.id, routed.priority, routed.content.headers());
+        List<CandidateQueue> all =
+                matching(routed.topic, routed.id, routed.priority, routed.content.headers());
+        List<CandidateQueue> candidates = CandidateQueue.competing(all);
+        CompletableFuture<RoutedReceipt> outcome = sendToChosen(routed, candidates, tries, began);
+        boolean retries =
+                candidates.isEmpty()
+                        && shared.settings.noMatch()
+                                == QueueEngineSettings.NoMatch.RETRY_WITH_BACKOFF;
+        if (candidates.size() == all.size() || retries || outcome.isCompletedExceptionally()) {
+            return outcome;
+        }
+        Map<CandidateQueue, CompletableFuture<SendReceipt>> additional = new LinkedHashMap<>();
+        for (CandidateQueue queue : all) {
+            if (queue.binding().isAdditional()) {
+                additional.put(queue, begin(routed, queue.name(), queue.binding().guarantee()));
+            }
+        }
+        return outcome.thenCombine(
+                Futures.allOf(List.copyOf(additional.values()))
+                        .handle((done, failure) -> additional),
+                (receipt, settled) -> withAdditional(routed, receipt, settled));
+    }
+
+    private static RoutedReceipt withAdditional(
+            Routed routed,
+            RoutedReceipt receipt,
+            Map<CandidateQueue, CompletableFuture<SendReceipt>> settled) {
+        List<String> reached = new ArrayList<>(receipt.queues());
+        settled.forEach(
+                (queue, copy) -> {
+                    if (!copy.isCompletedExceptionally()) {
+                        reached.add(queue.name());
+                    }
+                });
+        return routed.receipt(reached, receipt.matchedPatterns(), receipt.routingTime());
+    }
+
+    private CompletableFuture<RoutedReceipt> sendToChosen(
+            Routed routed, List<CandidateQueue> candidates, int tries, long began) {
         if (candidates.isEmpty()) {
             return noMatch(routed, tries);
         }
@@ -141,17 +181,23 @@ final class TopicSender {
         return copies(routed, chosen, Duration.ofNanos(shared.platform.clock().nanos() - began));
     }
 
-    /** Returns whether a binding matches a topic, whatever its selector. */
+    /** Returns whether the binding of a lasting queue matches a topic, whatever its selector. */
     boolean isBound(TopicName topic) {
         return shared.router.route(topic, MessageKind.QUEUE).targets().stream()
                 .anyMatch(
                         target ->
                                 target.interest() instanceof BindingInterest binding
-                                        && binding.enabled());
+                                        && binding.enabled()
+                                        && !binding.isAdditional());
+    }
+
+    /** Returns the queues among which a strategy chooses, with the highest priority first. */
+    List<CandidateQueue> candidates(TopicName topic, Ulid id, int priority, Headers headers) {
+        return CandidateQueue.competing(matching(topic, id, priority, headers));
     }
 
     /** Returns the queues whose bindings take a message, with the highest priority first. */
-    List<CandidateQueue> candidates(TopicName topic, Ulid id, int priority, Headers headers) {
+    private List<CandidateQueue> matching(TopicName topic, Ulid id, int priority, Headers headers) {
         Map<String, CandidateQueue> byQueue = new LinkedHashMap<>();
         for (Target target : shared.router.route(topic, MessageKind.QUEUE).targets()) {
             if (target.interest() instanceof BindingInterest binding

@@ -53,6 +53,14 @@ public interface Interest {
         return false;
     }
 
+    /**
+     * Returns whether it is a binding that only gets additional copies, as a subscriber does, and
+     * so never displaces a queue.
+     */
+    default boolean isAdditional() {
+        return false;
+    }
+
     /** Returns its location, which must not change while it is registered. */
     default Reach reach() {
         return Reach.LOCAL;

@@ -272,7 +272,9 @@ final class RouteSelection implements Consumer<RouteSelection.Entry> {
         boolean[] here = new boolean[InterestKind.values().length];
         for (Entry entry : chosen) {
             here[entry.interest().kind().ordinal()] |=
-                    entry.interest().reach().isLocal() && !entry.interest().isOnEveryNode();
+                    entry.interest().reach().isLocal()
+                            && !entry.interest().isOnEveryNode()
+                            && !entry.interest().isAdditional();
         }
         chosen =
                 without(

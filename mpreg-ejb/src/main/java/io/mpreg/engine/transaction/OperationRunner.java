@@ -134,7 +134,12 @@ final class OperationRunner {
         return new AdmittedOperation(
                 operation,
                 names.stream()
-                        .map(queue -> queues.restore(queue, message(queue, operation)))
+                        .map(
+                                queue ->
+                                        queues.restore(
+                                                queue,
+                                                message(queue, operation),
+                                                !(operation instanceof DeferredOperation.Send)))
                         .toList());
     }
 

@@ -7,7 +7,9 @@ import io.mpreg.api.queue.QueueBinding;
 import io.mpreg.api.queue.QueueClient;
 import io.mpreg.api.queue.QueueMessage;
 import io.mpreg.api.queue.QueueSpec;
+import io.mpreg.api.queue.QueueType;
 import io.mpreg.api.queue.SendStrategy;
+import io.mpreg.api.queue.temporary.TemporaryQueue;
 import io.mpreg.api.route.RouteKind;
 import io.mpreg.api.route.RoutePolicy;
 import io.mpreg.api.rpc.FunctionSpec;
@@ -150,6 +152,31 @@ class FederatedReceiversTest extends FederationFixture {
         assertThat(a.explain("quakes.strong").excluded())
                 .anyMatch(line -> line.reason().contains("prefers local"));
         assertThat(a.explain("quakes.strong", RouteKind.QUEUE).receivers()).hasSize(1);
+    }
+
+    @Test
+    void aTemporaryQueueIsASubscriberToOtherClusters() {
+        MpregClient a = chain(QUAKES);
+        a.routing().put(RoutePolicy.of("near", "quakes.#").preferLocal(true));
+        QueueClient b = world.client("b").queues();
+        String near = a.queues().createTemporary(QueueType.FIFO).name();
+        TemporaryQueue far = b.createTemporary(QueueType.FIFO);
+        a.queues().bind(QueueBinding.of(near, "quakes.#"));
+        b.bind(QueueBinding.of(far.name(), "quakes.#"));
+        b.configure(QueueSpec.builder(far.name()).maxDepth(1).build());
+        bind("c", "jobs", "quakes.#");
+
+        a.queues().sendVia("quakes.strong", QueueMessage.of(1), SendStrategy.ROUND_ROBIN);
+        a.queues().sendVia("quakes.strong", QueueMessage.of(2), SendStrategy.ROUND_ROBIN);
+        a.queues().sendVia("quakes.strong", 3);
+        a.topics().publish(sure(4));
+        world.advance(200);
+        assertThat(waiting("c", "jobs")).containsExactly(1, 2, 3, 4);
+        assertThat(waiting("b", far.name())).containsExactly(4);
+
+        a.topics().publish(sure(5));
+        world.advance(200);
+        assertThat(far.ended()).isCompletedExceptionally();
     }
 
     private void sendTwenty(SendStrategy strategy) {

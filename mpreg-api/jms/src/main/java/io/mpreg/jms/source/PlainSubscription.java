@@ -65,7 +65,8 @@ final class PlainSubscription implements Source {
                 ErrorCode.UNAVAILABLE,
                 "a subscription to '"
                         + interest.pattern()
-                        + "' was lost with its messages, and has begun again; a durable"
+                        + "' was lost with its messages, because its queue was full, deleted or out"
+                        + " of reach, and has begun again; a durable"
                         + " subscription would have kept them");
     }
 

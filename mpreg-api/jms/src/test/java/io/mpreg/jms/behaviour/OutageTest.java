@@ -12,6 +12,7 @@ import jakarta.jms.JMSContext;
 import jakarta.jms.JMSException;
 import jakarta.jms.TransactionRolledBackRuntimeException;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.Future;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -97,6 +98,20 @@ class OutageTest extends ProviderCase {
 
         assertThat(receiving.get()).startsWith("order");
         assertThat(take(heard, 1)).containsExactly("news");
+    }
+
+    @Test
+    void aSubscriberThatFallsBehindFailsNoProducerAndBeginsAgain() throws Exception {
+        node = closing(RunningNode.start(Map.of("mpreg.queue.max-depth", "2")));
+        JMSConsumer slow = watched(JMSContext.AUTO_ACKNOWLEDGE).createConsumer(NEWS);
+
+        send(NEWS, "a", "b", "c");
+        await(() -> node.client("shop").queues().list().isEmpty());
+        Future<String> receiving = blocked(() -> next(slow));
+
+        assertThat(take(reports, 1).get(0)).hasMessageContaining("begun again");
+        send(NEWS, "d");
+        assertThat(receiving.get()).isEqualTo("d");
     }
 
     @Test

@@ -19,6 +19,10 @@ import java.util.concurrent.CompletionStage;
  * cluster that knows its name may send to it. It ends, with its messages and consumers, when it is
  * closed or deleted, and with its client, application or node.
  *
+ * <p>By its bindings it gets only additional copies, as a subscriber does: it takes no message from
+ * another queue, and is no match for a send by topic. A copy that does not fit ends the queue
+ * instead of failing its sender.
+ *
  * <p>A remote client whose connection breaks keeps the queue with its messages, bindings and
  * settings if it reaches the same node again within 30 seconds.
  *
@@ -54,8 +58,9 @@ public interface TemporaryQueue extends Registration {
     /**
      * Returns a stage that completes when this client has closed or deleted the queue, or is closed
      * itself. It fails if the queue has ended for another reason: with {@code NOT_FOUND} after an
-     * operator's deletion or a reconnection that came too late or led to another node, and with
-     * {@code UNAVAILABLE} when the node in this JVM stops. The queue does not return then.
+     * operator's deletion or a reconnection that came too late or led to another node, with {@code
+     * LIMIT_REACHED} if a copy did not fit, and with {@code UNAVAILABLE} when the node in this JVM
+     * stops. The queue does not return then.
      */
     CompletionStage<Void> ended();
 

@@ -52,7 +52,8 @@ public final class LocalInterests implements UnifiedRouter.InterestObserver {
                 forwardWatchers.addAndGet(added ? 1 : -1);
             }
         } else if (interest.reach().cluster().isEmpty()) {
-            if (MessageKind.PUBSUB.reaches(interest.kind())) {
+            if (MessageKind.PUBSUB.reaches(interest.kind())
+                    || (interest.isAdditional() && interest.disabled().isEmpty())) {
                 count(topicSummary, pattern, added);
             } else if (interest.kind() == InterestKind.QUEUE_BINDING
                     && interest.disabled().isEmpty()) {

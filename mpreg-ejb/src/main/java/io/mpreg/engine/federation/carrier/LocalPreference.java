@@ -43,6 +43,10 @@ final class LocalPreference {
         return router.prefersLocal(topic, kind, priority)
                 && router.route(topic, kind, priority).targets().stream()
                         .map(Target::interest)
-                        .anyMatch(one -> one.kind() == receiver && one.reach().isLocal());
+                        .anyMatch(
+                                one ->
+                                        one.kind() == receiver
+                                                && one.reach().isLocal()
+                                                && !one.isAdditional());
     }
 }

@@ -16,6 +16,8 @@ import io.mpreg.engine.queue.live.QueueArguments;
 import io.mpreg.engine.queue.live.QueueContext;
 import io.mpreg.engine.queue.spi.StoredQueue;
 import io.mpreg.engine.queue.spi.client.SessionQueue;
+import io.mpreg.wire.text.LogText;
+import java.lang.System.Logger;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.SecureRandom;
@@ -35,6 +37,7 @@ import org.jspecify.annotations.Nullable;
  * of {@link OwnQueues}. Whoever takes a handle out of the map ends it.
  */
 public final class TemporaryQueues {
+    private static final Logger LOG = System.getLogger(TemporaryQueues.class.getName());
     private static final int MAX_PER_CLIENT = 1_000;
 
     /** The time for which a queue waits for the next session of its client. */
@@ -79,15 +82,36 @@ public final class TemporaryQueues {
     private void changed(String name) {
         Handle handle = handles.get(name);
         if (handle != null && handle.queue.isClosed() && handles.remove(name, handle)) {
-            // A deleted queue leaves its node's list before it is closed.
-            handle.end(
-                    own.find(name) == null
-                            ? ended(name)
-                            : MpregException.of(
-                                    ErrorCode.UNAVAILABLE,
-                                    "temporary queue '"
-                                            + name
-                                            + "' has ended, because its node stops; create another"));
+            handle.end(reason(handle.queue));
+        }
+    }
+
+    private MpregException reason(LiveQueue closed) {
+        String name = closed.name();
+        // A deleted queue leaves its node's list before it is closed.
+        if (own.find(name) != null) {
+            return MpregException.of(
+                    ErrorCode.UNAVAILABLE,
+                    "temporary queue '"
+                            + name
+                            + "' has ended, because its node stops; create another");
+        }
+        MpregException full = closed.writer().overflow().getNow(null);
+        return full == null
+                ? ended(name)
+                : MpregLimitException.refusal(
+                        "a temporary queue has ended with its messages, because a copy did not fit: "
+                                + full.getMessage()
+                                + "; create another, and consume faster or raise its maxDepth",
+                        full.details());
+    }
+
+    private void overflowed(LiveQueue queue) {
+        if (own.delete(queue)) {
+            LOG.log(
+                    Logger.Level.WARNING,
+                    "a temporary queue of ''{0}'' has ended, because a copy did not fit",
+                    LogText.of(queue.owner()));
         }
     }
 
@@ -142,6 +166,10 @@ public final class TemporaryQueues {
                 throw e;
             }
             handles.put(name, handle);
+            LiveQueue queue = handle.queue;
+            // The sender's thread must not wait for the deletion.
+            var unused =
+                    queue.writer().overflow().thenRunAsync(() -> overflowed(queue), shared.workers);
             changed(name);
             return handle;
         }

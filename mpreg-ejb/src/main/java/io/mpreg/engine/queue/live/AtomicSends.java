@@ -137,12 +137,21 @@ public final class AtomicSends {
         }
     }
 
-    /** Returns the send of a member, or null if it is a duplicate. */
+    /**
+     * Returns the send of a member, or null if it is a duplicate or its temporary queue has ended.
+     */
     private @Nullable PendingSend claim(
             Member member, boolean appended, Set<Deduplication.FirstSend> own) {
         LiveQueue queue = member.queue;
         StoredMessage message = member.message;
-        queue.admit();
+        try {
+            queue.admit();
+        } catch (MpregException e) {
+            if (queue.definition().isTemporary()) {
+                return null;
+            }
+            throw e;
+        }
         List<DedupeKey> keys = member.deadReason == null ? queue.writer().keys(message) : List.of();
         PendingSend send = new PendingSend(queue, message, appended, keys, null);
         if (!keys.isEmpty()) {

@@ -2,6 +2,7 @@ package io.mpreg.engine.queue.live;
 
 import io.mpreg.api.Guarantee;
 import io.mpreg.api.queue.QueueBinding;
+import io.mpreg.api.queue.temporary.TemporaryQueue;
 import io.mpreg.api.topic.CopyOptions;
 import io.mpreg.engine.route.Interest;
 import io.mpreg.engine.route.InterestKind;
@@ -71,6 +72,11 @@ public record BindingInterest(
                         publication.timestamp(),
                         CopyOptions.in(publication.headers()).priorityFor(publication.priority()),
                         publication.headers());
+    }
+
+    @Override
+    public boolean isAdditional() {
+        return TemporaryQueue.isTemporary(queue);
     }
 
     @Override

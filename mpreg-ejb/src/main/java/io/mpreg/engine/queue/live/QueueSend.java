@@ -19,6 +19,8 @@ import java.util.concurrent.CompletableFuture;
  * @param deadReason if not empty, the message becomes a dead letter for this reason
  * @param redriveKey if not empty, the identity of the dead letter that is resent; the queue takes
  *     it only once within its dedupe window
+ * @param additional true for the copy that a temporary queue gets by a binding; if it does not fit,
+ *     the queue ends
  */
 public record QueueSend(
         Ulid id,
@@ -27,15 +29,21 @@ public record QueueSend(
         boolean ownLife,
         boolean resent,
         String deadReason,
-        String redriveKey) {
+        String redriveKey,
+        boolean additional) {
     /** Creates the send of a client. */
     public QueueSend(Ulid id, MessageContent content, DeliveryTerms terms, boolean ownLife) {
-        this(id, content, terms, ownLife, false, "", "");
+        this(id, content, terms, ownLife, false, "", "", false);
     }
 
     /** Creates the send of a dead letter. */
     public static QueueSend dead(Ulid id, MessageContent content, String reason) {
-        return new QueueSend(id, content, DeliveryTerms.PLAIN, true, false, reason, "");
+        return new QueueSend(id, content, DeliveryTerms.PLAIN, true, false, reason, "", false);
+    }
+
+    /** Returns this send as an additional copy. */
+    public QueueSend asAdditional() {
+        return new QueueSend(id, content, terms, ownLife, resent, deadReason, redriveKey, true);
     }
 
     /** Adds the send time, the consumer groups and the queue's defaults. */
@@ -71,6 +79,9 @@ public record QueueSend(
             return redriveKey.isEmpty()
                     ? writer.resend(message, () -> {})
                     : writer.resendOnce(message, redriveKey);
+        }
+        if (additional) {
+            return writer.sendAdditional(message);
         }
         return drive ? writer.sendAndDrive(message) : writer.send(message);
     }

@@ -43,6 +43,13 @@ public final class QueueWriter {
     private final Durability durability;
     private final QueueCapacity capacity;
     private final FullQueueRefusals refusals;
+    private final CompletableFuture<MpregException> overflow = new CompletableFuture<>();
+
+    private enum Mode {
+        PLAIN,
+        DRIVING,
+        ADDITIONAL
+    }
 
     QueueWriter(LiveQueue queue, QueueCapacity capacity, FullQueueRefusals refusals) {
         this.queue = queue;
@@ -67,12 +74,17 @@ public final class QueueWriter {
     }
 
     public CompletableFuture<SendReceipt> send(StoredMessage message) {
-        return send(message, keys(message), null, false);
+        return send(message, keys(message), null, Mode.PLAIN);
     }
 
     /** Sends for a blocking caller, whose thread may do the write. */
     public CompletableFuture<SendReceipt> sendAndDrive(StoredMessage message) {
-        return send(message, keys(message), null, true);
+        return send(message, keys(message), null, Mode.DRIVING);
+    }
+
+    /** Sends an additional copy. If that does not fit, the queue counts as ended. */
+    CompletableFuture<SendReceipt> sendAdditional(StoredMessage message) {
+        return send(message, keys(message), null, Mode.ADDITIONAL);
     }
 
     /**
@@ -81,7 +93,7 @@ public final class QueueWriter {
      * @param onStored runs before the stored message becomes deliverable; must not block
      */
     public CompletableFuture<SendReceipt> resend(StoredMessage message, Runnable onStored) {
-        return send(message, lasting(message), onStored, false);
+        return send(message, lasting(message), onStored, Mode.PLAIN);
     }
 
     /**
@@ -92,7 +104,7 @@ public final class QueueWriter {
         DedupeKey key = new DedupeKey.Given(redriveKey);
         List<DedupeKey> keys = new ArrayList<>(lasting(message));
         keys.add(key);
-        return send(message, keys, () -> remember(key, message.head().id()), false);
+        return send(message, keys, () -> remember(key, message.head().id()), Mode.PLAIN);
     }
 
     /* The key follows its message into the store: the other order could lose the message. */
@@ -111,10 +123,8 @@ public final class QueueWriter {
     }
 
     private CompletableFuture<SendReceipt> send(
-            StoredMessage message,
-            List<DedupeKey> keys,
-            @Nullable Runnable onStored,
-            boolean drive) {
+            StoredMessage message, List<DedupeKey> keys, @Nullable Runnable onStored, Mode mode) {
+        boolean drive = mode == Mode.DRIVING;
         queue.admit();
         StoredHead head = message.head();
         // A dead letter that returns to its own group gets no new offset.
@@ -138,8 +148,10 @@ public final class QueueWriter {
             } else if (message.origin().repeat() && queue.settings().replicas() > 1) {
                 // The queue may be full because it has this message already.
                 forceCapacity(pending.size);
-            } else {
+            } else if (mode != Mode.ADDITIONAL) {
                 reserveCapacity(pending.size);
+            } else if (!reserveAdditional(pending.size)) {
+                throw MpregRequestException.notFound("queue", queue.name());
             }
         } catch (MpregException e) {
             unclaim(pending);
@@ -345,6 +357,28 @@ public final class QueueWriter {
             capacity.release(size);
             throw shared.memory.refusal("the message");
         }
+    }
+
+    /**
+     * Takes the capacity of an additional copy. Returns false from the first one that does not fit,
+     * so that no copy follows a gap.
+     */
+    public boolean reserveAdditional(int size) {
+        if (overflow.isDone()) {
+            return false;
+        }
+        try {
+            reserveCapacity(size);
+            return true;
+        } catch (MpregException full) {
+            overflow.complete(full);
+            return false;
+        }
+    }
+
+    /** Returns a future that completes, on a sender's thread, with the refusal of such a copy. */
+    public CompletableFuture<MpregException> overflow() {
+        return overflow;
     }
 
     private MpregException tooLarge(int size) {

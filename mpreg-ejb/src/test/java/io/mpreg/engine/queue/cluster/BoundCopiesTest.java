@@ -189,12 +189,6 @@ class BoundCopiesTest {
                                         new DeferredOperation.Publish(
                                                 new Ulid(1, 3),
                                                 plain(2).copies(CopyOptions.NONE.priority(7))),
-                                        new DeferredOperation.SendVia(
-                                                new Ulid(1, 4),
-                                                "t.a",
-                                                message(-1),
-                                                SendStrategy.FANOUT_ALL,
-                                                true),
                                         new DeferredOperation.Send(
                                                 new Ulid(1, 5), open.name(), message(3)),
                                         new DeferredOperation.Send(

@@ -123,6 +123,9 @@ final class ParkedMessages {
     /** The refusal of the oldest message; null if it was not refused. */
     private volatile @Nullable MpregException stalledBy;
 
+    /** True if an additional copy waits behind the refused message, which then counts as one. */
+    private volatile boolean blocksAdditional;
+
     // Used by the loop.
     private State state = State.READY;
 
@@ -199,6 +202,10 @@ final class ParkedMessages {
         if (refusal != null && parking.directory.locate(target).owner() != null) {
             throw refusal;
         }
+    }
+
+    void expectAdditional() {
+        blocksAdditional = stalledBy != null;
     }
 
     boolean isUnused() {
@@ -302,7 +309,8 @@ final class ParkedMessages {
                     Objects.requireNonNullElseGet(copy.cached(), () -> queue.read(copy.ref()));
             SendBatch.Item item =
                     SendBatch.Item.read(BinaryReader.record(content.payload().bytes()), 0);
-            items.add(new SendBatch.Item(item.send(), item.repeat() || items.size() < uncertain));
+            QueueSend send = blocksAdditional ? item.send().asAdditional() : item.send();
+            items.add(new SendBatch.Item(send, item.repeat() || items.size() < uncertain));
             bytes += copy.size();
             if (bytes >= SendBatch.FULL_BYTES) {
                 break;
@@ -345,6 +353,7 @@ final class ParkedMessages {
     private void remove(int count) {
         uncertain = Math.max(0, uncertain - count);
         stalledBy = null;
+        blocksAdditional = false;
         WriteResult removed = new WriteResult();
         queue.call(
                 removed,

@@ -30,6 +30,9 @@ public interface ParkedSends {
     /** Throws the owner's refusal of an earlier message that still waits here. */
     default void checkRoom(String target) {}
 
+    /** Announces an additional copy. If a refused message is ahead of it, the queue ends. */
+    default void expectAdditional(String target) {}
+
     /**
      * Throws if a queue is replicated and has no leader, so that a message would stay on this disk
      * alone.

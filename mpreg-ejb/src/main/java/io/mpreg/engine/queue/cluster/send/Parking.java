@@ -160,6 +160,11 @@ public final class Parking implements ParkedSends {
         Optional.ofNullable(byTarget.get(target)).ifPresent(ParkedMessages::checkRoom);
     }
 
+    @Override
+    public void expectAdditional(String target) {
+        Optional.ofNullable(byTarget.get(target)).ifPresent(ParkedMessages::expectAdditional);
+    }
+
     private synchronized ParkedMessages pin(String target) {
         ParkedMessages parked = byTarget.get(target);
         if (parked == null) {

@@ -29,6 +29,7 @@ record SendBatch(String queue, long epoch, long sequence, boolean parked, List<I
         private static final int RESENT = 2;
         private static final int REPEAT = 4;
         private static final int REDRIVE_KEY = 8;
+        private static final int ADDITIONAL = 16;
 
         /* Parked messages are stored in this form. */
         void write(BinaryWriter out) {
@@ -36,6 +37,7 @@ record SendBatch(String queue, long epoch, long sequence, boolean parked, List<I
                             (send.ownLife() ? OWN_LIFE : 0)
                                     | (send.resent() ? RESENT : 0)
                                     | (repeat ? REPEAT : 0)
+                                    | (send.additional() ? ADDITIONAL : 0)
                                     | (send.redriveKey().isEmpty() ? 0 : REDRIVE_KEY))
                     .text(send.deadReason());
             if (!send.redriveKey().isEmpty()) {
@@ -60,7 +62,8 @@ record SendBatch(String queue, long epoch, long sequence, boolean parked, List<I
                             (flags & OWN_LIFE) != 0,
                             (flags & RESENT) != 0,
                             deadReason,
-                            redriveKey),
+                            redriveKey,
+                            (flags & ADDITIONAL) != 0),
                     (flags & REPEAT) != 0);
         }
     }
