@@ -106,23 +106,13 @@ public record SubscriptionTerms(
         if (!permissions.isUnrestricted()) {
             patterns.patterns().forEach(permissions::authorizeSubscription);
             group.ifPresent(permissions::authorizeGroup);
-            checkHiddenSenders(permissions.caller());
+            checkHiddenSenders();
         }
     }
 
-    /* The sender of an event may be hidden from the subscriber, and a match would tell it. */
-    private void checkHiddenSenders(Caller subscriber) {
-        if (!patterns.seesControl()) {
-            return;
-        }
-        String sender = filter.headers().get(Headers.PRINCIPAL);
-        if (sender != null && !sender.equals(subscriber.principal())) {
-            throw MpregException.of(
-                    ErrorCode.FORBIDDEN,
-                    "filter: on the node's own topics 'principal' may only be the subscriber's own name; compare that header in the listener",
-                    Map.of("field", "filter"));
-        }
-        if (filter.selector().names(Headers.PRINCIPAL)) {
+    /* The sender of an event may be hidden from the subscriber, and LIKE could spell it out. */
+    private void checkHiddenSenders() {
+        if (patterns.seesControl() && filter.selector().names(Headers.PRINCIPAL)) {
             throw MpregException.of(
                     ErrorCode.FORBIDDEN,
                     "selector: on the node's own topics it may not name 'principal'; compare that header in the listener",
