@@ -43,6 +43,9 @@ class OneMatcherTest {
                     "Holding.java",
                     "LinkQueues.java",
                     "ServerTls.java",
+                    "Arithmetic.java",
+                    "SelectorGrammar.java",
+                    "UnguaranteedCopies.java",
                     "PermissionKeys.java");
 
     @Test
