@@ -3,6 +3,7 @@ package io.mpreg.engine.lock;
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.lock.LockClient;
+import io.mpreg.concurrent.Futures;
 import io.mpreg.engine.cluster.Cluster;
 import io.mpreg.engine.cluster.Questions;
 import io.mpreg.engine.cluster.spi.ErrorCodec;
@@ -26,6 +27,7 @@ import io.mpreg.wire.lock.LeaseThreads;
 import io.mpreg.wire.lock.LeasingClient;
 import io.mpreg.wire.lock.LockForms;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -56,7 +58,7 @@ public final class LockEngine implements AutoCloseable {
     private final Scheduler workers;
 
     /** The waiting requests of clients that can move to another node. */
-    private final Map<LeaseId, CompletableFuture<?>> movable = new ConcurrentHashMap<>();
+    private final Map<LeaseId, LockRequest> movable = new ConcurrentHashMap<>();
 
     private final LongAdder acquired = new LongAdder();
     private final LongAdder refused = new LongAdder();
@@ -183,17 +185,22 @@ public final class LockEngine implements AutoCloseable {
     }
 
     CompletableFuture<LockForms.Grant> acquire(Caller caller, Claim claim, Duration wait) {
-        CompletableFuture<LockForms.Grant> result =
-                new LockRequest(leader, context.platform().clock(), claim, wait).run();
-        if (caller.origin() == Caller.Origin.REMOTE && !wait.isZero()) {
-            movable.put(claim.id(), result);
+        boolean moves = caller.origin() == Caller.Origin.REMOTE && !wait.isZero();
+        if (moves && leaving) {
+            failed.increment();
+            return CompletableFuture.failedFuture(stopping());
+        }
+        LockRequest request = new LockRequest(leader, context.platform().clock(), claim, wait);
+        CompletableFuture<LockForms.Grant> result = request.run();
+        if (moves) {
+            movable.put(claim.id(), request);
+            request.over().thenRun(() -> movable.remove(claim.id()));
             if (leaving) {
-                sendAway(result);
+                request.fail(stopping());
             }
         }
         result.whenComplete(
                 (grant, failure) -> {
-                    movable.remove(claim.id());
                     if (failure == null) {
                         (grant.acquired() ? acquired : refused).increment();
                     } else if (!result.isCancelled()
@@ -204,14 +211,11 @@ public final class LockEngine implements AutoCloseable {
         return result;
     }
 
-    private void sendAway(CompletableFuture<?> request) {
-        request.completeExceptionally(
-                MpregException.of(
-                        ErrorCode.UNAVAILABLE,
-                        "node '"
-                                + self().node()
-                                + "' is stopping; wait for the lock at another node",
-                        Map.of("node", self().node(), "uncertain", false)));
+    private MpregException stopping() {
+        return MpregException.of(
+                ErrorCode.UNAVAILABLE,
+                "node '" + self().node() + "' is stopping; wait for the lock at another node",
+                Map.of("node", self().node(), "uncertain", false));
     }
 
     CompletableFuture<Long> add(CounterForms.Addition addition) {
@@ -257,9 +261,19 @@ public final class LockEngine implements AutoCloseable {
 
     /** Sends waiting clients to other nodes, and hands over the leaderships of this process. */
     public void leave() {
-        leaving = true;
-        movable.values().forEach(this::sendAway);
+        sendWaitersAway();
         awaitBriefly(held.standBy());
+    }
+
+    /*
+     * This comes before any release. A lock that passed to a client whose connection is about to
+     * end would stay taken for its whole time to live.
+     */
+    private void sendWaitersAway() {
+        leaving = true;
+        List<LockRequest> waiting = List.copyOf(movable.values());
+        waiting.forEach(request -> request.fail(stopping()));
+        awaitBriefly(Futures.forAll(waiting, LockRequest::over));
     }
 
     /** Undoes {@link #leave}. */
@@ -284,6 +298,7 @@ public final class LockEngine implements AutoCloseable {
      * Tells the holders in this process of their loss, while their releases still find a leader.
      */
     public void beginStop() {
+        sendWaitersAway();
         awaitBriefly(held.close());
         held.abandon();
     }

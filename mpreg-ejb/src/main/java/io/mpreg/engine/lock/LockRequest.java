@@ -1,5 +1,6 @@
 package io.mpreg.engine.lock;
 
+import io.mpreg.api.MpregException;
 import io.mpreg.concurrent.Futures;
 import io.mpreg.engine.lock.LockQuestions.Verdict;
 import io.mpreg.engine.registry.spi.LeaderQuestions;
@@ -26,6 +27,7 @@ final class LockRequest {
     private final long began;
     private final CompletableFuture<Grant> result = new CompletableFuture<>();
 
+    private final CompletableFuture<Void> over = new CompletableFuture<>();
     private volatile boolean asked;
 
     LockRequest(LeaderQuestions leader, Clock clock, Claim claim, Duration wait) {
@@ -42,10 +44,22 @@ final class LockRequest {
         result.whenComplete(
                 (grant, failure) -> {
                     if (failure != null && asked) {
-                        withdraw();
+                        withdraw().whenComplete((released, unheard) -> over.complete(null));
+                    } else {
+                        over.complete(null);
                     }
                 });
         return result;
+    }
+
+    /** Fails the request, unless it has its answer. */
+    void fail(MpregException reason) {
+        result.completeExceptionally(reason);
+    }
+
+    /** Returns a future that completes when the request has ended, also at the leader. */
+    CompletableFuture<Void> over() {
+        return over;
     }
 
     private void ask() {
@@ -81,7 +95,7 @@ final class LockRequest {
         }
     }
 
-    private void withdraw() {
-        leader.ask(LockQuestions.RELEASE, claim.id());
+    private CompletableFuture<Boolean> withdraw() {
+        return leader.ask(LockQuestions.RELEASE, claim.id());
     }
 }

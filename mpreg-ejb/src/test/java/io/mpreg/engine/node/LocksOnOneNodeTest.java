@@ -9,6 +9,7 @@ import io.mpreg.api.MpregClient;
 import io.mpreg.api.MpregUnavailableException;
 import io.mpreg.api.counter.CounterInfo;
 import io.mpreg.api.lock.FencedLock;
+import io.mpreg.api.lock.LeadershipListener;
 import io.mpreg.api.lock.LockClient;
 import io.mpreg.api.lock.LockInfo;
 import io.mpreg.api.lock.LockSpec;
@@ -130,6 +131,31 @@ class LocksOnOneNodeTest {
         assertThat(held.isHeld()).isFalse();
         assertThatThrownBy(waiting.toCompletableFuture()::join)
                 .hasCauseInstanceOf(MpregUnavailableException.class);
+    }
+
+    @Test
+    void aStoppingNodePassesNoLeadershipToAClientThatItIsAboutToDisconnect() {
+        WirePeer ann = start();
+        LockClient locks = node.application("app").locks();
+        CompletableFuture<FencedLock> elected = new CompletableFuture<>();
+        var unused =
+                locks.lead(
+                        LockSpec.of("l"),
+                        new LeadershipListener() {
+                            @Override
+                            public void elected(FencedLock lock) {
+                                elected.complete(lock);
+                            }
+
+                            @Override
+                            public void deposed() {}
+                        });
+        ann.until(elected::isDone);
+        ann.ask("lock.acquire", LOCK + ",'detached':true,'waitMs':60000");
+        ann.until(() -> locks.list().get(0).waiting() == 1);
+        node.close();
+
+        has(start().ok("lock.acquire", LOCK), "'acquired':true,'fence':2");
     }
 
     @Test
