@@ -16,6 +16,8 @@ import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
+import com.tngtech.archunit.junit.ArchTests;
+import com.tngtech.archunit.junit.CacheMode;
 import com.tngtech.archunit.lang.ArchCondition;
 import com.tngtech.archunit.lang.ArchRule;
 import io.mpreg.engine.cluster.spi.CheckReturnValue;
@@ -31,8 +33,14 @@ import java.util.Map;
 import java.util.Set;
 
 /** The allowed dependencies between packages, as the overview of the internals describes them. */
-@AnalyzeClasses(packages = "io.mpreg", importOptions = ImportOption.DoNotIncludeTests.class)
+@AnalyzeClasses(
+        packages = "io.mpreg",
+        importOptions = ImportOption.DoNotIncludeTests.class,
+        // Cached classes would crowd the heap of the later tests.
+        cacheMode = CacheMode.PER_CLASS)
 class ArchitectureTest {
+
+    @ArchTest static final ArchTests subpackages = ArchTests.in(SubpackageRules.class);
 
     private static final String[] MODULE = {
         "io.mpreg.engine..",

@@ -5,8 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
-import com.tngtech.archunit.core.importer.ImportOption;
-import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,8 +14,7 @@ import java.util.Map;
  * The direction of dependencies inside each system of the engine, and its entry points. Code
  * outside a system uses only its top package and its {@code spi}.
  */
-@AnalyzeClasses(packages = "io.mpreg", importOptions = ImportOption.DoNotIncludeTests.class)
-class SubpackageRulesTest {
+class SubpackageRules {
 
     private static final String ENGINE = "io.mpreg.engine.";
 
