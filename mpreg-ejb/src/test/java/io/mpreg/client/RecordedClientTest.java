@@ -386,6 +386,7 @@ class RecordedClientTest {
         log.run("execute too late", () -> transactions.execute(id(8), stale));
         log.run("prepare", () -> branches.prepare(xid, work));
         log.call("recover", () -> branches.recover().stream().map(Branch::state).toList());
+        log.call("recover here", () -> branches.recoverLocal().size());
         log.run("prepare other work", () -> branches.prepare(xid, stale));
         log.run("repeat", () -> branches.prepare(xid, work));
         log.call("commit", () -> branches.commit(xid));

@@ -15,7 +15,7 @@ import javax.transaction.xa.Xid;
  * }
  * }</pre>
  *
- * <p>The node that prepares a branch stores it. All other methods work at any node of the cluster.
+ * <p>The node that prepares a branch stores it. It is found from any node of the cluster.
  *
  * <p><b>Threads.</b> Thread-safe. Every method blocks, and is safe to repeat after a failure.
  *
@@ -55,6 +55,13 @@ public interface BranchClient {
 
     /** Returns the caller's branches on all nodes that are prepared, or decided by an operator. */
     List<Branch> recover();
+
+    /**
+     * Returns the part of {@link #recover} that the connected node has prepared, and asks no other
+     * node. It is for the transaction manager of that node's server, which must not wait for other
+     * servers or decide their branches. Deciding and forgetting these needs no other node either.
+     */
+    List<Branch> recoverLocal();
 
     /**
      * Removes the record of an operator's decision.

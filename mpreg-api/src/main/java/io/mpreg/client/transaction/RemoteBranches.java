@@ -40,7 +40,19 @@ final class RemoteBranches implements BranchClient {
 
     @Override
     public List<Branch> recover() {
-        return BranchForms.Page.all(after -> connection.call(BranchForms.RECOVER, after));
+        return recover(false);
+    }
+
+    @Override
+    public List<Branch> recoverLocal() {
+        return recover(true);
+    }
+
+    private List<Branch> recover(boolean local) {
+        return BranchForms.Page.all(
+                after ->
+                        connection.call(
+                                BranchForms.RECOVER, new BranchForms.Recovery(after, local)));
     }
 
     @Override

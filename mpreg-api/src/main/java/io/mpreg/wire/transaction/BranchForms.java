@@ -2,7 +2,6 @@ package io.mpreg.wire.transaction;
 
 import static io.mpreg.wire.form.FieldTypes.FLAG;
 import static io.mpreg.wire.form.FieldTypes.TEXT;
-import static io.mpreg.wire.form.FieldTypes.ULID;
 
 import io.mpreg.api.MpregException;
 import io.mpreg.api.Ulid;
@@ -50,6 +49,13 @@ public final class BranchForms {
 
     /** The request to prepare a branch. */
     public record BranchWork(BranchId xid, LastPart work) {}
+
+    /**
+     * The request for the branches that follow a transaction id.
+     *
+     * @param local true for those of the connected node only
+     */
+    public record Recovery(Optional<Ulid> after, boolean local) {}
 
     /** Some branches, in the order of their transaction ids. */
     public record Page(List<Branch> branches, boolean more) {
@@ -113,10 +119,10 @@ public final class BranchForms {
     public static final Operation<BranchId, Boolean> FORGET =
             Operation.of("branch.forget", XID.in("xid"), FLAG.in("found"));
 
-    public static final Operation<Optional<Ulid>, Page> RECOVER =
+    public static final Operation<Recovery, Page> RECOVER =
             Operation.of(
                     "branch.recover",
-                    ULID.optional().in("after"),
+                    Form.builder(Recovery.class).omitPreset("local").build(),
                     Form.builder(Page.class).as("branches", BRANCH.list()).build());
 
     private BranchForms() {}

@@ -123,16 +123,18 @@ final class BranchDecisions {
         }
     }
 
-    /** Returns some of a caller's branches on all nodes, in the order of their transaction ids. */
-    BranchForms.Page page(Caller caller, Optional<Ulid> after) {
-        Listing listing = new Listing(caller.owner(), after);
+    /** Returns some of a caller's branches, in the order of their transaction ids. */
+    BranchForms.Page page(Caller caller, BranchForms.Recovery request) {
+        Listing listing = new Listing(caller.owner(), request.after());
+        List<Branch> page = request.local() ? pageHere(listing) : pageOfAll(listing);
+        return new BranchForms.Page(page, page.size() == PAGE);
+    }
+
+    private List<Branch> pageOfAll(Listing listing) {
         MemberAnswers<List<Branch>> others = members.askOthers(LIST, listing);
         members.requireAll(others);
-        List<Branch> page =
-                firstPage(
-                        Stream.concat(
-                                pageHere(listing).stream(), others.stream().flatMap(List::stream)));
-        return new BranchForms.Page(page, page.size() == PAGE);
+        return firstPage(
+                Stream.concat(pageHere(listing).stream(), others.stream().flatMap(List::stream)));
     }
 
     private List<Branch> pageHere(Listing listing) {

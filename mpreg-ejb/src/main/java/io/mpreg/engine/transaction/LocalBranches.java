@@ -1,6 +1,5 @@
 package io.mpreg.engine.transaction;
 
-import io.mpreg.api.Ulid;
 import io.mpreg.api.transaction.Branch;
 import io.mpreg.api.transaction.BranchClient;
 import io.mpreg.api.transaction.BranchId;
@@ -60,11 +59,16 @@ public final class LocalBranches implements BranchClient {
 
     @Override
     public List<Branch> recover() {
-        return BranchForms.Page.all(this::page);
+        return BranchForms.Page.all(after -> page(new BranchForms.Recovery(after, false)));
     }
 
-    /** Returns the part of {@link #recover} that follows a transaction id. */
-    public BranchForms.Page page(Optional<Ulid> after) {
-        return decisions.page(caller, after);
+    @Override
+    public List<Branch> recoverLocal() {
+        return BranchForms.Page.all(after -> page(new BranchForms.Recovery(after, true)));
+    }
+
+    /** Returns a part of {@link #recover} or {@link #recoverLocal}. */
+    public BranchForms.Page page(BranchForms.Recovery request) {
+        return decisions.page(caller, request);
     }
 }

@@ -10,6 +10,7 @@ import io.mpreg.api.codec.Codecs;
 import io.mpreg.api.queue.QueueMessage;
 import io.mpreg.api.transaction.Acknowledgement;
 import io.mpreg.api.transaction.Branch;
+import io.mpreg.api.transaction.BranchId;
 import io.mpreg.api.transaction.BranchState;
 import io.mpreg.api.transaction.DeferredOperations;
 import io.mpreg.api.transaction.TransactionWork;
@@ -75,6 +76,33 @@ class ClusterBranchesTest {
         lab.pass(1_000);
         assertThat(branches.commit(xid(1))).isEqualTo(BranchState.UNKNOWN);
         assertThat(branches.recover()).isEmpty();
+    }
+
+    @Test
+    void aNodeListsAndEndsItsOwnBranchesAloneAndRightAfterItsStart() {
+        lab.create("c", "in", 1);
+        lab.nodes.await(lab.at("a").queues().sendAsync("in", QueueMessage.of("order")));
+        at("a").branches().prepare(xid(1), new Relay(true, "out").work(lab.receive("a", "in")));
+        at("a").branches().prepare(xid(2), sending("rolled back"));
+        at("a").branches().prepare(xid(3), sending("by hand"));
+        at("b").branches().prepare(xid(4), sending("of b"));
+        assertThat(at("b").branches().recoverLocal())
+                .extracting(Branch::xid)
+                .containsExactly(BranchId.of(xid(4)));
+        List.of("a", "b", "c").forEach(lab::kill);
+        lab.start("a");
+        LocalBranches branches = at("a").branches();
+        assertThat(branches.recoverLocal()).extracting(Branch::node).containsExactly("a", "a", "a");
+        assertThat(branches.commit(xid(1))).isEqualTo(BranchState.COMMITTED);
+        assertThat(branches.rollback(xid(2))).isEqualTo(BranchState.ROLLED_BACK);
+        at("a").rollback(branches.recoverLocal().get(0).transaction());
+        assertThat(branches.forget(xid(3))).isTrue();
+        assertThat(branches.recoverLocal()).isEmpty();
+        lab.start("b");
+        lab.start("c");
+        lab.pass(15_000);
+        assertThat(lab.waiting("a", "out")).containsExactly("order");
+        assertThat(lab.waiting("a", "in")).isEmpty();
     }
 
     @Test

@@ -82,7 +82,7 @@ public final class TransactionOperations {
         ending.add(BranchForms.COMMIT, SEND, READER, LocalBranches::commit).onLane(xid -> xid);
         ending.add(BranchForms.ROLLBACK, SEND, READER, LocalBranches::rollback).onLane(xid -> xid);
         ending.add(BranchForms.FORGET, SEND, READER, LocalBranches::forget).onLane(xid -> xid);
-        ending.add(BranchForms.RECOVER, SEND, READER, LocalBranches::page).onLane(after -> after);
+        ending.add(BranchForms.RECOVER, SEND, READER, LocalBranches::page).onLane(page -> page);
     }
 
     private static TransactionWork whole(LocalTransactions client, BranchForms.LastPart last) {
