@@ -21,6 +21,7 @@
     <module>mpreg-ejb/test-kit</module>
     <module>mpreg-ejb/cli</module>
     <module>mpreg-api/jms</module>
+    <module>mpreg-api/rar</module>
     <module>it</module>
   </modules>
 
@@ -40,6 +41,7 @@
     <!-- Provided by the servers -->
     <jakartaee.version>10.0.0</jakartaee.version>
     <jms.version>3.1.0</jms.version>
+    <connectors.version>2.1.0</connectors.version>
     <microprofile.config.version>3.1</microprofile.config.version>
     <microprofile.fault-tolerance.version>4.1</microprofile.fault-tolerance.version>
     <microprofile.health.version>4.0.1</microprofile.health.version>
@@ -124,6 +126,12 @@
         <artifactId>mpreg-ear</artifactId>
         <version>${project.version}</version>
         <type>ear</type>
+      </dependency>
+      <dependency>
+        <groupId>io.mpreg</groupId>
+        <artifactId>mpreg-jms-rar</artifactId>
+        <version>${project.version}</version>
+        <type>rar</type>
       </dependency>
       <dependency>
         <groupId>io.mpreg</groupId>
@@ -388,6 +396,11 @@
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-ear-plugin</artifactId>
           <version>3.4.0</version>
+        </plugin>
+        <plugin>
+          <groupId>org.apache.maven.plugins</groupId>
+          <artifactId>maven-rar-plugin</artifactId>
+          <version>3.0.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>

@@ -29,6 +29,13 @@
       <artifactId>jakarta.jms-api</artifactId>
       <version>${jms.version}</version>
     </dependency>
+    <!-- Only the resource adapter needs it, and its server has it. -->
+    <dependency>
+      <groupId>jakarta.resource</groupId>
+      <artifactId>jakarta.resource-api</artifactId>
+      <version>${connectors.version}</version>
+      <scope>provided</scope>
+    </dependency>
     <dependency>
       <groupId>org.jspecify</groupId>
       <artifactId>jspecify</artifactId>

@@ -27,6 +27,11 @@
     </dependency>
     <dependency>
       <groupId>io.mpreg</groupId>
+      <artifactId>mpreg-jms-rar</artifactId>
+      <type>rar</type>
+    </dependency>
+    <dependency>
+      <groupId>io.mpreg</groupId>
       <artifactId>mpreg-ear</artifactId>
       <type>ear</type>
     </dependency>
@@ -61,6 +66,7 @@
                 <copy file="${io.mpreg:mpreg-ear:ear}" tofile="${folder}/mpreg.ear"/>
                 <copy file="${io.mpreg:mpreg-api:jar}" tofile="${folder}/mpreg-api.jar"/>
                 <copy file="${io.mpreg:mpreg-jms:jar}" tofile="${folder}/mpreg-jms.jar"/>
+                <copy file="${io.mpreg:mpreg-jms-rar:rar}" tofile="${folder}/mpreg-jms.rar"/>
                 <copy file="${root}/mpreg-api/target/mpreg-api-${project.version}-javadoc.jar" tofile="${folder}/mpreg-api-javadoc.jar"/>
                 <copy todir="${folder}/bin" flatten="true">
                   <fileset dir="${root}/mpreg-ejb/cli" includes="mpreg,mpreg.cmd,target/mpreg-cli.jar"/>

@@ -1,7 +1,6 @@
 package io.mpreg.jms;
 
 import io.mpreg.api.MpregClient;
-import io.mpreg.api.MpregRequestException;
 import io.mpreg.client.ClientThreads;
 import io.mpreg.client.RemoteOptions;
 import io.mpreg.jms.connection.MpregConnection;
@@ -62,8 +61,6 @@ public final class MpregConnectionFactory
                 Serializable {
 
     private static final long serialVersionUID = 1L;
-    private static final int PREFETCH = 32;
-    private static final int MAX_PREFETCH = 1000;
 
     private final NodeAddress address;
     private final ConnectionOptions options;
@@ -104,12 +101,7 @@ public final class MpregConnectionFactory
     }
 
     private MpregConnectionFactory(NodeAddress address) {
-        this(
-                address,
-                new ConnectionOptions(null, PREFETCH, true, ObjectFilter.DEFAULT),
-                null,
-                null,
-                null);
+        this(address, ConnectionOptions.DEFAULT, null, null, null);
     }
 
     private MpregConnectionFactory(
@@ -132,7 +124,7 @@ public final class MpregConnectionFactory
 
     /** Returns a copy whose connection has this client id, so that only one can be open. */
     public MpregConnectionFactory clientId(String id) {
-        return with(id, options.prefetch(), options.createQueues(), options.objectFilter());
+        return with(options.clientId(id));
     }
 
     /**
@@ -140,15 +132,12 @@ public final class MpregConnectionFactory
      * one in the listener included; by default 32. With 1 it takes none in advance.
      */
     public MpregConnectionFactory prefetch(int messages) {
-        if (messages < 1 || messages > MAX_PREFETCH) {
-            throw MpregRequestException.field("prefetch", "it must be from 1 to " + MAX_PREFETCH);
-        }
-        return with(options.clientId(), messages, options.createQueues(), options.objectFilter());
+        return with(options.prefetch(messages));
     }
 
     /** Returns a copy that creates missing queues on their first use, as by default, or not. */
     public MpregConnectionFactory createQueues(boolean value) {
-        return with(options.clientId(), options.prefetch(), value, options.objectFilter());
+        return with(options.createQueues(value));
     }
 
     /**
@@ -157,8 +146,7 @@ public final class MpregConnectionFactory
      * @param patterns as for {@code jdk.serialFilter}, such as {@code com.example.orders.*}
      */
     public MpregConnectionFactory objectFilter(String patterns) {
-        ObjectFilter filter = ObjectFilter.of(patterns);
-        return with(options.clientId(), options.prefetch(), options.createQueues(), filter);
+        return with(options.objectFilter(ObjectFilter.of(patterns)));
     }
 
     /**
@@ -169,9 +157,7 @@ public final class MpregConnectionFactory
         return new MpregConnectionFactory(address, options, user, password, given);
     }
 
-    private MpregConnectionFactory with(
-            @Nullable String clientId, int prefetch, boolean createQueues, ObjectFilter filter) {
-        ConnectionOptions changed = new ConnectionOptions(clientId, prefetch, createQueues, filter);
+    private MpregConnectionFactory with(ConnectionOptions changed) {
         return new MpregConnectionFactory(address, changed, user, password, threads);
     }
 

@@ -3,15 +3,12 @@ package io.mpreg.jms;
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregClient;
 import io.mpreg.api.MpregException;
-import io.mpreg.api.codec.Codecs;
-import io.mpreg.client.MpregClients;
 import io.mpreg.client.RemoteOptions;
 import io.mpreg.jms.link.ConnectionThreads;
 import io.mpreg.jms.link.LocalLink;
 import io.mpreg.jms.link.NodeLink;
 import io.mpreg.jms.link.OwnedClient;
 import java.io.Serializable;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** The ways in which a factory finds the node of a new connection. */
@@ -64,13 +61,7 @@ sealed interface NodeAddress extends Serializable {
         @Override
         public NodeLink open(
                 @Nullable String user, @Nullable String password, ConnectionThreads threads) {
-            RemoteOptions own =
-                    user == null
-                            ? options
-                            : options.basic(user, Objects.requireNonNullElse(password, ""));
-            // The provider passes only payloads, and need not look for JSON-B.
-            return OwnedClient.connected(
-                    MpregClients.connect(own.codec(Codecs.plain()), threads.forClient()));
+            return OwnedClient.remote(options, user, password, threads);
         }
     }
 

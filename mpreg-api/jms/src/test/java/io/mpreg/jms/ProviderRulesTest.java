@@ -27,10 +27,25 @@ class ProviderRulesTest {
                         "io.mpreg.api..",
                         "io.mpreg.client",
                         "jakarta.jms",
+                        "jakarta.resource..",
+                        "jakarta.transaction",
+                        "javax.security.auth",
                         "java..",
                         "javax.naming..",
                         "javax.transaction.xa",
                         "org.jspecify.annotations")
+                .check(PROVIDER);
+    }
+
+    @Test
+    void onlyTheAdapterNeedsAServer() {
+        noClasses()
+                .that()
+                .resideOutsideOfPackage("io.mpreg.jms.adapter")
+                .should()
+                .dependOnClassesThat()
+                .resideInAnyPackage(
+                        "jakarta.resource..", "jakarta.transaction", "io.mpreg.jms.adapter")
                 .check(PROVIDER);
     }
 

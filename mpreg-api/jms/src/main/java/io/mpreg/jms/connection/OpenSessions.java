@@ -17,6 +17,7 @@ import jakarta.jms.JMSException;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -29,6 +30,11 @@ import org.jspecify.annotations.Nullable;
 public final class OpenSessions {
 
     private final ConnectionScope scope;
+    private final Modes modes;
+
+    /** The client id that an administrator has given to many connections; none claims it. */
+    private final @Nullable String commonId;
+
     private final Object closing = new Object();
 
     // Guarded by this.
@@ -39,13 +45,26 @@ public final class OpenSessions {
     private boolean started;
     private boolean closed;
 
-    private OpenSessions(ConnectionScope scope) {
+    private OpenSessions(ConnectionScope scope, Modes modes, @Nullable String commonId) {
         this.scope = scope;
+        this.modes = modes;
+        this.commonId = commonId;
+    }
+
+    /** The work of a new session. */
+    public interface Modes {
+        SessionWork of(ConnectionScope scope, int mode) throws JMSException;
+    }
+
+    /** Begins a connection of an application server. The scope ends with it. */
+    public static OpenSessions managed(ConnectionScope scope, Modes modes) {
+        scope.link().onLoss(() -> scope.reports().report(lostLink()));
+        return new OpenSessions(scope, modes, scope.options().clientId());
     }
 
     /** Begins a connection. The scope ends with it, also if this fails. */
     public static OpenSessions on(ConnectionScope scope) throws JMSException {
-        OpenSessions connection = new OpenSessions(scope);
+        OpenSessions connection = new OpenSessions(scope, SessionWork::of, null);
         scope.link().onLoss(() -> scope.reports().report(lostLink()));
         try {
             if (scope.options().clientId() != null) {
@@ -78,12 +97,12 @@ public final class OpenSessions {
 
     synchronized @Nullable String clientId() throws JMSException {
         checkOpen();
-        return claim == null ? null : claim.id();
+        return claim == null ? commonId : claim.id();
     }
 
     synchronized void identify(@Nullable String id) throws JMSException {
         checkOpen();
-        if (claim != null || sources != null) {
+        if (clientId() != null || sources != null) {
             throw JmsErrors.illegalState(
                     "the connection has a client id, or is in use; set the id once, right after"
                             + " its creation");
@@ -95,13 +114,13 @@ public final class OpenSessions {
     private synchronized Sources use() throws JMSException {
         checkOpen();
         if (sources == null) {
-            sources = new Sources(scope, claim == null ? "" : claim.id());
+            sources = new Sources(scope, Objects.requireNonNullElse(clientId(), ""));
         }
         return sources;
     }
 
     SessionState open(int mode) throws JMSException {
-        return open(SessionWork.of(scope, mode));
+        return open(modes.of(scope, mode));
     }
 
     synchronized MpregXaSession openXa(Domain domain) throws JMSException {
@@ -109,7 +128,7 @@ public final class OpenSessions {
         SessionState session = open(work);
         branches.removeIf(BranchWork::isOver);
         branches.add(work);
-        return new MpregXaSession(session, domain, new BranchResource(scope, work));
+        return new MpregXaSession(session, domain, new BranchResource(scope, work, false));
     }
 
     private synchronized SessionState open(SessionWork work) throws JMSException {

@@ -6,7 +6,7 @@ import java.util.Collections;
 import java.util.Enumeration;
 
 /** The versions of the specification and of this provider. */
-final class ProviderMetaData implements ConnectionMetaData {
+public final class ProviderMetaData implements ConnectionMetaData {
 
     private static final int MAJOR = 0;
     private static final int MINOR = 1;

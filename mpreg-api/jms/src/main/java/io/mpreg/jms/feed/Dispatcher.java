@@ -1,15 +1,11 @@
 package io.mpreg.jms.feed;
 
-import io.mpreg.api.queue.Refusal;
-import io.mpreg.jms.error.JmsErrors;
 import io.mpreg.jms.link.ConnectionScope;
 import io.mpreg.jms.link.Waits;
 import jakarta.jms.JMSException;
-import jakarta.jms.Message;
 import jakarta.jms.MessageListener;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -21,8 +17,6 @@ import org.jspecify.annotations.Nullable;
  * <p><b>Threads.</b> Thread-safe. It has a thread only while there are deliveries.
  */
 final class Dispatcher {
-
-    private static final System.Logger LOG = System.getLogger(Dispatcher.class.getName());
 
     private final ConnectionScope scope;
     private final Handover handover;
@@ -71,13 +65,10 @@ final class Dispatcher {
     private void run() {
         for (Call call = next(); call != null; call = next()) {
             try {
-                call.feed.fill();
-                deliver(call);
-            } catch (JMSException | RuntimeException | Error e) {
-                call.feed.rewind(List.of(call.received), Refusal.requeue(e.toString()));
-                scope.reports().report(JmsErrors.of(e));
+                handover.call(call.feed, call.received, call.listener);
+            } catch (JMSException e) {
+                scope.reports().report(e);
             } finally {
-                call.feed.consumed();
                 ended();
             }
             call.feed.fill();
@@ -101,25 +92,6 @@ final class Dispatcher {
         }
         running = false;
         return null;
-    }
-
-    private void deliver(Call call) throws JMSException {
-        Message message = handover.open(call.feed, call.received);
-        if (message == null) {
-            return;
-        }
-        handover.begin(call.feed, call.received);
-        boolean failed = false;
-        try {
-            call.listener.onMessage(message);
-        } catch (Throwable e) {
-            failed = true;
-            LOG.log(
-                    System.Logger.Level.WARNING,
-                    "a listener failed for message " + call.received.delivery().messageId(),
-                    e);
-        }
-        handover.acknowledger().handed(call.received, failed);
     }
 
     private synchronized void ended() {

@@ -40,6 +40,10 @@ public final class Feed {
     private final Source source;
     private final MpregDestination destination;
     private final DeliveryKeeper keeper;
+
+    /** The number of listeners that may each have a delivery at one time. */
+    private final int listeners;
+
     private volatile PullConsumer<Payload> consumer;
     private volatile boolean closed;
 
@@ -49,7 +53,7 @@ public final class Feed {
     private @Nullable CompletableFuture<?> openTake;
     private boolean started;
     private boolean taking;
-    private boolean lent;
+    private int lent;
     private boolean failing;
     private int returning;
     private long generation;
@@ -58,11 +62,13 @@ public final class Feed {
             ConnectionScope scope,
             Source source,
             MpregDestination destination,
-            DeliveryKeeper keeper) {
+            DeliveryKeeper keeper,
+            int listeners) {
         this.scope = scope;
         this.source = source;
         this.destination = destination;
         this.keeper = keeper;
+        this.listeners = listeners;
         this.consumer = source.open();
     }
 
@@ -181,16 +187,21 @@ public final class Feed {
 
     /** Returns the next delivery for the listener. It counts as taken until {@link #consumed}. */
     synchronized @Nullable Received poll() {
-        lent = !buffer.isEmpty();
-        return buffer.poll();
+        Received next = buffer.poll();
+        lent += next == null ? 0 : 1;
+        return next;
+    }
+
+    synchronized boolean hasWaiting() {
+        return !buffer.isEmpty();
     }
 
     synchronized void consumed() {
-        lent = false;
+        lent--;
     }
 
     private synchronized int room() {
-        int held = buffer.size() + (lent ? 1 : 0);
+        int held = buffer.size() + lent - (listeners - 1);
         int prefetch = scope.options().prefetch();
         boolean free = onArrival != null && started && !closed && !taking && returning == 0;
         return free && held <= prefetch / 2 ? prefetch - held : 0;

@@ -46,7 +46,7 @@ public final class Inbox {
     public Feed open(Source source, MpregDestination destination) throws JMSException {
         Feed feed;
         try {
-            feed = new Feed(scope, source, destination, keeper);
+            feed = new Feed(scope, source, destination, keeper, 1);
         } catch (RuntimeException e) {
             source.close();
             throw e;

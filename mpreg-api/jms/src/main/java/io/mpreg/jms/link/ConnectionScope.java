@@ -2,6 +2,7 @@ package io.mpreg.jms.link;
 
 import io.mpreg.api.MpregClient;
 import io.mpreg.api.codec.Codecs;
+import io.mpreg.api.queue.ConsumerSpec;
 import io.mpreg.api.queue.QueueClient;
 import io.mpreg.api.transaction.DeferredOperations;
 import java.time.Clock;
@@ -18,7 +19,8 @@ public record ConnectionScope(
         ConnectionThreads threads,
         ConnectionOptions options,
         ExceptionReports reports,
-        DeferredOperations operations) {
+        DeferredOperations operations,
+        KnownQueues known) {
 
     public static ConnectionScope of(
             NodeLink link, ConnectionThreads threads, ConnectionOptions options) {
@@ -27,7 +29,19 @@ public record ConnectionScope(
                 threads,
                 options,
                 new ExceptionReports(threads),
-                new DeferredOperations(Codecs.plain(), Clock.systemUTC()));
+                new DeferredOperations(Codecs.plain(), Clock.systemUTC()),
+                new KnownQueues(threads));
+    }
+
+    /** Returns the scope of a further connection by the same client, which is cheap to make. */
+    public ConnectionScope sibling(NodeLink other, ConnectionOptions own) {
+        return new ConnectionScope(
+                other, threads.borrowed(), own, new ExceptionReports(threads), operations, known);
+    }
+
+    /** Returns the specification of a consumer of a queue. */
+    public ConsumerSpec consumerOf(String queue) {
+        return ConsumerSpec.of(queue).keyAffinity(options.keepGroups());
     }
 
     /** Returns the client for the next operation. */

@@ -24,16 +24,19 @@ public final class ConnectionThreads implements AutoCloseable {
     /** Null if the threads are the application's. */
     private final @Nullable ExecutorService pool;
 
+    private final boolean owner;
     private volatile boolean closed;
 
-    private ConnectionThreads(ClientThreads threads, @Nullable ExecutorService pool) {
+    private ConnectionThreads(
+            ClientThreads threads, @Nullable ExecutorService pool, boolean owner) {
+        this.owner = owner;
         this.threads = threads;
         this.pool = pool;
     }
 
     /** Uses the application's threads, and never closes them. */
     public static ConnectionThreads of(ClientThreads given) {
-        return new ConnectionThreads(given, null);
+        return new ConnectionThreads(given, null, false);
     }
 
     /**
@@ -48,11 +51,22 @@ public final class ConnectionThreads implements AutoCloseable {
                 Executors.newCachedThreadPool(
                         work -> {
                             Thread thread =
-                                    new Thread(work, "mpreg-jms-" + number.incrementAndGet());
+                                    new Thread(
+                                            null,
+                                            work,
+                                            "mpreg-jms-" + number.incrementAndGet(),
+                                            0,
+                                            false);
                             thread.setDaemon(true);
                             thread.setContextClassLoader(loader);
                             return thread;
-                        }));
+                        }),
+                true);
+    }
+
+    /** Returns the same threads for a further connection, whose close leaves them running. */
+    ConnectionThreads borrowed() {
+        return new ConnectionThreads(threads, pool, false);
     }
 
     /** Returns the threads for a client that the connection opens. */
@@ -103,7 +117,7 @@ public final class ConnectionThreads implements AutoCloseable {
     @Override
     public void close() {
         closed = true;
-        if (pool != null) {
+        if (owner && pool != null) {
             pool.shutdown();
             threads.close();
         }

@@ -6,22 +6,28 @@ import io.mpreg.api.MpregException;
 import io.mpreg.api.codec.ApplicationCodec;
 import io.mpreg.api.codec.Codecs;
 import io.mpreg.api.spi.Bridge;
+import io.mpreg.api.spi.Identity;
 import io.mpreg.api.spi.MpregNode;
 import io.mpreg.api.spi.NodeRegistry;
 import io.mpreg.client.MpregClients;
 import java.time.Duration;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** The link to the node of this JVM. It goes on with the next node after a redeployment. */
 public final class LocalLink implements NodeLink {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(10);
+    /** The time for which an operation waits for a node. */
+    public static final Duration PATIENCE = Duration.ofSeconds(10);
 
     private final String application;
-    private volatile Attached attached;
+    private final Identity identity;
+    private volatile @Nullable Attached attached;
 
-    private LocalLink(String application) {
+    /** Creates a link to a node that shares the API classes, and may start later. */
+    public LocalLink(String application, Identity identity) {
         this.application = application;
-        this.attached = attach(awaitNode());
+        this.identity = identity;
     }
 
     /** Opens a link: by method calls if the node shares the API classes, else by the bridge. */
@@ -35,31 +41,43 @@ public final class LocalLink implements NodeLink {
                             new ApplicationCodec.Unbound(Codecs.plain()),
                             threads.forClient()));
         }
-        return new LocalLink(application);
+        LocalLink link = new LocalLink(application, Identity.NONE);
+        link.client();
+        return link;
     }
 
     @Override
     public MpregClient client() {
-        MpregNode node = NodeRegistry.current().orElseGet(LocalLink::awaitNode);
+        return client(() -> PATIENCE);
+    }
+
+    /** Returns the client, and waits for a node no longer than the given time. */
+    public MpregClient client(Supplier<Duration> patience) {
+        MpregNode node = NodeRegistry.current().orElseGet(() -> awaitNode(patience.get()));
         Attached known = attached;
-        return known.node == node ? known.client : follow(node);
+        return known != null && known.node == node ? known.client : follow(node);
+    }
+
+    /** Returns whether it has ever had a node. */
+    public boolean hasAttached() {
+        return attached != null;
     }
 
     /* One client for each node, because only its creator may use a temporary queue. */
     private synchronized MpregClient follow(MpregNode node) {
-        if (attached.node != node) {
+        if (attached == null || attached.node != node) {
             attached = attach(node);
         }
         return attached.client;
     }
 
     private Attached attach(MpregNode node) {
-        return new Attached(node, node.client(application, Codecs.plain()));
+        return new Attached(node, node.as(identity).client(application, Codecs.plain()));
     }
 
-    private static MpregNode awaitNode() {
+    private static MpregNode awaitNode(Duration patience) {
         try {
-            return NodeRegistry.await(PATIENCE).orElseThrow(LocalLink::noNode);
+            return NodeRegistry.await(patience).orElseThrow(LocalLink::noNode);
         } catch (InterruptedException e) {
             throw Waits.interrupted(e);
         }

@@ -6,7 +6,6 @@ import io.mpreg.api.MpregException;
 import io.mpreg.api.Payload;
 import io.mpreg.api.Registration;
 import io.mpreg.api.lock.FencedLock;
-import io.mpreg.api.queue.ConsumerSpec;
 import io.mpreg.api.queue.Durability;
 import io.mpreg.api.queue.QueueClient;
 import io.mpreg.api.queue.QueueSpec;
@@ -55,7 +54,7 @@ final class NamedSubscription implements Source {
 
     private PullConsumer<Payload> consume(QueueClient queues) {
         try {
-            return Source.pull(queues, ConsumerSpec.of(queue).exclusive(!shared), "");
+            return Source.pull(queues, scope.consumerOf(queue).exclusive(!shared), "");
         } catch (MpregException e) {
             throw e.code() == ErrorCode.CONFLICT && !shared
                     ? conflict("has a consumer; close that, or use a shared subscription")

@@ -3,7 +3,6 @@ package io.mpreg.jms.source;
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.Payload;
-import io.mpreg.api.queue.ConsumerSpec;
 import io.mpreg.api.queue.QueueClient;
 import io.mpreg.api.queue.QueueType;
 import io.mpreg.api.queue.pull.PullConsumer;
@@ -30,7 +29,7 @@ final class PlainSubscription implements Source {
         TemporaryQueue known = queue;
         if (known != null && !known.ended().toCompletableFuture().isDone()) {
             try {
-                return Source.pull(queues, ConsumerSpec.of(known.name()), "");
+                return Source.pull(queues, scope.consumerOf(known.name()), "");
             } catch (MpregException e) {
                 if (e.code() != ErrorCode.NOT_FOUND) {
                     throw e;
@@ -42,7 +41,7 @@ final class PlainSubscription implements Source {
         if (known != null) {
             scope.reports().report(gap());
         }
-        return Source.pull(queues, ConsumerSpec.of(made.name()), "");
+        return Source.pull(queues, scope.consumerOf(made.name()), "");
     }
 
     private TemporaryQueue create(QueueClient queues) {

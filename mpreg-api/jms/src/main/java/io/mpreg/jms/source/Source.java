@@ -25,10 +25,8 @@ public interface Source {
     /** Removes whatever lives only as long as the consumer, which is closed by then. */
     default void close() {}
 
-    /** Opens a consumer that keeps its message groups. */
+    /** Opens a consumer; an empty selector is none. */
     static PullConsumer<Payload> pull(QueueClient queues, ConsumerSpec spec, String selector) {
-        ConsumerSpec grouped = spec.keyAffinity(true);
-        return queues.openPull(
-                selector.isEmpty() ? grouped : grouped.selector(selector), Payload.class);
+        return queues.openPull(selector.isEmpty() ? spec : spec.selector(selector), Payload.class);
     }
 }

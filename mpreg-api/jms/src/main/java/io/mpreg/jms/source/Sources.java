@@ -2,7 +2,6 @@ package io.mpreg.jms.source;
 
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
-import io.mpreg.api.queue.ConsumerSpec;
 import io.mpreg.api.queue.QueueClient;
 import io.mpreg.api.queue.QueueSpec;
 import io.mpreg.api.queue.QueueType;
@@ -12,8 +11,6 @@ import io.mpreg.jms.error.JmsErrors;
 import io.mpreg.jms.link.ConnectionScope;
 import jakarta.jms.InvalidDestinationException;
 import jakarta.jms.JMSException;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,14 +23,10 @@ public final class Sources {
     /** The header that names the client or connection of a publication, for {@code noLocal}. */
     public static final String ORIGIN = "mpreg.jms.origin";
 
-    /** With more, the connection forgets which queues exist, and asks again. */
-    private static final int MAX_KNOWN = 1024;
-
     private final ConnectionScope scope;
     private final String clientId;
     private final String origin;
     private final TemporaryDestinations temporaries;
-    private final Set<String> known = ConcurrentHashMap.newKeySet();
 
     /**
      * Creates the sources of a connection whose client id is fixed.
@@ -62,7 +55,7 @@ public final class Sources {
         String name = destination.nativeName();
         if (destination.isTopic()) {
             temporaries.checkTopic(name);
-        } else if (!known.contains(name)) {
+        } else if (!scope.known().contains(name)) {
             create(name);
         }
     }
@@ -83,10 +76,7 @@ public final class Sources {
                 throw e;
             }
         }
-        if (known.size() >= MAX_KNOWN) {
-            known.clear();
-        }
-        known.add(queue);
+        scope.known().add(queue);
     }
 
     /**
@@ -101,7 +91,7 @@ public final class Sources {
             return counted(from, new PlainSubscription(scope, interest(from, selector, noLocal)));
         }
         create(name);
-        return counted(from, () -> Source.pull(scope.queues(), ConsumerSpec.of(name), selector));
+        return counted(from, () -> Source.pull(scope.queues(), scope.consumerOf(name), selector));
     }
 
     /** Returns the source of the only consumer of a durable subscription. */

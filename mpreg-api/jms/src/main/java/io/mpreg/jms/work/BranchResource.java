@@ -8,6 +8,8 @@ import io.mpreg.api.transaction.BranchId;
 import io.mpreg.api.transaction.BranchState;
 import io.mpreg.api.transaction.TransactionWork;
 import io.mpreg.jms.link.ConnectionScope;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import javax.transaction.xa.XAException;
 import javax.transaction.xa.XAResource;
@@ -26,8 +28,19 @@ public final class BranchResource implements XAResource {
 
     private final ConnectionScope scope;
     private final BranchWork open;
+    private final boolean ownNodeOnly;
 
-    public BranchResource(ConnectionScope scope, BranchWork open) {
+    /** The branch that was prepared last, until it is decided. */
+    private final AtomicReference<@Nullable Prepared> last = new AtomicReference<>();
+
+    /**
+     * Creates the resource of a session, or of a server's pooled connection.
+     *
+     * @param ownNodeOnly whether {@link #recover} leaves out the branches of other nodes, because
+     *     the transaction manager prepares at no other
+     */
+    public BranchResource(ConnectionScope scope, BranchWork open, boolean ownNodeOnly) {
+        this.ownNodeOnly = ownNodeOnly;
         this.scope = scope;
         this.open = open;
     }
@@ -56,6 +69,7 @@ public final class BranchResource implements XAResource {
             throw XaErrors.ofWork(e);
         }
         pending.forget();
+        last.set(new Prepared(id, pending));
         return work.isEmpty() ? XA_RDONLY : XA_OK;
     }
 
@@ -73,6 +87,7 @@ public final class BranchResource implements XAResource {
         if (open.has(id)) {
             throw XaErrors.of(XAException.XAER_PROTO, "branch " + id + " is not prepared");
         }
+        last.set(null);
         expect(BranchState.COMMITTED, id, atNode(branches -> branches.commit(id)));
     }
 
@@ -81,6 +96,10 @@ public final class BranchResource implements XAResource {
         BranchId id = id(xid);
         if (!open.discard(id)) {
             expect(BranchState.ROLLED_BACK, id, atNode(branches -> branches.rollback(id)));
+            Prepared ended = last.getAndSet(null);
+            if (ended != null && ended.id.equals(id)) {
+                ended.work.dropFollowers();
+            }
         }
     }
 
@@ -109,7 +128,9 @@ public final class BranchResource implements XAResource {
         if ((flags & TMSTARTRSCAN) == 0) {
             return new Xid[0];
         }
-        return atNode(BranchClient::recover).stream().map(Branch::xid).toArray(Xid[]::new);
+        List<Branch> found =
+                atNode(ownNodeOnly ? BranchClient::recoverLocal : BranchClient::recover);
+        return found.stream().map(Branch::xid).toArray(Xid[]::new);
     }
 
     @Override
@@ -162,4 +183,6 @@ public final class BranchResource implements XAResource {
         }
         return false;
     }
+
+    private record Prepared(BranchId id, PendingWork work) {}
 }

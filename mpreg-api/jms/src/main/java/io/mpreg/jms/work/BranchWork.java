@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import javax.transaction.xa.XAException;
 import javax.transaction.xa.XAResource;
 import org.jspecify.annotations.Nullable;
@@ -70,21 +71,18 @@ public final class BranchWork implements SessionWork {
     }
 
     @Override
-    public synchronized void handing(Received received) throws JMSException {
-        active().work.add(received);
+    public void handing(Received received) throws JMSException {
+        active().add(received);
     }
 
     @Override
     public void defer(DeferredOperation operation) throws JMSException {
-        OpenBranch branch = active();
-        if (!branch.checked) {
-            // A server takes the failure of a one-phase commit for a heuristic outcome.
-            scope.client().transactions().check(operation);
-            branch.checked = true;
-        }
-        synchronized (this) {
-            active().work.add(operation);
-        }
+        active().add(operation);
+    }
+
+    /** Returns the branch that a transaction manager has started and not ended, if there is one. */
+    public synchronized Optional<Enlistment> enlistment() {
+        return Optional.ofNullable(active);
     }
 
     @Override
@@ -97,10 +95,11 @@ public final class BranchWork implements SessionWork {
         throw managed();
     }
 
-    private static JMSException managed() {
+    /** Returns the refusal of a commit or rollback within a distributed transaction. */
+    public static JMSException managed() {
         return new jakarta.jms.TransactionInProgressException(
-                "the transaction of an XA session ends through its transaction manager; commit or"
-                        + " roll back there",
+                "the session is in a transaction that ends through its transaction manager; commit"
+                        + " or roll back there",
                 ErrorCode.CONFLICT.id());
     }
 
@@ -162,6 +161,7 @@ public final class BranchWork implements SessionWork {
                 throw XaErrors.of(XAException.XAER_PROTO, "branch " + xid + " has not ended");
             }
             branches.remove(xid);
+            branch.over = true;
         }
         if (branch.failed) {
             branch.work.rollBack("the transaction has failed");
@@ -181,9 +181,26 @@ public final class BranchWork implements SessionWork {
             if (branch == active) {
                 active = null;
             }
+            branch.over = true;
         }
         branch.work.rollBack("the transaction was rolled back");
         return true;
+    }
+
+    /** Makes the active branch roll back, even if its transaction manager wants to commit. */
+    public synchronized void fail() {
+        if (active != null) {
+            active.failed = true;
+        }
+    }
+
+    /** Rolls back the branches that are not prepared, and forgets them. */
+    public void discardAll() {
+        List<BranchId> open;
+        synchronized (this) {
+            open = List.copyOf(branches.keySet());
+        }
+        open.forEach(this::discard);
     }
 
     synchronized boolean has(BranchId xid) {
@@ -214,10 +231,38 @@ public final class BranchWork implements SessionWork {
         all.forEach(work -> work.rollBack("the connection was closed before the commit"));
     }
 
-    private static final class OpenBranch {
+    private final class OpenBranch implements Enlistment {
         PendingWork work = new PendingWork();
         boolean suspended;
         boolean failed;
-        volatile boolean checked;
+        boolean over;
+        private volatile boolean checked;
+
+        @Override
+        public void add(Received received) throws JMSException {
+            synchronized (BranchWork.this) {
+                open().add(received);
+            }
+        }
+
+        @Override
+        public void add(DeferredOperation operation) throws JMSException {
+            if (!checked) {
+                // A server takes the failure of a one-phase commit for a heuristic outcome.
+                scope.client().transactions().check(operation);
+                checked = true;
+            }
+            synchronized (BranchWork.this) {
+                open().add(operation);
+            }
+        }
+
+        private PendingWork open() throws JMSException {
+            if (over) {
+                throw JmsErrors.illegalState(
+                        "the transaction has ended, perhaps by its timeout; begin another");
+            }
+            return work;
+        }
     }
 }

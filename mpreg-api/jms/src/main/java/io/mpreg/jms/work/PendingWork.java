@@ -113,6 +113,11 @@ final class PendingWork {
         seen.forEach(Received::forget);
     }
 
+    /** Gives back the messages that were taken after these deliveries, which the node has freed. */
+    void dropFollowers() {
+        seen.forEach(Received::dropFollowers);
+    }
+
     void rollBack(String reason) {
         Received.redeliver(seen, reason);
     }

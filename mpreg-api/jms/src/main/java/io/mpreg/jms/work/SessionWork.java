@@ -35,7 +35,7 @@ public interface SessionWork extends Acknowledger {
     }
 
     /** Returns the mode, as {@link Session#getAcknowledgeMode} does. */
-    int mode();
+    int mode() throws JMSException;
 
     /** Fails if the session can have no message listener. */
     default void checkListeners() throws JMSException {}

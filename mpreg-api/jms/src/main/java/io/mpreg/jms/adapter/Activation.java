@@ -1,0 +1,174 @@
+package io.mpreg.jms.adapter;
+
+import io.mpreg.api.ErrorCode;
+import io.mpreg.api.spi.NodeRegistry;
+import io.mpreg.jms.destination.MpregDestination;
+import io.mpreg.jms.error.JmsErrors;
+import io.mpreg.jms.feed.ListenerPool;
+import io.mpreg.jms.link.ConnectionScope;
+import io.mpreg.jms.source.Source;
+import io.mpreg.jms.source.Sources;
+import jakarta.jms.InvalidSelectorException;
+import jakarta.jms.JMSException;
+import jakarta.jms.Message;
+import jakarta.jms.MessageListener;
+import jakarta.resource.spi.endpoint.MessageEndpointFactory;
+import java.lang.reflect.Method;
+import java.time.Duration;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The deliveries to one message-driven bean, from its activation until its deactivation. The node
+ * may come later than the bean, so the consumer is opened again and again until that succeeds.
+ *
+ * <p><b>Threads.</b> Thread-safe.
+ */
+final class Activation {
+
+    private static final System.Logger LOG = System.getLogger(Activation.class.getName());
+    private static final Duration RETRY = Duration.ofSeconds(1);
+
+    private final String name;
+    private final Settings settings;
+    private final BeanSettings kind;
+    private final MpregDestination destination;
+    private final ConnectionScope scope;
+    private final BeanEndpoint.Bean bean;
+
+    /** Whether the last attempt found no node in this server. */
+    private volatile boolean awaitsNode;
+
+    // Guarded by this.
+    private @Nullable ListenerPool pool;
+    private String failure = "";
+    private boolean closed;
+
+    /** Resolves the bean's properties, on the thread of the activation. */
+    Activation(
+            MessageEndpointFactory endpoints,
+            Settings settings,
+            SharedClients clients,
+            CurrentTransaction transaction)
+            throws JMSException, NoSuchMethodException {
+        this.name = endpoints.getActivationName();
+        this.settings = settings;
+        this.kind = BeanSettings.of(settings);
+        this.destination = BeanLookups.destination(settings, kind);
+        Method onMessage = MessageListener.class.getMethod("onMessage", Message.class);
+        boolean transacted = endpoints.isDeliveryTransacted(onMessage);
+        Login login = Login.of(settings);
+        // Several calls run at a time, so the queue must keep the order within a group.
+        this.scope =
+                clients.open(login, settings.options().keepGroups(false), SharedClients.User.BEAN);
+        this.bean =
+                new BeanEndpoint.Bean(
+                        endpoints, onMessage, transacted, kind.mode(), login, scope, transaction);
+    }
+
+    /**
+     * Makes the first attempt.
+     *
+     * @throws JMSException if the node refuses the selector or the destination for good
+     */
+    void start() throws JMSException {
+        Optional<JMSException> failed = open();
+        if (failed.isPresent() && isFinal(failed.get())) {
+            close();
+            throw failed.get();
+        }
+        failed.ifPresent(this::retryLater);
+    }
+
+    /* A queue that is missing, or a permission, may be there later. */
+    private static boolean isFinal(JMSException failure) {
+        return failure instanceof InvalidSelectorException
+                || ErrorCode.BAD_REQUEST.id().equals(failure.getErrorCode());
+    }
+
+    private synchronized Optional<JMSException> open() {
+        if (closed || pool != null) {
+            return Optional.empty();
+        }
+        boolean noNode = bean.login().isLocal() && NodeRegistry.current().isEmpty();
+        try {
+            pool =
+                    ListenerPool.open(
+                            scope,
+                            source(),
+                            destination,
+                            kind.concurrency(),
+                            () -> new BeanEndpoint(bean));
+            if (!failure.isEmpty()) {
+                LOG.log(System.Logger.Level.INFO, "the bean {0} now gets its messages", name);
+            }
+            return Optional.empty();
+        } catch (JMSException | RuntimeException e) {
+            return Optional.of(JmsErrors.of(e));
+        } finally {
+            awaitsNode = noNode && pool == null;
+        }
+    }
+
+    /* The beans of a cluster are one bean: they share a durable subscription, whatever its kind. */
+    private Source source() throws JMSException {
+        Sources sources = new Sources(scope, settings.text("clientId"));
+        String selector = settings.text("messageSelector");
+        if (!destination.isTopic() || !(kind.durable() || kind.shared())) {
+            return sources.of(destination, selector, false);
+        }
+        String subscription = settings.text("subscriptionName");
+        return sources.shared(
+                destination,
+                subscription.isEmpty() ? name : subscription,
+                selector,
+                kind.durable());
+    }
+
+    private synchronized void retryLater(JMSException why) {
+        if (!String.valueOf(why.getErrorCode()).equals(failure)) {
+            failure = String.valueOf(why.getErrorCode());
+            LOG.log(
+                    awaitsNode
+                            ? System.Logger.Level.INFO
+                            : isFinal(why)
+                                    ? System.Logger.Level.ERROR
+                                    : System.Logger.Level.WARNING,
+                    "the bean {0} gets no messages yet: {1}",
+                    name,
+                    why.getMessage());
+        }
+        scope.threads().after(RETRY, () -> scope.threads().execute(this::retry));
+    }
+
+    private void retry() {
+        open().ifPresent(this::retryLater);
+    }
+
+    /** Makes the next attempt now, if only the node was missing. */
+    void catchUp() {
+        if (awaitsNode) {
+            open();
+        }
+    }
+
+    /** Ends the deliveries, and waits for the calls that have begun. */
+    void close() {
+        ListenerPool last;
+        synchronized (this) {
+            closed = true;
+            awaitsNode = false;
+            last = pool;
+            pool = null;
+        }
+        scope.reports().close();
+        try {
+            if (last != null) {
+                last.close();
+            }
+        } finally {
+            scope.link().close();
+            scope.threads().close();
+        }
+    }
+}

@@ -1,0 +1,17 @@
+package io.mpreg.jms.adapter;
+
+/**
+ * The configuration of a {@link jakarta.jms.TopicConnectionFactory}. A server tells the kinds of
+ * factories apart by their classes.
+ *
+ * <p><b>Threads.</b> Thread-safe.
+ *
+ * @since 0.1
+ */
+public final class MpregManagedTopicConnectionFactory extends MpregManagedConnectionFactory {
+
+    private static final long serialVersionUID = 1L;
+
+    /** Creates one without properties. */
+    public MpregManagedTopicConnectionFactory() {}
+}

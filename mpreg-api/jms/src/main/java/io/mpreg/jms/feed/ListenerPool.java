@@ -1,0 +1,162 @@
+package io.mpreg.jms.feed;
+
+import io.mpreg.jms.destination.MpregDestination;
+import io.mpreg.jms.link.ConnectionScope;
+import io.mpreg.jms.link.Waits;
+import io.mpreg.jms.message.IncomingMessages;
+import io.mpreg.jms.source.Source;
+import jakarta.jms.JMSException;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The listeners that share the deliveries of one consumer, and run at the same time. A slow call
+ * holds up no other message.
+ *
+ * <p><b>Threads.</b> Thread-safe. It has threads only while there are deliveries. Its monitor is
+ * taken before the feed's.
+ */
+public final class ListenerPool {
+
+    /** The pause after a listener could not take a message, which would come again at once. */
+    private static final Duration PAUSE = Duration.ofSeconds(1);
+
+    private final ConnectionScope scope;
+    private final Feed feed;
+    private final IncomingMessages messages;
+    private final int size;
+    private final Supplier<PooledListener> listeners;
+
+    // Guarded by this.
+    private final Deque<PooledListener> idle = new ArrayDeque<>();
+    private int running;
+    private boolean starting;
+    private boolean paused;
+    private boolean failing;
+
+    private ListenerPool(
+            ConnectionScope scope, Feed feed, int size, Supplier<PooledListener> listeners) {
+        this.scope = scope;
+        this.feed = feed;
+        this.messages = new IncomingMessages(scope.options().objectFilter());
+        this.size = size;
+        this.listeners = listeners;
+    }
+
+    /**
+     * Opens a consumer and begins its deliveries. The source is closed with it, also if this fails.
+     *
+     * @param size the most listeners that run at a time
+     * @param listeners makes a listener when all others are busy; it must not block
+     */
+    public static ListenerPool open(
+            ConnectionScope scope,
+            Source source,
+            MpregDestination destination,
+            int size,
+            Supplier<PooledListener> listeners) {
+        Feed feed;
+        try {
+            feed = new Feed(scope, source, destination, new DeliveryKeeper(scope.threads()), size);
+        } catch (RuntimeException e) {
+            source.close();
+            throw e;
+        }
+        ListenerPool pool = new ListenerPool(scope, feed, size, listeners);
+        feed.listen(pool::wake);
+        feed.start();
+        return pool;
+    }
+
+    /* Each thread wakes the next once it has a delivery, so that none is woken in vain. */
+    private void wake() {
+        synchronized (this) {
+            if (starting || running == size || !feed.hasWaiting()) {
+                return;
+            }
+            starting = true;
+            running++;
+        }
+        scope.threads().execute(this::run, this::notStarted);
+    }
+
+    private synchronized void notStarted() {
+        starting = false;
+        running--;
+        notifyAll();
+    }
+
+    private void run() {
+        PooledListener listener = started();
+        Handover handover = new Handover(messages, listener);
+        for (Received one = next(listener); one != null; one = next(listener)) {
+            wake();
+            try {
+                handover.call(feed, one, listener);
+                succeeded();
+            } catch (JMSException e) {
+                pause(e);
+            }
+            feed.fill();
+            // An interrupt that a listener has left behind would fail the next one.
+            Thread.interrupted();
+            listener.awaitTurn();
+        }
+    }
+
+    private synchronized PooledListener started() {
+        starting = false;
+        return idle.isEmpty() ? listeners.get() : idle.pop();
+    }
+
+    private synchronized @Nullable Received next(PooledListener listener) {
+        Received next = feed.poll();
+        if (next == null) {
+            idle.push(listener);
+            running--;
+            notifyAll();
+        }
+        return next;
+    }
+
+    private synchronized void succeeded() {
+        failing = false;
+    }
+
+    private void pause(JMSException why) {
+        synchronized (this) {
+            if (!failing) {
+                failing = true;
+                scope.reports().report(why);
+            }
+            if (paused) {
+                return;
+            }
+            paused = true;
+        }
+        feed.stop();
+        scope.threads().after(PAUSE, this::resume);
+    }
+
+    private synchronized void resume() {
+        paused = false;
+        feed.start();
+    }
+
+    /** Ends the deliveries, and waits for the calls that have begun. */
+    public void close() {
+        feed.close();
+        List<PooledListener> all;
+        synchronized (this) {
+            Waits.until(this, () -> running == 0);
+            all = List.copyOf(idle);
+            idle.clear();
+        }
+        all.forEach(PooledListener::close);
+        Waits.despiteInterrupt(feed.source()::close);
+    }
+}
