@@ -46,6 +46,19 @@ public record BuildTree(Path root) {
         return root.resolve("liberty-config/src/main/liberty/config");
     }
 
+    /** Returns the shipped files that make MPREG a server's provider of Jakarta Messaging. */
+    Path messaging(Product product) {
+        return root.resolve("liberty-config/src/main/" + product.label() + "/messaging");
+    }
+
+    Path adapter() {
+        return root.resolve("mpreg-api/rar/target/mpreg-jms.rar");
+    }
+
+    Path commandLine() {
+        return root.resolve("it/cli/mpreg");
+    }
+
     Path ear() {
         return root.resolve("mpreg-ear/target/mpreg.ear");
     }

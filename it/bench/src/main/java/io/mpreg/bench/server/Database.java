@@ -7,7 +7,7 @@ import java.sql.DriverManager;
 import java.sql.SQLException;
 
 /**
- * The database behind the data source {@value #JNDI_NAME} of a test server.
+ * The database behind the data source {@value #JNDI_NAME} of a test server, or its default one.
  *
  * @param url a JDBC URL of H2 or PostgreSQL
  */
@@ -16,8 +16,11 @@ public record Database(String url) {
     public static final String JNDI_NAME = "jdbc/order-desk";
     public static final String USER = "orders";
 
+    /** The most connections of a default data source. */
+    static final int POOL = 50;
+
     /** Returns an H2 database inside the server. It survives a restart if the node's data does. */
-    static Database embedded(NodeSpec spec) {
+    static Database embedded(NodeSpec spec, String name) {
         Path folder =
                 spec.data().startsWith(spec.folder())
                         ? spec.folder()
@@ -26,7 +29,7 @@ public record Database(String url) {
                                         "h2-" + Integer.toHexString(spec.data().hashCode()));
         return new Database(
                 "jdbc:h2:"
-                        + folder.toAbsolutePath().resolve("order-desk")
+                        + folder.toAbsolutePath().resolve(name)
                         + ";WRITE_DELAY=0;DB_CLOSE_ON_EXIT=FALSE");
     }
 

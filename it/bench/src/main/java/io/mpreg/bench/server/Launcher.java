@@ -1,5 +1,6 @@
 package io.mpreg.bench.server;
 
+import io.mpreg.bench.server.deploy.Deployment;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -12,6 +13,18 @@ interface Launcher {
 
     /** Puts a build of MPREG into an installed server that does not run. */
     void deploy(NodeSpec spec, Build build) throws IOException;
+
+    /** Makes MPREG the default provider of Jakarta Messaging in an installed server. */
+    void installAdapter(NodeSpec spec) throws IOException;
+
+    /** Applies the output of {@code mpreg jms configure} to an installed server. */
+    void configureJms(NodeSpec spec, Deployment application, Path folder) throws IOException;
+
+    /** Applies a drop-in or a script to an installed server that does not run. */
+    void configure(NodeSpec spec, Path file) throws IOException;
+
+    /** Returns the file of the resource adapter, which exists if that is installed. */
+    Path adapter(NodeSpec spec);
 
     /** Returns the folder of the applications, in which the running server notices changes. */
     Path applications(NodeSpec spec);

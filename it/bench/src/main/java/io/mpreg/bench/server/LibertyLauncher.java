@@ -1,5 +1,6 @@
 package io.mpreg.bench.server;
 
+import io.mpreg.bench.server.deploy.Deployment;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,6 +15,9 @@ import java.util.Map;
 final class LibertyLauncher implements Launcher {
 
     private static final String SERVER = "mpreg";
+
+    /** The distance from the HTTP port to that of remote beans, which only their feature opens. */
+    private static final int IIOP_OFFSET = 300;
 
     private final BuildTree tree;
 
@@ -40,6 +44,15 @@ final class LibertyLauncher implements Launcher {
             Files.writeString(
                     overrides.resolve("order-desk.xml"), dataSource(setup.database().get()));
         }
+        if (setup.defaultDatabase().isPresent()) {
+            Database database = setup.defaultDatabase().get();
+            Files.copy(database.driverJar(), server.resolve("default-driver.jar"));
+            Files.writeString(overrides.resolve("default-database.xml"), defaultSource(database));
+        }
+        if (setup.jms().isPresent()) {
+            Files.writeString(
+                    overrides.resolve("deployed.xml"), declarations(spec, setup.jms().get()));
+        }
         if (setup.profile() == ServerSetup.Profile.LEAN) {
             Path file = server.resolve("server.xml");
             Files.writeString(file, Files.readString(file).replaceAll(".*mpMetrics.*", ""));
@@ -54,6 +67,38 @@ final class LibertyLauncher implements Launcher {
         if (spec.has(Application.MPREG)) {
             Folders.replace(build.ear(), server(spec).resolve("apps/mpreg.ear"));
         }
+    }
+
+    @Override
+    public void installAdapter(NodeSpec spec) throws IOException {
+        Files.copy(tree.adapter(), adapter(spec));
+        Folders.copy(tree.messaging(Product.LIBERTY), defaults(spec));
+    }
+
+    @Override
+    public void configureJms(NodeSpec spec, Deployment application, Path folder)
+            throws IOException {
+        String dropIn = application.name() + "-jms.xml";
+        Folders.replace(folder.resolve(dropIn), defaults(spec).resolve(dropIn));
+        Path amended = folder.resolve(application.fileName());
+        if (Files.exists(amended)) {
+            Folders.replace(amended, applications(spec).resolve(application.fileName()));
+        }
+    }
+
+    private static Path defaults(NodeSpec spec) {
+        return server(spec).resolve("configDropins/defaults");
+    }
+
+    @Override
+    public void configure(NodeSpec spec, Path file) throws IOException {
+        Folders.replace(
+                file, server(spec).resolve("configDropins/overrides").resolve(file.getFileName()));
+    }
+
+    @Override
+    public Path adapter(NodeSpec spec) {
+        return server(spec).resolve(tree.adapter().getFileName());
     }
 
     @Override
@@ -120,6 +165,50 @@ final class LibertyLauncher implements Launcher {
         }
         lines.add("</server>");
         return String.join("\n", lines) + "\n";
+    }
+
+    private static String declarations(NodeSpec spec, List<Deployment> applications) {
+        List<String> lines = new ArrayList<>(List.of("<server>", "  <featureManager>"));
+        applications.stream()
+                .flatMap(application -> application.features().stream())
+                .distinct()
+                .forEach(feature -> lines.add("    <feature>" + feature + "</feature>"));
+        lines.add("  </featureManager>");
+        // Otherwise a failing listener or servlet shows only at the first request.
+        lines.add("  <webContainer deferServletLoad=\"false\"/>");
+        lines.add(
+                "  <iiopEndpoint id=\"defaultIiopEndpoint\" host=\"127.0.0.1\" iiopPort=\"%s\"/>"
+                        .formatted(spec.port() + IIOP_OFFSET));
+        for (Deployment application : applications) {
+            lines.add(
+                    "  <%sApplication location=\"%s\"/>"
+                            .formatted(
+                                    application.type().equals("ear") ? "enterprise" : "web",
+                                    Xml.escaped(application.fileName())));
+        }
+        lines.add("</server>");
+        return String.join("\n", lines) + "\n";
+    }
+
+    private static String defaultSource(Database database) {
+        return """
+                <server>
+                  <featureManager><feature>jdbc-4.2</feature></featureManager>
+                  <dataSource id="DefaultDataSource" type="javax.sql.XADataSource">
+                    <jdbcDriver javax.sql.XADataSource="%s">
+                      <library><file name="${server.config.dir}/default-driver.jar"/></library>
+                    </jdbcDriver>
+                    <connectionManager maxPoolSize="%s"/>
+                    <properties URL="%s" user="%s" password="%s"/>
+                  </dataSource>
+                </server>
+                """
+                .formatted(
+                        database.xaDataSource().getName(),
+                        Database.POOL,
+                        Xml.escaped(database.url()),
+                        Database.USER,
+                        TestUsers.PASSWORD);
     }
 
     private static String dataSource(Database database) {

@@ -1,5 +1,6 @@
 package io.mpreg.bench.server;
 
+import io.mpreg.bench.server.deploy.DeploymentLog;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.ConnectException;
@@ -13,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
@@ -35,16 +37,22 @@ final class Readiness {
                     .build();
 
     /**
-     * Waits until the node greets its clients and the samples answer; for a bare server, until it
-     * answers HTTP at all.
+     * Waits until the node greets its clients and the samples answer, and the awaited archives have
+     * started; for a bare server, until it answers HTTP at all.
      *
      * @param started the logs of this server and of those that it may be waiting for
-     * @throws IOException if a node refuses to start, the process ends or the limit passes before
+     * @throws IOException if a node or an awaited archive fails to start, the process ends or the
+     *     limit passes before
      */
     void await(NodeSpec spec, ProcessHandle process, List<StartLog> started, Duration limit)
             throws IOException, InterruptedException {
         long end = System.nanoTime() + limit.toNanos();
-        while (!ready(spec)) {
+        StartLog own =
+                started.stream()
+                        .filter(log -> log.node().equals(spec.node()))
+                        .findFirst()
+                        .orElseThrow();
+        while (!own.hasStarted() || !ready(spec)) {
             for (StartLog log : started) {
                 log.check();
             }
@@ -111,28 +119,55 @@ final class Readiness {
     /**
      * The output of a server since one start. A server goes on running when its node refuses to
      * start, and only this output says so.
+     *
+     * @param archives the number of applications that must start, or 0 if they are not watched
      */
-    record StartLog(String node, Path file, long offset) {
+    record StartLog(String node, Path file, long offset, long archives) {
+
+        private static final int MAX_BYTES = 16 << 20;
 
         /** The refusal with its list of problems, which is whole once the next entry begins. */
         private static final Pattern REFUSAL =
                 Pattern.compile("(MPREG does not start: .*(\\R  - .*)*)\\R\\S");
 
         /** Skips the output of earlier starts. */
-        static StartLog fromNow(NodeSpec spec) throws IOException {
+        static StartLog fromNow(NodeSpec spec, long archives) throws IOException {
             Path file = spec.log();
-            return new StartLog(spec.node(), file, Files.exists(file) ? Files.size(file) : 0);
+            return new StartLog(
+                    spec.node(), file, Files.exists(file) ? Files.size(file) : 0, archives);
         }
 
-        /** Fails with the node's own words if it has refused to start. */
+        /** Fails with the words of the node or the server if something has not started. */
         void check() throws IOException {
+            String output = read();
+            Matcher refusal = REFUSAL.matcher(output);
+            if (refusal.find()) {
+                throw new IOException(node + ": " + refusal.group(1) + "\nsee " + file);
+            }
+            Optional<String> failure =
+                    archives == 0 ? Optional.empty() : new DeploymentLog(output).failure();
+            if (failure.isPresent()) {
+                throw new IOException(
+                        node
+                                + ": an application has not started:\n"
+                                + failure.get()
+                                + "\nsee "
+                                + file);
+            }
+        }
+
+        boolean hasStarted() throws IOException {
+            if (archives == 0) {
+                return true;
+            }
+            DeploymentLog log = new DeploymentLog(read());
+            return log.hasStarted(archives) && log.failure().isEmpty();
+        }
+
+        String read() throws IOException {
             try (InputStream in = Files.newInputStream(file)) {
                 in.skipNBytes(offset);
-                Matcher refusal =
-                        REFUSAL.matcher(new String(in.readAllBytes(), StandardCharsets.UTF_8));
-                if (refusal.find()) {
-                    throw new IOException(node + ": " + refusal.group(1) + "\nsee " + file);
-                }
+                return new String(in.readNBytes(MAX_BYTES), StandardCharsets.UTF_8);
             }
         }
     }

@@ -2,18 +2,22 @@ package io.mpreg.bench.server;
 
 import io.mpreg.bench.Options;
 import io.mpreg.bench.UsageException;
+import io.mpreg.bench.server.Readiness.StartLog;
+import io.mpreg.bench.server.deploy.DeploymentLog;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /** {@code it/bench/server start|stop}. */
 public final class ServerCommand {
 
     private static final int FIRST_PORT = 9080;
+    private static final String DEPLOY = "--deploy";
 
     private ServerCommand() {}
 
@@ -25,11 +29,13 @@ public final class ServerCommand {
         try {
             Options options =
                     Options.parse(
-                            args, Set.of("--on", "--nodes", "--clusters"), Set.of("--secure"));
+                            args,
+                            Set.of("--on", "--nodes", "--clusters", DEPLOY),
+                            Set.of("--secure"));
             Servers servers = new Servers(root);
             switch (String.join(" ", options.words())) {
-                case "start" -> start(servers, options);
-                case "stop" -> System.err.println("stopped " + servers.stopAll() + " server(s)");
+                case "start" -> start(servers, options, archives(args));
+                case "stop" -> stop(servers, options);
                 default -> throw new UsageException("either start or stop is needed");
             }
             return 0;
@@ -37,7 +43,7 @@ public final class ServerCommand {
             System.err.println("server: " + e.getMessage());
             System.err.println(
                     "usage: it/bench/server start [--on liberty|wildfly|mixed] [--nodes n] [--clusters"
-                            + " a,b,c] [--secure] [--set key=value ...]");
+                            + " a,b,c] [--secure] [--deploy APP.war ...] [--set key=value ...]");
             System.err.println("       it/bench/server stop");
             return 2;
         } catch (IOException e) {
@@ -46,8 +52,31 @@ public final class ServerCommand {
         }
     }
 
-    private static void start(Servers servers, Options options)
+    /** Returns the value of each {@code --deploy} of a valid command line. */
+    private static List<Path> archives(List<String> args) {
+        List<Path> files = new ArrayList<>();
+        for (int i = 0; i + 1 < args.size(); i++) {
+            if (args.get(i).equals(DEPLOY)) {
+                files.add(Path.of(args.get(++i)));
+            }
+        }
+        return files;
+    }
+
+    private static void stop(Servers servers, Options options)
             throws IOException, InterruptedException {
+        if (options.value(DEPLOY).isPresent()) {
+            throw new UsageException(DEPLOY + " belongs to start; stop ends whole servers");
+        }
+        System.err.println("stopped " + servers.stopAll() + " server(s)");
+    }
+
+    private static void start(Servers servers, Options options, List<Path> archives)
+            throws IOException, InterruptedException {
+        ServerSetup deployed =
+                new ServerSetup(Optional.empty(), List.of(), ServerSetup.Profile.STANDARD)
+                        .withJms(archives);
+        boolean samples = archives.isEmpty();
         List<String> clusters = clusters(options.value("--clusters").orElse("a"));
         int nodes = nodes(options.value("--nodes").orElse("1"));
         Map<String, String> settings = new LinkedHashMap<>(options.settings());
@@ -66,7 +95,8 @@ public final class ServerCommand {
             settings.put(NodeSpec.SECURED, "true");
         }
         String on = options.value("--on").orElse("liberty");
-        Set<Application> applications = Set.of(Application.MPREG, Application.SAMPLE);
+        Set<Application> applications =
+                samples ? Set.of(Application.MPREG, Application.SAMPLE) : Set.of(Application.MPREG);
         boolean federated = clusters.size() > 1;
         Map<String, Integer> sizes = new LinkedHashMap<>();
         clusters.forEach(cluster -> sizes.put(cluster, nodes));
@@ -91,25 +121,45 @@ public final class ServerCommand {
                             member.folder(),
                             own,
                             members.size() == 1 ? settings : member.settings(),
-                            specs.isEmpty()
+                            samples && specs.isEmpty()
                                     ? Set.of(
                                             Application.MPREG,
                                             Application.SAMPLE,
                                             Application.ORDERS)
                                     : member.applications()));
         }
-        List<RunningNode> running = servers.startClusters(specs);
+        List<RunningNode> running =
+                servers.startClusters(
+                        specs,
+                        spec ->
+                                samples
+                                        ? ServerSetup.standard(spec)
+                                        : deployed.withDefaultDatabase(
+                                                Database.embedded(spec, "default")));
         if (federated && !FederationSpecs.awaitPaths(specs)) {
             System.err.println(
                     "not all clusters reach each other; federation.status has the reasons");
         }
         for (RunningNode node : running) {
             System.out.println(node.line());
-            System.err.println("the earthquake desk: " + node.spec().http() + "/desk/");
+            if (samples) {
+                System.err.println("the earthquake desk: " + node.spec().http() + "/desk/");
+            } else {
+                printApplications(node.spec());
+            }
         }
-        System.err.println("the order desk: " + specs.get(0).http() + "/orders/");
+        if (samples) {
+            System.err.println("the order desk: " + specs.get(0).http() + "/orders/");
+        }
         System.err.println("the console: " + specs.get(0).http() + "/mpreg/");
         System.err.println("stop with: it/bench/server stop");
+    }
+
+    private static void printApplications(NodeSpec spec) throws IOException {
+        String output = new StartLog(spec.node(), spec.log(), 0, 0).read();
+        for (String root : new DeploymentLog(output).contextRoots()) {
+            System.err.println("deployed: " + spec.http() + root.replace(" ", "%20"));
+        }
     }
 
     private static int nodes(String text) {

@@ -1,5 +1,6 @@
 package io.mpreg.bench.server;
 
+import io.mpreg.bench.server.deploy.Deployment;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -11,8 +12,29 @@ import java.util.Optional;
  * @param database the database of the applications, if they need one
  * @param wars more applications, which share the server's API classes
  * @param profile the choice of features or subsystems
+ * @param jms if present, MPREG is the default provider of Jakarta Messaging, for these applications
+ * @param defaultDatabase the database behind the default data source, which then has XA
  */
-public record ServerSetup(Optional<Database> database, List<Path> wars, Profile profile) {
+public record ServerSetup(
+        Optional<Database> database,
+        List<Path> wars,
+        Profile profile,
+        Optional<List<Deployment>> jms,
+        Optional<Database> defaultDatabase) {
+
+    public ServerSetup(Optional<Database> database, List<Path> wars, Profile profile) {
+        this(database, wars, profile, Optional.empty(), Optional.empty());
+    }
+
+    /** Returns the setup with the resource adapter and these applications; refuses a broken one. */
+    public ServerSetup withJms(List<Path> archives) {
+        return new ServerSetup(
+                database, wars, profile, Optional.of(Deployment.of(archives)), defaultDatabase);
+    }
+
+    public ServerSetup withDefaultDatabase(Database shared) {
+        return new ServerSetup(database, wars, profile, jms, Optional.of(shared));
+    }
 
     /** A choice of features or subsystems. */
     public enum Profile {
@@ -27,7 +49,7 @@ public record ServerSetup(Optional<Database> database, List<Path> wars, Profile 
     static ServerSetup standard(NodeSpec spec) {
         return new ServerSetup(
                 spec.has(Application.ORDERS)
-                        ? Optional.of(Database.embedded(spec))
+                        ? Optional.of(Database.embedded(spec, "order-desk"))
                         : Optional.empty(),
                 List.of(),
                 Profile.STANDARD);

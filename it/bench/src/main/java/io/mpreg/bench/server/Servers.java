@@ -1,6 +1,8 @@
 package io.mpreg.bench.server;
 
 import io.mpreg.bench.server.Readiness.StartLog;
+import io.mpreg.bench.server.deploy.Deployment;
+import io.mpreg.bench.server.deploy.Tool;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -20,6 +22,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** Starts servers and remembers them by their process ids, until they are stopped. */
 public final class Servers {
@@ -61,10 +64,16 @@ public final class Servers {
      */
     public List<RunningNode> startCluster(List<NodeSpec> specs)
             throws IOException, InterruptedException {
+        return startCluster(specs, ServerSetup::standard);
+    }
+
+    private List<RunningNode> startCluster(
+            List<NodeSpec> specs, Function<NodeSpec, ServerSetup> setups)
+            throws IOException, InterruptedException {
         for (NodeSpec spec : specs) {
             System.err.println(
                     "starting " + spec.product().label() + " at " + spec.http() + " ...");
-            install(spec, ServerSetup.standard(spec));
+            install(spec, setups.apply(spec));
         }
         List<RunningNode> nodes = run(specs, spec -> List.of());
         try {
@@ -83,12 +92,17 @@ public final class Servers {
     /** Starts the servers of several clusters side by side. If one fails, stops them all again. */
     public List<RunningNode> startClusters(List<NodeSpec> specs)
             throws IOException, InterruptedException {
+        return startClusters(specs, ServerSetup::standard);
+    }
+
+    List<RunningNode> startClusters(List<NodeSpec> specs, Function<NodeSpec, ServerSetup> setups)
+            throws IOException, InterruptedException {
         ExecutorService threads = Executors.newFixedThreadPool(CLUSTERS_AT_ONCE);
         List<Future<List<RunningNode>>> starts = new ArrayList<>();
         for (String cluster : specs.stream().map(NodeSpec::cluster).distinct().toList()) {
             List<NodeSpec> members =
                     specs.stream().filter(spec -> spec.cluster().equals(cluster)).toList();
-            starts.add(threads.submit(() -> startCluster(members)));
+            starts.add(threads.submit(() -> startCluster(members, setups)));
         }
         threads.shutdown();
         List<RunningNode> nodes = new ArrayList<>();
@@ -116,6 +130,57 @@ public final class Servers {
         Files.createDirectories(spec.data());
         Launcher.of(spec.product(), tree).install(spec, setup);
         deploy(spec, build());
+        if (setup.jms().isPresent()) {
+            installJms(spec, setup.jms().get());
+        }
+    }
+
+    /** Takes the steps of the manual, with the shipped files and the command line. */
+    private void installJms(NodeSpec spec, List<Deployment> applications) throws IOException {
+        Launcher launcher = Launcher.of(spec.product(), tree);
+        launcher.installAdapter(spec);
+        for (Deployment application : applications) {
+            Path archive = launcher.applications(spec).resolve(application.fileName());
+            Files.copy(application.file(), archive);
+            Path folder =
+                    Files.createDirectories(
+                            spec.folder().resolve("jms").resolve(application.name()));
+            Path log = folder.resolveSibling(application.fileName() + ".out");
+            Tool.run(
+                    "mpreg jms configure " + application.file(),
+                    new ProcessBuilder(
+                            tree.commandLine().toString(),
+                            "jms",
+                            "configure",
+                            archive.toString(),
+                            "--server",
+                            spec.product().label(),
+                            "--out",
+                            folder.toString()),
+                    log);
+            System.err.print(Files.readString(log));
+            launcher.configureJms(spec, application, folder);
+        }
+    }
+
+    /**
+     * Adds configuration to an installed server that does not run.
+     *
+     * @param file a drop-in of Open Liberty, or a script for WildFly's embedded server
+     */
+    public void configure(NodeSpec spec, Path file) throws IOException {
+        Launcher.of(spec.product(), tree).configure(spec, file);
+    }
+
+    /** Returns how many archives a start waits for: all of a server with the resource adapter. */
+    private long awaitedArchives(NodeSpec spec) throws IOException {
+        Launcher launcher = Launcher.of(spec.product(), tree);
+        if (!Files.exists(launcher.adapter(spec))) {
+            return 0;
+        }
+        try (Stream<Path> files = Files.list(launcher.applications(spec))) {
+            return files.filter(file -> file.toString().matches(".*\\.[we]ar")).count();
+        }
     }
 
     /** Returns the build of this project. */
@@ -171,7 +236,7 @@ public final class Servers {
             for (NodeSpec spec : specs) {
                 List<String> options =
                         QuickStart.complete(tree, spec.product(), jvmOptions.apply(spec));
-                logs.add(StartLog.fromNow(spec));
+                logs.add(StartLog.fromNow(spec, awaitedArchives(spec)));
                 Process process = Launcher.of(spec.product(), tree).launch(spec, options);
                 processes.add(process);
                 remember(process.toHandle());
@@ -212,7 +277,7 @@ public final class Servers {
     public void redeploy(RunningNode node) throws IOException, InterruptedException {
         Launcher launcher = Launcher.of(node.spec().product(), tree);
         int times = redeployments.merge(node.pid(), 1, Integer::sum);
-        StartLog log = StartLog.fromNow(node.spec());
+        StartLog log = StartLog.fromNow(node.spec(), 0);
         launcher.redeploy(node.spec());
         long end = System.nanoTime() + START_LIMIT.toNanos();
         while (!launcher.redeployed(node.spec(), times)) {

@@ -14,14 +14,6 @@ final class WildFlyConfiguration {
             "(batch.jberet|core-management|discovery|ee-security|elytron-oidc-client|jdr|jsf"
                     + "|mail|metrics|microprofile.jwt-smallrye|pojo|sar|security.manager|webservices)";
 
-    private static final String DRIVER_MODULE =
-            """
-            <module xmlns="urn:jboss:module:1.9" name="orders.driver">
-              <resources><resource-root path="driver.jar"/></resources>
-              <dependencies><module name="java.se"/></dependencies>
-            </module>
-            """;
-
     private static final String BROKER =
             """
             <subsystem xmlns="urn:jboss:domain:messaging-activemq:17.0">
@@ -53,6 +45,9 @@ final class WildFlyConfiguration {
         if (setup.database().isPresent()) {
             configuration.addDataSource(setup.database().get(), modules);
         }
+        if (setup.defaultDatabase().isPresent()) {
+            configuration.addDefaultDataSource(setup.defaultDatabase().get(), modules);
+        }
         switch (setup.profile()) {
             case STANDARD -> {}
             case LEAN -> configuration.removeUnusedSubsystems();
@@ -62,10 +57,7 @@ final class WildFlyConfiguration {
     }
 
     private void addDataSource(Database database, Path modules) throws IOException {
-        Path module = Files.createDirectories(modules.resolve("orders/driver/main"));
-        Files.copy(database.driverJar(), module.resolve("driver.jar"));
-        Files.writeString(module.resolve("module.xml"), DRIVER_MODULE);
-        insertBefore("</drivers>", "<driver name=\"order-desk\" module=\"orders.driver\"/>");
+        addDriver("order-desk", database, modules);
         insertBefore(
                 "<drivers>",
                 """
@@ -87,20 +79,56 @@ final class WildFlyConfiguration {
                 "</extensions>",
                 "<extension module=\"org.wildfly.extension.messaging-activemq\"/>");
         insertBefore("</profile>", BROKER);
+        addXaDataSource(Database.JNDI_NAME + "-xa", "order-desk", database, "");
+    }
+
+    private void addDefaultDataSource(Database database, Path modules) throws IOException {
+        addDriver("default", database, modules);
+        addXaDataSource(
+                "jdbc/default",
+                "default",
+                database,
+                "<xa-pool><max-pool-size>" + Database.POOL + "</max-pool-size></xa-pool>");
+        xml =
+                xml.replaceFirst(
+                        "(<default-bindings [^>]*datasource=\")[^\"]*", "$1java:/jdbc/default");
+    }
+
+    private void addDriver(String name, Database database, Path modules) throws IOException {
+        Path module = Files.createDirectories(modules.resolve("driver/" + name + "/main"));
+        Files.copy(database.driverJar(), module.resolve("driver.jar"));
+        Files.writeString(
+                module.resolve("module.xml"),
+                """
+                <module xmlns="urn:jboss:module:1.9" name="driver.%s">
+                  <resources><resource-root path="driver.jar"/></resources>
+                  <dependencies><module name="java.se"/></dependencies>
+                </module>
+                """
+                        .formatted(name));
+        insertBefore(
+                "</drivers>", "<driver name=\"%s\" module=\"driver.%s\"/>".formatted(name, name));
+    }
+
+    private void addXaDataSource(String jndiName, String driver, Database database, String pool) {
         insertBefore(
                 "<drivers>",
                 """
-                <xa-datasource jndi-name="java:/%s-xa" pool-name="order-desk-xa">
+                <xa-datasource jndi-name="java:/%s" pool-name="%s-xa">
                   <xa-datasource-property name="URL">%s</xa-datasource-property>
                   <xa-datasource-class>%s</xa-datasource-class>
-                  <driver>order-desk</driver>
+                  <driver>%s</driver>
+                  %s
                   <security user-name="%s" password="%s"/>
                 </xa-datasource>
                 """
                         .formatted(
-                                Database.JNDI_NAME,
+                                jndiName,
+                                driver,
                                 Xml.escaped(database.url()),
                                 database.xaDataSource().getName(),
+                                driver,
+                                pool,
                                 Database.USER,
                                 TestUsers.PASSWORD));
     }

@@ -1,6 +1,10 @@
 package io.mpreg.bench.server;
 
+import io.mpreg.bench.server.deploy.Deployment;
+import io.mpreg.bench.server.deploy.Tool;
 import java.io.IOException;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -52,6 +56,52 @@ final class WildFlyLauncher implements Launcher {
     }
 
     @Override
+    public void installAdapter(NodeSpec spec) throws IOException {
+        Path shipped = tree.messaging(Product.WILDFLY);
+        Path module = spec.folder().resolve("modules/mpreg/jms/main");
+        Folders.replace(shipped.resolve("module.xml"), module.resolve("module.xml"));
+        try (FileSystem rar = FileSystems.newFileSystem(tree.adapter())) {
+            Files.copy(rar.getPath("mpreg-jms.jar"), module.resolve("mpreg-jms.jar"));
+        }
+        Files.copy(tree.adapter(), adapter(spec));
+        // A script runs in its own folder, where the tool may leave a log.
+        Path script = spec.folder().resolve("mpreg-jms.cli");
+        Files.copy(shipped.resolve("mpreg-jms.cli"), script);
+        configure(spec, script);
+    }
+
+    @Override
+    public void configureJms(NodeSpec spec, Deployment application, Path folder)
+            throws IOException {
+        configure(spec, folder.resolve(application.name() + "-jms.cli"));
+    }
+
+    @Override
+    public void configure(NodeSpec spec, Path file) throws IOException {
+        ProcessBuilder builder =
+                new ProcessBuilder(
+                                tree.wildfly().resolve("bin/jboss-cli.sh").toString(),
+                                "--file=" + file.getFileName())
+                        .directory(file.toAbsolutePath().resolveSibling(".").toFile());
+        builder.environment().put("JBOSS_MODULEPATH", modulePath(spec));
+        builder.environment()
+                .put(
+                        "JAVA_OPTS",
+                        "-Xmx256m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Djboss.server.base.dir="
+                                + spec.folder().resolve("standalone"));
+        Tool.run("the script " + file, builder, spec.folder().resolve("jboss-cli.out"));
+    }
+
+    private String modulePath(NodeSpec spec) {
+        return tree.wildfly().resolve("modules") + ":" + spec.folder().resolve("modules");
+    }
+
+    @Override
+    public Path adapter(NodeSpec spec) {
+        return applications(spec).resolve(tree.adapter().getFileName());
+    }
+
+    @Override
     public Path applications(NodeSpec spec) {
         return spec.folder().resolve("standalone/deployments");
     }
@@ -65,20 +115,20 @@ final class WildFlyLauncher implements Launcher {
     @Override
     public Process launch(NodeSpec spec, List<String> jvmOptions) throws IOException {
         Path base = spec.folder().resolve("standalone");
-        Path modules = spec.folder().resolve("modules");
         List<String> command = new ArrayList<>();
         command.add(tree.wildfly().resolve("bin/standalone.sh").toString());
         command.add("-c");
         command.add("standalone-mpreg.xml");
         command.add("-Djboss.server.base.dir=" + base);
         command.add("-Djboss.socket.binding.port-offset=" + (spec.port() - STANDARD_PORT));
+        // Servers with one identifier would roll back each other's prepared transactions.
+        command.add("-Djboss.tx.node.id=port-" + spec.port());
         for (Map.Entry<String, String> setting : spec.configuration().entrySet()) {
             command.add("-D" + setting.getKey() + "=" + setting.getValue());
         }
         ProcessBuilder builder = new ProcessBuilder(command);
         builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
-        builder.environment()
-                .put("JBOSS_MODULEPATH", tree.wildfly().resolve("modules") + ":" + modules);
+        builder.environment().put("JBOSS_MODULEPATH", modulePath(spec));
         builder.environment()
                 .put(
                         "JAVA_OPTS",

@@ -12,12 +12,12 @@ import java.util.UUID;
 import org.h2.tools.Server;
 
 /** A database outside the application server, which therefore survives a kill. */
-record DatabaseServer(Database database, Closeable stop) implements Closeable {
+public record DatabaseServer(Database database, Closeable stop) implements Closeable {
 
     private static final int NOT_INSTALLED = 3;
 
     /** Starts {@code h2} in this process, or {@code postgresql} in one of its own. */
-    static DatabaseServer start(String product, Path root, int port)
+    public static DatabaseServer start(String product, Path root, int port)
             throws IOException, InterruptedException, SQLException {
         return switch (product.toLowerCase(Locale.ROOT)) {
             case "h2" -> h2(port);

@@ -6,7 +6,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /** A bounded wait for a condition in another process. */
-final class Polling {
+public final class Polling {
 
     private static final Duration LIMIT = Duration.ofMinutes(3);
     private static final long PAUSE_MS = 100;
@@ -14,7 +14,7 @@ final class Polling {
     private Polling() {}
 
     /** Waits for a condition, and returns whether it came true. */
-    static boolean reaches(Callable<Boolean> condition) throws Exception {
+    public static boolean reaches(Callable<Boolean> condition) throws Exception {
         long start = System.nanoTime();
         while (!condition.call()) {
             if (System.nanoTime() - start > LIMIT.toNanos()) {
@@ -26,7 +26,7 @@ final class Polling {
     }
 
     /** Waits for a condition that must come true. */
-    static void until(String expected, Callable<Boolean> condition) throws Exception {
+    public static void until(String expected, Callable<Boolean> condition) throws Exception {
         if (!reaches(condition)) {
             throw new TimeoutException("waited " + LIMIT.toSeconds() + " s for " + expected);
         }

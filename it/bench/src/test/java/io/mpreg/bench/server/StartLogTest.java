@@ -15,7 +15,7 @@ class StartLogTest {
     void reportsTheWholeRefusalOfThisStartOnly(@TempDir Path folder) throws Exception {
         Path file =
                 Files.writeString(folder.resolve("log"), "MPREG does not start: earlier\nnext\n");
-        StartLog log = new StartLog("n1", file, Files.size(file));
+        StartLog log = new StartLog("n1", file, Files.size(file), 0);
         Files.writeString(file, "MPREG does not start: 2:\n  - a\n", StandardOpenOption.APPEND);
         log.check();
 
