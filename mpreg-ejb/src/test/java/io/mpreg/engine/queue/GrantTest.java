@@ -173,7 +173,7 @@ class GrantTest {
     }
 
     @Test
-    void aMessageWithoutAGuaranteeNeedsAnOpenGrant() {
+    void aMessageWithoutAGuaranteeWaitsForTheNextGrant() {
         LocalConsumer consumer = pulling(ALL);
         QueueMessage urgent = QueueMessage.of("u").guarantee(Guarantee.FIRE_AND_FORGET);
         world.client.send("q", urgent);
@@ -183,7 +183,7 @@ class GrantTest {
         world.settle();
 
         assertThat(grant.ended()).isCompletedWithValue(1);
-        assertThat(takeNow(consumer, 1)).isCompletedWithValue(0);
+        assertThat(takeNow(consumer, 9)).isCompletedWithValue(2);
     }
 
     @Test

@@ -3,8 +3,10 @@ package io.mpreg.jms.behaviour;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.mpreg.api.Guarantee;
 import io.mpreg.api.queue.ConsumerSpec;
 import io.mpreg.api.queue.QueueClient;
+import io.mpreg.api.queue.QueueMessage;
 import io.mpreg.api.queue.QueueSpec;
 import io.mpreg.api.queue.pull.PullConsumer;
 import jakarta.jms.JMSConsumer;
@@ -165,5 +167,21 @@ class AcknowledgementTest extends ProviderCase {
         context.commit();
 
         assertThat(drain(ORDERS)).containsExactly("lasting");
+    }
+
+    @ParameterizedTest
+    @EnumSource(Way.class)
+    void nativeMessagesWithoutAGuaranteeWaitForAConsumerAndCanBeRolledBack(Way way) {
+        JMSContext context = context(way, JMSContext.SESSION_TRANSACTED);
+        JMSConsumer consumer = context.createConsumer(ORDERS);
+        for (String text : numbers(3)) {
+            node.client("page")
+                    .queues()
+                    .send("orders", QueueMessage.of(text).guarantee(Guarantee.FIRE_AND_FORGET));
+        }
+
+        assertThat(drain(consumer)).containsExactly("0", "1", "2");
+        context.rollback();
+        assertThat(drain(consumer)).containsExactly("0*", "1*", "2*");
     }
 }

@@ -440,14 +440,26 @@ public final class LiveQueue implements StreamHost, RecordHost {
 
     /** Offers a FIRE_AND_FORGET message to the consumers. Selectors run before the lock. */
     void deliverUrgent(StoredMessage message) {
-        List<ConsumerState> selecting = state.groups().selecting();
-        Set<ConsumerState> selected =
-                selecting.isEmpty()
-                        ? Set.of()
-                        : selecting.stream()
-                                .filter(consumer -> consumer.options().matches(message))
-                                .collect(Collectors.toSet());
+        Set<ConsumerState> selected = selected(message);
         run(s -> s.deliveries().deliverUrgent(message, selected));
+    }
+
+    /** Returns the groups for which a FIRE_AND_FORGET message is stored, one bit each. */
+    long keepers(StoredMessage message) {
+        if (!state.groups().isPulled()) {
+            return 0;
+        }
+        Set<ConsumerState> selected = selected(message);
+        return call(s -> s.groups().keepers(selected));
+    }
+
+    private Set<ConsumerState> selected(StoredMessage message) {
+        List<ConsumerState> selecting = state.groups().selecting();
+        return selecting.isEmpty()
+                ? Set.of()
+                : selecting.stream()
+                        .filter(consumer -> consumer.options().matches(message))
+                        .collect(Collectors.toSet());
     }
 
     @Override

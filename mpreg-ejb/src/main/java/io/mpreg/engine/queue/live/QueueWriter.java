@@ -133,7 +133,11 @@ public final class QueueWriter {
         if (stream != null) {
             checkGuarantee(head.terms().guarantee());
         } else if (head.terms().guarantee() == Guarantee.FIRE_AND_FORGET && subscription == null) {
-            return sendUrgent(message, keys);
+            // A pull consumer would miss it between two takes.
+            long keepers = queue.keepers(message);
+            return keepers == 0
+                    ? sendUrgent(message, keys)
+                    : send(message.keptFor(keepers), keys, onStored, mode);
         }
         PendingSend pending = new PendingSend(queue, message, stream != null, keys, onStored);
         if (!keys.isEmpty()) {

@@ -116,16 +116,12 @@ public record DeliveryTerms(
 
     /** Returns these terms for a message of which each group gets one copy. */
     public DeliveryTerms undirected() {
-        return isDirected()
-                ? new DeliveryTerms(
-                        Guarantee.AT_LEAST_ONCE,
-                        priority,
-                        notBefore,
-                        expiresAt,
-                        orderingKey,
-                        dedupeId,
-                        1)
-                : this;
+        return isDirected() ? atLeastOnce() : this;
+    }
+
+    DeliveryTerms atLeastOnce() {
+        return new DeliveryTerms(
+                Guarantee.AT_LEAST_ONCE, priority, notBefore, expiresAt, orderingKey, dedupeId, 1);
     }
 
     /** Returns whether this is the shared {@link #PLAIN} instance; see {@link #canonical}. */

@@ -32,6 +32,14 @@ public record StoredMessage(
         return new StoredMessage(head.to(who), content, replaced, origin);
     }
 
+    /** Returns this message as an AT_LEAST_ONCE one for some groups, one bit each. */
+    public StoredMessage keptFor(long groups) {
+        StoredHead kept =
+                new StoredHead(
+                        head.queue(), head.id(), head.sentAt(), head.terms().atLeastOnce(), groups);
+        return new StoredMessage(kept, content, replaced, origin);
+    }
+
     /**
      * A copy of a stored message.
      *

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The consumer groups of a queue, at least one, and the rules for waking their consumers. Guarded
- * by the queue's lock, except for {@link #mask()} and {@link #selecting()}.
+ * by the queue's lock, except for {@link #mask()}, {@link #selecting()} and {@link #isPulled()}.
  *
  * <p>A <i>roll call</i> lasts from the moment a node takes a queue over until the consumers of the
  * former owner have returned. Meanwhile the attached consumers are not all, so nothing is concluded
@@ -37,6 +37,7 @@ public final class ConsumerGroups {
     private final List<ConsumerGroup> all = new ArrayList<>(1);
     private volatile long mask;
     private volatile List<ConsumerState> selecting = List.of();
+    private volatile boolean pulled;
     private boolean paused;
     private boolean stream;
     private long highestRank;
@@ -69,6 +70,31 @@ public final class ConsumerGroups {
     /** Returns the attached consumers that have a selector. */
     public List<ConsumerState> selecting() {
         return selecting;
+    }
+
+    /** Returns whether a pull consumer is attached. */
+    public boolean isPulled() {
+        return pulled;
+    }
+
+    /**
+     * Returns the groups for which a FIRE_AND_FORGET message is stored, one bit each: all with a
+     * consumer for it if one of these pulls, and otherwise none.
+     *
+     * @param selected the consumers with a selector that the message matches
+     */
+    public long keepers(Set<ConsumerState> selected) {
+        long wanting = 0;
+        boolean pulls = false;
+        for (ConsumerGroup group : all) {
+            for (ConsumerState consumer : group.consumers) {
+                if (!consumer.options.selects() || selected.contains(consumer)) {
+                    wanting |= group.mask();
+                    pulls |= consumer.grant != null;
+                }
+            }
+        }
+        return pulls ? wanting : 0;
     }
 
     List<ConsumerGroup> all() {
@@ -377,7 +403,10 @@ public final class ConsumerGroups {
     }
 
     private void count(ConsumerState consumer, int change) {
-        consumer.group.pulling += consumer.grant == null ? 0 : change;
+        if (consumer.grant != null) {
+            consumer.group.pulling += change;
+            pulled = all.stream().anyMatch(group -> group.pulling > 0);
+        }
         if (consumer.options.selects()) {
             selecting = consumers().stream().filter(one -> one.options.selects()).toList();
         }

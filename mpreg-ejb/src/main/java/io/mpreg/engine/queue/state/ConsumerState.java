@@ -225,8 +225,9 @@ public abstract class ConsumerState {
         limit = (int) Math.min(MAX_CREDIT, (long) limit + more);
     }
 
+    /* For a pull consumer such messages are stored; see ConsumerGroups.keepers. */
     final boolean acceptsUrgent() {
-        return urgent.size() < (grant == null ? limit : grant.left());
+        return grant == null && urgent.size() < limit;
     }
 
     final void countAcknowledgement(long now) {

@@ -134,13 +134,8 @@ public final class Dispatcher {
     int take(ConsumerState consumer, DeliveryState[] into, int limit) {
         int count = 0;
         DeliveryState urgent;
-        while (count < limit
-                && (consumer.grant == null || consumer.credit() > 0)
-                && (urgent = deliveries.pollUrgent(consumer)) != null) {
+        while (count < limit && (urgent = deliveries.pollUrgent(consumer)) != null) {
             counters.delivered(step.now());
-            if (consumer.grant != null) {
-                consumer.grant.spend(urgent.heapBytes());
-            }
             into[count++] = urgent;
         }
         ConsumerGroup group = consumer.group;
@@ -254,9 +249,6 @@ public final class Dispatcher {
     public void grant(ConsumerState consumer, int max, long bytes) {
         Objects.requireNonNull(consumer.grant, "no pull consumer").open(max, bytes);
         groups.credited(consumer);
-        if (!consumer.urgent.isEmpty()) {
-            groups.wake(consumer);
-        }
     }
 
     /** Makes the open grant end as soon as none of the messages that wait now is left for it. */

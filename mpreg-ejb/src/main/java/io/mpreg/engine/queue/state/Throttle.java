@@ -109,7 +109,7 @@ final class Throttle {
                         ? next != null && next.seen()
                         : consumer.ready.deliverable() > 0
                                 || (active && consumer.group.ready.deliverable() > 0);
-        return (!consumer.urgent.isEmpty() && (consumer.grant == null || consumer.credit() > 0))
+        return !consumer.urgent.isEmpty()
                 || (copy && !groups.isPaused() && !consumer.gone && consumer.credit() > 0);
     }
 

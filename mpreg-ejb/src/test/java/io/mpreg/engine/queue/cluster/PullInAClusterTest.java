@@ -9,6 +9,7 @@ import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.mpreg.api.ErrorCode;
+import io.mpreg.api.Guarantee;
 import io.mpreg.api.Headers;
 import io.mpreg.api.queue.ConsumerSpec;
 import io.mpreg.api.queue.Delivery;
@@ -205,5 +206,38 @@ class PullInAClusterTest {
         var cutOff = begin(deposed, 1, ZERO);
         lab.pass(15_000);
         fails(ErrorCode.UNAVAILABLE, () -> bodies(cutOff));
+    }
+
+    @Test
+    void aMessageWithoutAGuaranteeWaitsOnlyForThePullConsumersThatAreThereAndSelectIt() {
+        lab.create("a", "q");
+        open("a", SPEC.group("absent")).close();
+        PullConsumer<Integer> consumer = open("b", SPEC.group("there").selector("n < 5"));
+        lab.pass(100);
+        List.of(1, 7, 2).forEach(this::sendWithoutGuarantee);
+
+        assertThat(lab.waiting("c", "q")).containsExactly(1, 2);
+        assertThat(bodies(begin(open("a", SPEC.group("absent").autoAck(true)), 9, ZERO))).isEmpty();
+        assertThat(bodies(begin(consumer, 9, ZERO))).containsExactly(1, 2);
+    }
+
+    @Test
+    void afterTheLastPullConsumerAMessageWithoutAGuaranteeIsNotStored() {
+        lab.create("a", "q");
+        open("b", SPEC).close();
+        lab.pass(100);
+        sendWithoutGuarantee(1);
+
+        assertThat(lab.waiting("c", "q")).isEmpty();
+    }
+
+    private void sendWithoutGuarantee(int number) {
+        lab.at("c")
+                .send(
+                        "q",
+                        QueueMessage.of(number)
+                                .headers(Headers.NONE.withTyped("n", number))
+                                .guarantee(Guarantee.FIRE_AND_FORGET));
+        lab.pass(20);
     }
 }
