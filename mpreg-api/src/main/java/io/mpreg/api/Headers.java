@@ -70,6 +70,9 @@ public record Headers(Map<String, String> values) {
     /** The time to parse a number grows with its length. */
     private static final int MAX_NUMBER_LENGTH = 64;
 
+    /** The declarations and blanks that are searched for a type; the node allows 1000 headers. */
+    private static final int MAX_SEARCHED = 4_000;
+
     private static final Map<Class<?>, String> NAMES =
             Map.of(
                     Boolean.class, "boolean",
@@ -182,10 +185,11 @@ public record Headers(Map<String, String> values) {
             return text;
         }
         String key = escape(name);
-        for (int start = 0; start < types.length(); ) {
+        int left = Math.max(MAX_SEARCHED, values.size());
+        for (int start = 0; start < types.length() && left-- > 0; ) {
             int comma = types.indexOf(',', start);
             int end = comma < 0 ? types.length() : comma;
-            while (start < end && types.charAt(start) == ' ') {
+            while (start < end && types.charAt(start) == ' ' && left-- > 0) {
                 start++;
             }
             if (types.startsWith(key, start) && types.startsWith("=", start + key.length())) {

@@ -95,4 +95,13 @@ class HeadersTest {
         assertThatThrownBy(() -> Headers.ofTyped(Map.of(Headers.TYPES, "a=int")))
                 .hasMessageContaining("leave it out");
     }
+
+    @Test
+    void theSearchForATypeIsBounded() {
+        Headers one = Headers.of("a", "1");
+
+        assertThat(one.with(Headers.TYPES, ", ".repeat(1000) + "a=int").typed("a")).contains(1);
+        assertThat(one.with(Headers.TYPES, ",".repeat(5000) + "a=int").typed("a")).contains("1");
+        assertThat(one.with(Headers.TYPES, " ".repeat(5000) + "a=int").typed("a")).contains("1");
+    }
 }

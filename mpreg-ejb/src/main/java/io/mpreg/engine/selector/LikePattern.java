@@ -1,7 +1,6 @@
 package io.mpreg.engine.selector;
 
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
 
@@ -74,9 +73,11 @@ final class LikePattern {
         return c == '%' || c == '_' || c == escape;
     }
 
-    /** Returns whether a match may read the whole text. */
-    boolean searches() {
-        return !inner.isEmpty();
+    /**
+     * Returns the number of parts between two {@code %}. With one, a match may read all the text.
+     */
+    int innerParts() {
+        return inner.size();
     }
 
     boolean matches(String text) {
@@ -104,11 +105,15 @@ final class LikePattern {
         return wanted == ANY || wanted == c;
     }
 
-    /** A part between two {@code %}: for each of its characters, the places where it fits. */
+    /**
+     * A part between two {@code %}. For each value of each hexadecimal digit of a code point, it
+     * has the places where that fits, so every character of a text costs the same few steps.
+     */
     private static final class InnerPart {
-        private final int[] characters;
-        private final long[] places;
-        private final long wildcards;
+        /** The index of the table for the fifth digit, which has the plane: 0 to 16. */
+        private static final int PLANES = 64;
+
+        private final long[] places = new long[PLANES + 17];
         private final long end;
 
         InnerPart(int[] part) {
@@ -118,18 +123,26 @@ final class LikePattern {
                                 + MAX_INNER_LENGTH
                                 + " characters stand between two %; search for a shorter text");
             }
-            characters = Arrays.stream(part).distinct().sorted().toArray();
-            places = Arrays.stream(characters).mapToLong(c -> placesOf(c, part)).toArray();
-            wildcards = placesOf(ANY, part);
+            for (int i = 0; i < part.length; i++) {
+                for (int entry = 0; entry < places.length; entry++) {
+                    if (part[i] == ANY || entry == entry(part[i], Math.min(entry, PLANES) / 16)) {
+                        places[entry] |= 1L << i;
+                    }
+                }
+            }
             end = 1L << (part.length - 1);
         }
 
-        private static long placesOf(int c, int[] part) {
-            long bits = 0;
-            for (int i = 0; i < part.length; i++) {
-                bits |= fits(part[i], c) ? 1L << i : 0;
-            }
-            return bits;
+        private static int entry(int c, int digit) {
+            return digit == 4 ? PLANES + (c >> 16) : 16 * digit + ((c >> (4 * digit)) & 15);
+        }
+
+        private long placesOf(int c) {
+            return places[entry(c, 0)]
+                    & places[entry(c, 1)]
+                    & places[entry(c, 2)]
+                    & places[entry(c, 3)]
+                    & places[entry(c, 4)];
         }
 
         /** Returns the index after the first occurrence in a range of the text, or -1. */
@@ -139,8 +152,7 @@ final class LikePattern {
             while (at < to) {
                 int c = text.codePointAt(at);
                 at += Character.charCount(c);
-                int index = Arrays.binarySearch(characters, c);
-                prefixes = ((prefixes << 1) | 1) & (index < 0 ? wildcards : places[index]);
+                prefixes = ((prefixes << 1) | 1) & placesOf(c);
                 if ((prefixes & end) != 0) {
                     return at;
                 }

@@ -18,6 +18,7 @@ import static org.apache.activemq.artemis.selector.strict.StrictParserConstants.
 import static org.apache.activemq.artemis.selector.strict.StrictParserConstants.XPATH;
 import static org.apache.activemq.artemis.selector.strict.StrictParserConstants.XQUERY;
 
+import io.mpreg.api.Headers;
 import io.mpreg.engine.selector.SelectorTokens.Word;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -46,6 +47,8 @@ final class SelectorGrammar {
     private static final int MAX_NAMES = 64;
     private static final int MAX_LISTED = 1_000;
     private static final int MAX_SEARCHES = 32;
+    private static final int MAX_SEARCHED_PARTS = 256;
+    private static final int MAX_HEADER_PAIRS = 64;
 
     /** The type of a term, as far as the text tells it. */
     private enum Type {
@@ -69,6 +72,8 @@ final class SelectorGrammar {
     private int depth;
     private int calculations;
     private int searches;
+    private int searchedParts;
+    private int headerPairs;
 
     SelectorGrammar(SelectorTokens tokens) {
         this.tokens = tokens;
@@ -148,6 +153,10 @@ final class SelectorGrammar {
 
     /* TRUE = 0 is refused, because it takes a keyword for a name. */
     private Expression equality(Term left, String sign, Term right) {
+        if (left.type == Type.HEADER && right.type == Type.HEADER) {
+            // Every other comparison ends with a value of the selector's own text.
+            checkLimit(++headerPairs, MAX_HEADER_PAIRS, "= and <> between two headers");
+        }
         return new Comparison(
                 right.type == Type.CONDITION ? typed(left, Type.CONDITION) : left.expression,
                 sign,
@@ -191,8 +200,10 @@ final class SelectorGrammar {
         } catch (IllegalArgumentException e) {
             throw tokens.error(text.start(), String.valueOf(e.getMessage()));
         }
-        if (pattern.searches()) {
+        if (pattern.innerParts() > 0) {
             checkLimit(++searches, MAX_SEARCHES, "LIKE patterns with text between two %");
+            searchedParts += pattern.innerParts();
+            checkLimit(searchedParts, MAX_SEARCHED_PARTS, "texts between two %");
         }
         return message -> {
             Object value = header.evaluate(message);
@@ -268,7 +279,9 @@ final class SelectorGrammar {
         return term;
     }
 
-    private Term name(String name) {
+    private Term name(String given) {
+        // A sender can set a header of that name, but not the principal.
+        String name = given.equals("JMSXUserID") ? Headers.PRINCIPAL : given;
         slots.putIfAbsent(name, slots.size());
         checkLimit(slots.size(), MAX_NAMES, "different names");
         return new Term(new PropertyExpression(name), Type.HEADER, tokens.peek().start());

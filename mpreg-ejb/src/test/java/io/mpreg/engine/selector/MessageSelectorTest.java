@@ -180,7 +180,7 @@ class MessageSelectorTest {
     /* A matcher that backtracks would not end. */
     @Test
     void likeWithManyWildcardsEndsOnTheLongestHeader() {
-        assertThat(like("a".repeat(128 << 10), "'" + "%a".repeat(1_000) + "%b%'")).isFalse();
+        assertThat(like("a".repeat(128 << 10), "'" + "%a".repeat(255) + "%b%'")).isFalse();
     }
 
     @Test
@@ -227,5 +227,27 @@ class MessageSelectorTest {
                 .isEqualTo(MessageSelector.parse("other", "a = 1"))
                 .hasSameHashCodeAs(MessageSelector.parse("other", "a = 1"))
                 .isNotEqualTo(MessageSelector.parse("one", "a = 2"));
+    }
+
+    @Test
+    void likeTellsCharactersApartThatDifferInOneBit() {
+        for (int bit = 0; bit <= 20; bit++) {
+            String other = Character.toString('a' ^ (1 << bit));
+            assertThat(LikePattern.of("%a%", LikePattern.NO_ESCAPE).matches(other)).isFalse();
+            assertThat(
+                            LikePattern.of("%" + other + "_%", LikePattern.NO_ESCAPE)
+                                    .matches(other + other))
+                    .isTrue();
+        }
+    }
+
+    @Test
+    void theUserIdIsThePrincipalAndNoHeaderThatASenderCanSet() {
+        Headers forged = Headers.of("JMSXUserID", "root").with(Headers.PRINCIPAL, "ann");
+
+        assertThat(matches("JMSXUserID = 'root'", 0, forged)).isFalse();
+        assertThat(matches("JMSXUserID = 'ann'", 0, forged)).isTrue();
+        assertThat(MessageSelector.parse("s", "JMSXUserID = 'ann'").names(Headers.PRINCIPAL))
+                .isTrue();
     }
 }

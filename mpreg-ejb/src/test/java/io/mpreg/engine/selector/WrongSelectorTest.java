@@ -111,6 +111,8 @@ class WrongSelectorTest {
         limit(64, n -> joined(n, "n%d IS NULL", " AND "));
         limit(1_000, n -> "s NOT IN (" + joined(n, "'%d'", ",") + ")");
         limit(32, n -> joined(n, "s NOT LIKE '%%%d%%'", " AND "));
+        limit(256, n -> "s NOT LIKE '%" + "y%".repeat(n) + "'");
+        limit(64, n -> "s = s" + " AND s = s".repeat(n - 1));
         limit(64, n -> "s NOT LIKE '%" + "y".repeat(n) + "%'");
     }
 
