@@ -94,7 +94,7 @@ class PayloadsTest {
         String printed =
                 """
                 {"headers":{"a":"1","b":"1","principal":"ann","mpreg.roles":"x","mpreg.types":"a=int"},"payload":[ 1e2 ]}
-                {"items":[{"payload":{"contentType":"image/png","base64":"/w=="}}]}
+                {"items":[{"headers":{"mpreg.jms.body":"bytes"},"payload":{"contentType":"image/png","base64":"/w=="}}]}
                 """;
         send("f", printed, "--from-json", "-H", "b=2");
         assertThat(sent)
@@ -102,7 +102,9 @@ class PayloadsTest {
                         new Content(
                                 Payload.json("[ 1e2 ]"),
                                 Map.of("a", "1", "b", "2", "mpreg.types", "a=int")),
-                        new Content(new Payload("image/png", new byte[] {-1}), Map.of("b", "2")));
+                        new Content(
+                                new Payload("image/png", new byte[] {-1}),
+                                Map.of("b", "2", "mpreg.jms.body", "bytes")));
         String cut = "{\"items\":[{\"messageId\":\"m\",\"payload\":{\"truncated\":true}}]}";
         assertThatThrownBy(() -> send("f", cut, "--from-json"))
                 .hasMessageContaining("cut message m");
