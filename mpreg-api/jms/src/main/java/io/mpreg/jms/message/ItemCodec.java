@@ -16,7 +16,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The payloads of maps and streams: a JSON object or array, with one letter for the type of each
  * item. The letters of a map follow its sorted names, so that they do not depend on the JSON's
- * order.
+ * order. The letters travel in a header, unless they are too many: then the payload is an object
+ * with them and the items.
  *
  * <p><b>Failure.</b> Decoding throws {@link IllegalArgumentException} or {@link
  * io.mpreg.api.MpregException} if payload and letters do not fit.
@@ -28,6 +29,15 @@ final class ItemCodec {
      */
     private static final Pattern BYTES_FIELD = Pattern.compile("\\$+bytes");
 
+    /** Half of the characters that the headers of a message may have. */
+    private static final int MAX_LETTERS_IN_HEADER = 64 << 10;
+
+    private static final String TYPES = "types";
+    private static final String ITEMS = "items";
+
+    /** The JSON of a map or stream, and its letters. */
+    private record Typed(@Nullable Object json, String letters) {}
+
     private ItemCodec() {}
 
     static EncodedBody encodeMap(Map<String, @Nullable Object> items)
@@ -37,18 +47,27 @@ final class ItemCodec {
                 (name, value) ->
                         object.put(isBytesField(name) ? "$" + name : name, ItemType.toJson(value)));
         SortedMap<String, @Nullable Object> sorted = new TreeMap<>(items);
-        return new EncodedBody(
-                BodyKind.MAP, Codecs.plain().encode(object), letters(sorted.values()));
+        return encode(BodyKind.MAP, object, letters(sorted.values()));
     }
 
     static EncodedBody encodeStream(List<@Nullable Object> items) throws MessageFormatException {
         List<@Nullable Object> array = new ArrayList<>(items.size());
         items.forEach(item -> array.add(ItemType.toJson(item)));
-        return new EncodedBody(BodyKind.STREAM, Codecs.plain().encode(array), letters(items));
+        return encode(BodyKind.STREAM, array, letters(items));
     }
 
-    static Map<String, @Nullable Object> decodeMap(Payload payload, String letters) {
-        if (!(tree(payload) instanceof Map<?, ?> object) || object.size() != letters.length()) {
+    private static EncodedBody encode(BodyKind kind, Object json, String letters) {
+        return letters.length() <= MAX_LETTERS_IN_HEADER
+                ? new EncodedBody(kind, Codecs.plain().encode(json), letters)
+                : new EncodedBody(
+                        kind,
+                        Codecs.plain().encode(new TreeMap<>(Map.of(TYPES, letters, ITEMS, json))));
+    }
+
+    static Map<String, @Nullable Object> decodeMap(Payload payload, String header) {
+        Typed typed = decode(payload, header);
+        String letters = typed.letters();
+        if (!(typed.json() instanceof Map<?, ?> object) || object.size() != letters.length()) {
             throw new IllegalArgumentException("the payload is not the map of these types");
         }
         Map<String, @Nullable Object> items = new LinkedHashMap<>();
@@ -63,8 +82,10 @@ final class ItemCodec {
         return items;
     }
 
-    static List<@Nullable Object> decodeStream(Payload payload, String letters) {
-        if (!(tree(payload) instanceof List<?> array) || array.size() != letters.length()) {
+    static List<@Nullable Object> decodeStream(Payload payload, String header) {
+        Typed typed = decode(payload, header);
+        String letters = typed.letters();
+        if (!(typed.json() instanceof List<?> array) || array.size() != letters.length()) {
             throw new IllegalArgumentException("the payload is not the stream of these types");
         }
         List<@Nullable Object> items = new ArrayList<>(array.size());
@@ -78,8 +99,13 @@ final class ItemCodec {
         return name.startsWith("$") && BYTES_FIELD.matcher(name).matches();
     }
 
-    private static @Nullable Object tree(Payload payload) {
-        return Codecs.plain().decode(payload, Object.class);
+    private static Typed decode(Payload payload, String header) {
+        Object json = Codecs.plain().decode(payload, Object.class);
+        return header.isEmpty()
+                        && json instanceof Map<?, ?> both
+                        && both.get(TYPES) instanceof String letters
+                ? new Typed(both.get(ITEMS), letters)
+                : new Typed(json, header);
     }
 
     private static String letters(Collection<@Nullable Object> items)

@@ -1,5 +1,7 @@
 package io.mpreg.jms.message;
 
+import io.mpreg.jms.error.JmsErrors;
+import jakarta.jms.MessageFormatException;
 import java.io.ObjectInputFilter;
 import java.io.Serializable;
 import java.util.Objects;
@@ -37,6 +39,9 @@ public final class ObjectFilter implements Serializable {
                     + "java.lang.Byte;java.lang.Short;java.lang.Integer;java.lang.Long;"
                     + "java.lang.Float;java.lang.Double;java.lang.Enum;java.lang.Object;"
                     + "java.lang.StringBuffer;java.lang.StringBuilder;"
+                    // Parts of the JDK's lists, sorted maps and calendars.
+                    + "java.io.Serializable;java.lang.Comparable;java.lang.CharSequence;"
+                    + "java.lang.String$CaseInsensitiveComparator;sun.util.calendar.ZoneInfo;"
                     + "java.math.*;java.time.*;java.util.*;java.net.URI;"
                     + "java.sql.Date;java.sql.Time;java.sql.Timestamp;"
                     + "io.mpreg.jms.destination.*";
@@ -50,27 +55,47 @@ public final class ObjectFilter implements Serializable {
     /**
      * Creates a filter.
      *
-     * @param patterns patterns and limits, separated by semicolons; {@code *} allows every class
+     * @param patterns patterns and limits, separated by semicolons, commas or blanks; {@code *}
+     *     allows every class
      * @throws IllegalArgumentException if a pattern is malformed
      */
     public static ObjectFilter of(String patterns) {
-        ObjectFilter filter = new ObjectFilter(withoutBlanks(patterns));
-        ObjectInputFilter unused = filter.compile();
-        return filter;
+        String plain = plain(patterns);
+        ObjectInputFilter unused = compile(plain, "");
+        return new ObjectFilter(plain);
     }
 
     /** Returns the JDK's filter for these rules. */
-    ObjectInputFilter compile() {
-        String global = withoutBlanks(System.getProperty(PROPERTY, ""));
-        // The first pattern of a class counts, but the last value of a limit.
-        return Objects.requireNonNull(
-                ObjectInputFilter.Config.createFilter(
-                        String.join(";", LIMITS, patterns, global, VALUES, "!*", patterns)));
+    ObjectInputFilter compile() throws MessageFormatException {
+        String global = System.getProperty(PROPERTY, "");
+        try {
+            return compile(patterns, plain(global));
+        } catch (IllegalArgumentException e) {
+            throw JmsErrors.messageFormat(
+                    "the system property "
+                            + PROPERTY
+                            + " is malformed ("
+                            + e.getMessage()
+                            + "); write it as for jdk.serialFilter",
+                    e);
+        }
     }
 
-    /* For the JDK a blank is a part of a class's name, so that its pattern never matches. */
-    private static String withoutBlanks(String patterns) {
-        return patterns.replaceAll("\\s+", "");
+    /* The first pattern of a class counts, but the last value of a limit. */
+    private static ObjectInputFilter compile(String own, String global) {
+        return Objects.requireNonNull(
+                ObjectInputFilter.Config.createFilter(
+                        String.join(";", LIMITS, own, global, VALUES, "!*", own)));
+    }
+
+    /* For the JDK a blank or a comma is a part of a class's name, which then never matches. */
+    private static String plain(String patterns) {
+        return patterns.isEmpty()
+                ? patterns
+                : patterns.strip()
+                        .replaceAll("\\s*=\\s*", "=")
+                        .replaceAll("!\\s+", "!")
+                        .replaceAll("[\\s,;]+", ";");
     }
 
     /** Returns the given patterns. */

@@ -8,6 +8,8 @@ import java.io.ObjectInputFilter;
 import java.io.ObjectInputStream;
 import java.io.ObjectStreamClass;
 import java.io.Serializable;
+import java.lang.reflect.Modifier;
+import java.lang.reflect.Proxy;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,7 +40,7 @@ final class ObjectReader implements ObjectInputFilter {
     static @Nullable Serializable readOwn(byte[] bytes) throws MessageFormatException {
         try (ObjectInputStream in = new ApplicationStream(bytes)) {
             return serializable(in.readObject());
-        } catch (IOException | ClassNotFoundException | RuntimeException e) {
+        } catch (IOException | ClassNotFoundException | RuntimeException | LinkageError e) {
             throw unreadable(e);
         }
     }
@@ -54,6 +56,7 @@ final class ObjectReader implements ObjectInputFilter {
         } catch (IOException
                 | ClassNotFoundException
                 | RuntimeException
+                | LinkageError
                 | StackOverflowError e) { // a set that contains itself overflows when it is hashed
             throw reader != null && reader.refusal != null
                     ? JmsErrors.messageFormat(reader.refusal, e)
@@ -132,6 +135,27 @@ final class ObjectReader implements ObjectInputFilter {
             } catch (ClassNotFoundException e) {
                 return super.resolveClass(type);
             }
+        }
+
+        @Override
+        @SuppressWarnings("deprecation") // nothing else returns the class without an instance
+        protected Class<?> resolveProxyClass(String[] names)
+                throws IOException, ClassNotFoundException {
+            ClassLoader application = Thread.currentThread().getContextClassLoader();
+            ClassLoader definer = application;
+            Class<?>[] interfaces = new Class<?>[names.length];
+            try {
+                for (int i = 0; i < names.length; i++) {
+                    interfaces[i] = Class.forName(names[i], false, application);
+                    if (!Modifier.isPublic(interfaces[i].getModifiers())) {
+                        // The proxy must be in its package.
+                        definer = interfaces[i].getClassLoader();
+                    }
+                }
+            } catch (ClassNotFoundException e) {
+                return super.resolveProxyClass(names);
+            }
+            return Proxy.getProxyClass(definer, interfaces);
         }
     }
 }

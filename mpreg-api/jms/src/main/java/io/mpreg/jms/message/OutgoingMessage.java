@@ -155,6 +155,11 @@ public final class OutgoingMessage {
         return new OutgoingMessage(target, terms, payload, headers.with(name, value));
     }
 
+    /** Returns the bytes that the body takes on the heap, roughly. */
+    public int weight() {
+        return payload.weight();
+    }
+
     /** Returns the message for a queue, with the queue's default guarantee. */
     public QueueMessage toQueueMessage() {
         return new QueueMessage(

@@ -23,10 +23,14 @@ final class AsyncSends {
     /** A further send waits. */
     private static final int MAX_OPEN = 1024;
 
+    /** The bytes of open sends at which a further one waits. */
+    private static final int MAX_OPEN_BYTES = 64 << 20;
+
     private final ConnectionThreads threads;
 
     // Guarded by this.
     private final Deque<OpenSend> open = new ArrayDeque<>();
+    private long openBytes;
     private int unanswered;
     private boolean running;
     private @Nullable Thread completing;
@@ -37,7 +41,9 @@ final class AsyncSends {
 
     /** Waits until there is room for a send. A completion listener would wait for itself. */
     synchronized void awaitRoom() {
-        Waits.until(this, () -> open.size() < MAX_OPEN || isCompleting());
+        Waits.until(
+                this,
+                () -> (open.size() < MAX_OPEN && openBytes < MAX_OPEN_BYTES) || isCompleting());
     }
 
     /** Waits until the node has answered all sends. */
@@ -55,10 +61,11 @@ final class AsyncSends {
         return completing == Thread.currentThread();
     }
 
-    void add(CompletionStage<?> answer, Message message, CompletionListener listener) {
-        OpenSend send = new OpenSend(message, listener);
+    void add(CompletionStage<?> answer, Message message, int weight, CompletionListener listener) {
+        OpenSend send = new OpenSend(message, weight, listener);
         synchronized (this) {
             open.add(send);
+            openBytes += weight;
             unanswered++;
         }
         answer.whenComplete((receipt, failure) -> answered(send, failure));
@@ -98,17 +105,23 @@ final class AsyncSends {
         running = !open.isEmpty() && open.element().answered;
         completing = running ? Thread.currentThread() : null;
         notifyAll();
-        return running ? open.remove() : null;
+        if (!running) {
+            return null;
+        }
+        openBytes -= open.element().weight;
+        return open.remove();
     }
 
     private static final class OpenSend {
         final Message message;
+        final int weight;
         final CompletionListener listener;
         boolean answered;
         @Nullable Throwable failure;
 
-        OpenSend(Message message, CompletionListener listener) {
+        OpenSend(Message message, int weight, CompletionListener listener) {
             this.message = message;
+            this.weight = weight;
             this.listener = listener;
         }
     }

@@ -49,7 +49,11 @@ record Sender(ConnectionScope scope, Sources sources, SessionWork work, AsyncSen
         if (work.mode() == Session.SESSION_TRANSACTED) {
             work.defer(deferred(to, outgoing));
             if (listener != null) {
-                asyncSends.add(CompletableFuture.completedFuture(true), message, listener);
+                asyncSends.add(
+                        CompletableFuture.completedFuture(true),
+                        message,
+                        outgoing.weight(),
+                        listener);
             }
         } else if (to.isTopic()) {
             Publication publication = publication(outgoing);
@@ -60,13 +64,17 @@ record Sender(ConnectionScope scope, Sources sources, SessionWork work, AsyncSen
             if (listener == null) {
                 topics.publish(publication);
             } else {
-                asyncSends.add(topics.publishAsync(publication), message, listener);
+                asyncSends.add(
+                        topics.publishAsync(publication), message, outgoing.weight(), listener);
             }
         } else if (listener == null) {
             scope.queues().send(to.nativeName(), queued(outgoing));
         } else {
             asyncSends.add(
-                    scope.queues().sendAsync(to.nativeName(), queued(outgoing)), message, listener);
+                    scope.queues().sendAsync(to.nativeName(), queued(outgoing)),
+                    message,
+                    outgoing.weight(),
+                    listener);
         }
     }
 

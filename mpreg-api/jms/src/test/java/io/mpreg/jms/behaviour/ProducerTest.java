@@ -15,13 +15,18 @@ import jakarta.jms.JMSException;
 import jakarta.jms.JMSProducer;
 import jakarta.jms.Message;
 import jakarta.jms.ResourceAllocationException;
+import jakarta.jms.StreamMessage;
 import jakarta.jms.TemporaryQueue;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.Enumeration;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.Future;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.Semaphore;
 import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -152,5 +157,52 @@ class ProducerTest extends ProviderCase {
 
         assertThatThrownBy(() -> context.createConsumer(ORDERS))
                 .isInstanceOf(InvalidDestinationRuntimeException.class);
+    }
+
+    @Test
+    void aMapOrStreamMayHaveMoreItemsThanHeadersHaveCharacters() throws JMSException {
+        JMSContext context = context(Way.REMOTE);
+        StreamMessage stream = context.createStreamMessage();
+        Map<String, Object> map = new HashMap<>();
+        for (int i = 0; i < 140_000; i++) {
+            stream.writeObject(i == 1 ? (Object) 'c' : (Object) (long) i);
+            map.put("k" + i, i % 2 == 0 ? (Object) (short) i : (Object) i);
+        }
+
+        context.createProducer().send(ORDERS, stream).send(ORDERS, map);
+
+        JMSConsumer consumer = context.createConsumer(ORDERS);
+        StreamMessage received = (StreamMessage) consumer.receive(LONG);
+        assertThat(List.of(received.readObject(), received.readObject())).containsExactly(0L, 'c');
+        assertThat(map.equals(consumer.receiveBody(Map.class, LONG))).isTrue();
+    }
+
+    @Test
+    void largeAsynchronousSendsWaitForASlowListener() throws Exception {
+        Semaphore slow = new Semaphore(0);
+        JMSProducer producer =
+                context(Way.DIRECT, JMSContext.SESSION_TRANSACTED)
+                        .createProducer()
+                        .setAsync(
+                                recording(
+                                        message -> {
+                                            slow.acquireUninterruptibly();
+                                            return true;
+                                        }));
+        byte[] large = new byte[8 << 20];
+        Future<JMSProducer> further;
+        try {
+            // The listener has the first, and eight wait.
+            for (int i = 0; i < 9; i++) {
+                producer.send(NEWS, large);
+            }
+            further = blocked(() -> producer.send(NEWS, "further"));
+            assertThat(further).isNotDone();
+        } finally {
+            slow.release(10);
+        }
+
+        further.get();
+        assertThat(take(completed, 10)).hasSize(10);
     }
 }

@@ -10,17 +10,26 @@ import jakarta.jms.JMSException;
 import jakarta.jms.MessageFormatException;
 import jakarta.jms.ObjectMessage;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.ObjectInputStream;
 import java.io.Serializable;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Method;
+import java.lang.reflect.Proxy;
 import java.math.BigDecimal;
 import java.nio.ByteBuffer;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.GregorianCalendar;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.TimeZone;
+import java.util.TreeSet;
 import java.util.UUID;
+import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -165,5 +174,113 @@ class ObjectFilterTest {
         }
 
         assertThat(asked).contains(Order.class.getName());
+    }
+
+    @Test
+    void calendarsAndMixedListsPassByDefault() throws JMSException {
+        ArrayList<Object> values =
+                new ArrayList<>(
+                        List.of(
+                                new GregorianCalendar(TimeZone.getTimeZone("Europe/Berlin")),
+                                Arrays.<Serializable>asList(1, "a"),
+                                Arrays.<Comparable<?>>asList(1, "a"),
+                                Arrays.<CharSequence>asList("a"),
+                                new TreeSet<>(String.CASE_INSENSITIVE_ORDER)));
+
+        assertThat(received(serialized(values), "").getObject()).isEqualTo(values);
+    }
+
+    @Test
+    void commasAndLineBreaksSeparatePatternsToo() throws JMSException {
+        Payload order = serialized(new Order("tea"));
+
+        for (String patterns : List.of("a.B,io.mpreg.**", "a.*\r\n io.mpreg.**; maxdepth = 5")) {
+            assertThat(received(order, patterns).getObject()).isEqualTo(new Order("tea"));
+        }
+        assertThatThrownBy(received(order, "! io.mpreg.**, *")::getObject)
+                .hasMessageContaining("filter refuses");
+    }
+
+    @Test
+    void aMalformedSystemPropertyIsNamed() throws JMSException {
+        ObjectMessage message = received(serialized("tea"), "");
+        System.setProperty(ObjectFilter.PROPERTY, "maxdepth=deep");
+        try {
+            assertThatThrownBy(message::getObject)
+                    .isInstanceOf(MessageFormatException.class)
+                    .hasMessageContainingAll(ObjectFilter.PROPERTY, "deep");
+        } finally {
+            System.clearProperty(ObjectFilter.PROPERTY);
+        }
+    }
+
+    /** An interface of which an application has its own copy. */
+    public interface Priced {}
+
+    record Handler() implements InvocationHandler, Serializable {
+        @Override
+        public Object invoke(Object proxy, Method method, Object[] arguments) {
+            return "a proxy";
+        }
+    }
+
+    /** The loader of an application that has {@link Priced}, and a broken {@link Order}. */
+    private static final class Application extends ClassLoader {
+        Application() throws IOException {
+            super(ObjectFilterTest.class.getClassLoader());
+            try (InputStream in =
+                    Priced.class.getResourceAsStream("ObjectFilterTest$Priced.class")) {
+                byte[] code = in.readAllBytes();
+                defineClass(Priced.class.getName(), code, 0, code.length);
+            }
+        }
+
+        @Override
+        public Class<?> loadClass(String name) throws ClassNotFoundException {
+            if (name.equals(Order.class.getName())) {
+                throw new NoClassDefFoundError("com/example/Base");
+            }
+            return super.loadClass(name);
+        }
+
+        <T> T call(Callable<T> work) throws Exception {
+            Thread thread = Thread.currentThread();
+            ClassLoader before = thread.getContextClassLoader();
+            thread.setContextClassLoader(this);
+            try {
+                return work.call();
+            } finally {
+                thread.setContextClassLoader(before);
+            }
+        }
+    }
+
+    @Test
+    void aProxyHasTheInterfacesOfTheApplicationThatReadsIt() throws Exception {
+        Object proxy =
+                Proxy.newProxyInstance(
+                        Priced.class.getClassLoader(),
+                        new Class<?>[] {Priced.class},
+                        new Handler());
+        ObjectMessage message =
+                received(
+                        serialized((Serializable) proxy),
+                        "io.mpreg.**;java.lang.reflect.Proxy;jdk.proxy*");
+
+        for (Application reader : List.of(new Application(), new Application())) {
+            assertThat(reader.call(message::getObject).getClass().getInterfaces())
+                    .containsExactly(reader.loadClass(Priced.class.getName()));
+        }
+        assertThatThrownBy(received(serialized((Serializable) proxy), "")::getObject)
+                .hasMessageContainingAll("filter refuses", "Priced");
+    }
+
+    @Test
+    void aClassThatCannotBeLinkedIsAnUnreadableBody() throws Exception {
+        ObjectMessage message = received(serialized(new Order("tea")), "*");
+
+        assertThatThrownBy(() -> new Application().call(message::getObject))
+                .isInstanceOf(MessageFormatException.class)
+                .hasMessageContaining("com/example/Base");
     }
 }
