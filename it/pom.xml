@@ -15,6 +15,7 @@
     <module>history</module>
     <module>sample</module>
     <module>orders</module>
+    <module>billing</module>
     <module>bench</module>
     <module>contract</module>
     <module>liberty</module>

@@ -51,6 +51,11 @@ public record BuildTree(Path root) {
         return root.resolve("liberty-config/src/main/" + product.label() + "/messaging");
     }
 
+    /** The jar of the provider of Jakarta Messaging. */
+    Path provider() {
+        return only(root.resolve("mpreg-api/jms/target"), "mpreg-jms-[0-9.]*(-SNAPSHOT)?\\.jar");
+    }
+
     Path adapter() {
         return root.resolve("mpreg-api/rar/target/mpreg-jms.rar");
     }

@@ -3,8 +3,6 @@ package io.mpreg.bench.server;
 import io.mpreg.bench.server.deploy.Deployment;
 import io.mpreg.bench.server.deploy.Tool;
 import java.io.IOException;
-import java.nio.file.FileSystem;
-import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -60,9 +58,7 @@ final class WildFlyLauncher implements Launcher {
         Path shipped = tree.messaging(Product.WILDFLY);
         Path module = spec.folder().resolve("modules/mpreg/jms/main");
         Folders.replace(shipped.resolve("module.xml"), module.resolve("module.xml"));
-        try (FileSystem rar = FileSystems.newFileSystem(tree.adapter())) {
-            Files.copy(rar.getPath("mpreg-jms.jar"), module.resolve("mpreg-jms.jar"));
-        }
+        Files.copy(tree.provider(), module.resolve("mpreg-jms.jar"));
         Files.copy(tree.adapter(), adapter(spec));
         // A script runs in its own folder, where the tool may leave a log.
         Path script = spec.folder().resolve("mpreg-jms.cli");
