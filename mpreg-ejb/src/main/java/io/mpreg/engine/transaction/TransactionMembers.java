@@ -8,6 +8,7 @@ import io.mpreg.engine.cluster.spi.Member;
 import io.mpreg.engine.cluster.spi.MemberAnswers;
 import io.mpreg.engine.cluster.spi.MemberQuestion;
 import io.mpreg.engine.cluster.spi.Standing;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -19,6 +20,8 @@ import java.util.TreeSet;
  * <p><b>Threads.</b> Thread-safe. Asking blocks.
  */
 final class TransactionMembers {
+    private static final Map<String, Object> UNCERTAIN = Map.of("uncertain", true);
+
     final Questions questions;
     private final Optional<Cluster> cluster;
 
@@ -65,7 +68,8 @@ final class TransactionMembers {
         if (!knowsAll) {
             throw MpregException.of(
                     ErrorCode.UNAVAILABLE,
-                    "this node does not know all nodes of its cluster yet, and one of them may store the transaction; try again");
+                    "this node does not know all nodes of its cluster yet, and one of them may store the transaction; try again",
+                    UNCERTAIN);
         }
     }
 
@@ -74,6 +78,7 @@ final class TransactionMembers {
                 ErrorCode.UNAVAILABLE,
                 "the nodes "
                         + nodes
-                        + " may store transactions, and did not answer; try again, or run 'mpreg node forget' for a node that is gone for good");
+                        + " may store transactions, and did not answer; try again, or run 'mpreg node forget' for a node that is gone for good",
+                UNCERTAIN);
     }
 }

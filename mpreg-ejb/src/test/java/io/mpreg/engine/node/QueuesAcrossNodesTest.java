@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.mpreg.api.Guarantee;
 import io.mpreg.api.MpregClient;
+import io.mpreg.api.Ulid;
 import io.mpreg.api.queue.QueueBinding;
 import io.mpreg.api.queue.QueueClient;
 import io.mpreg.api.queue.QueueSpec;
@@ -18,6 +19,8 @@ import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The protocol on node a, for queues of the cluster. */
 class QueuesAcrossNodesTest {
@@ -82,6 +85,26 @@ class QueuesAcrossNodesTest {
         assertThat(reply("queue.create", "'queue':'q'")).containsEntry("created", false);
         assertThat(reply("queue.send", "'queue':'q','payload':1,'park':true"))
                 .containsEntry("parked", true);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "'repeated':true,'operations':[{'operation':'ID','kind':'SEND','target':'q','payload':1}]",
+                "'acknowledgements':[{'queue':'q','delivery':'1','messageId':'ID'}]"
+            })
+    void commitsThatNeedAnAbsentNodeDoNotOpenTheBreakerOfAConnection(String work) {
+        nodes.start("c");
+        nodes.advance(Duration.ofSeconds(5));
+        other.create(QueueSpec.named("q"));
+        nodes.client("a").queues().create(QueueSpec.named("own"));
+        nodes.kill("b");
+        nodes.advance(Duration.ofSeconds(2));
+        for (int i = 0; i < 10; i++) {
+            String fields = ("'transaction':'ID'," + work).replace("ID", new Ulid(1, i).toString());
+            assertThat(reply("transaction.execute", fields)).containsEntry("code", "MPREG-1503");
+        }
+        assertThat(reply("queue.send", "'queue':'own','payload':1")).containsEntry("op", "ok");
     }
 
     @Test

@@ -96,11 +96,17 @@ public final class JmsErrors {
                 failure);
     }
 
+    /** Returns whether a node has refused a request because earlier ones have failed there. */
+    public static boolean isOpenBreaker(MpregException error) {
+        return error.code() == ErrorCode.LIMIT_REACHED && error.details().containsKey("breaker");
+    }
+
     private static BiFunction<String, String, JMSException> typeOf(MpregException error) {
         return switch (error.code()) {
             case BAD_SELECTOR -> InvalidSelectorException::new;
             case NOT_AUTHENTICATED, FORBIDDEN -> JMSSecurityException::new;
-            case LIMIT_REACHED, STORAGE_FULL, PAYLOAD_TOO_LARGE -> ResourceAllocationException::new;
+            case LIMIT_REACHED, STORAGE_FULL, PAYLOAD_TOO_LARGE ->
+                    isOpenBreaker(error) ? JMSException::new : ResourceAllocationException::new;
             case CONVERSION -> MessageFormatException::new;
             case NOT_FOUND ->
                     DESTINATION_KINDS.contains(detail(error, "kind", "queue"))

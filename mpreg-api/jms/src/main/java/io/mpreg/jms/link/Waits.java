@@ -2,6 +2,7 @@ package io.mpreg.jms.link;
 
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
+import io.mpreg.jms.error.JmsErrors;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.CompletionException;
@@ -98,8 +99,10 @@ public final class Waits {
                         ErrorCode.INTERNAL, "the client failed: " + cause, Map.of(), cause);
     }
 
-    /** Returns whether a failure only says that the node, or a queue's owner, is away. */
+    /** Returns whether a failure only says that the node, or a queue's owner, is away for now. */
     public static boolean isAbsence(MpregException failure) {
-        return failure.code() == ErrorCode.UNAVAILABLE || failure.code() == ErrorCode.TIMED_OUT;
+        return failure.code() == ErrorCode.UNAVAILABLE
+                || failure.code() == ErrorCode.TIMED_OUT
+                || JmsErrors.isOpenBreaker(failure);
     }
 }

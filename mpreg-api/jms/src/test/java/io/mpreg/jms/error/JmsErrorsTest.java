@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.MpregRequestException;
+import io.mpreg.jms.link.Waits;
 import jakarta.jms.IllegalStateRuntimeException;
 import jakarta.jms.InvalidClientIDRuntimeException;
 import jakarta.jms.InvalidDestinationException;
@@ -13,6 +14,7 @@ import jakarta.jms.JMSException;
 import jakarta.jms.JMSRuntimeException;
 import jakarta.jms.MessageNotWriteableRuntimeException;
 import jakarta.jms.TransactionRolledBackRuntimeException;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -95,5 +97,15 @@ class JmsErrorsTest {
                                         "x", MpregException.of(ErrorCode.LIMIT_REACHED, "full"))))
                 .isInstanceOf(TransactionRolledBackRuntimeException.class)
                 .hasMessage("MPREG-1429: x");
+    }
+
+    @Test
+    void anOpenBreakerIsAnAbsenceAndNoLackOfResources() {
+        MpregException open =
+                MpregException.of(ErrorCode.LIMIT_REACHED, "open", Map.of("breaker", "OPEN"));
+
+        assertThat(JmsErrors.of(open)).isExactlyInstanceOf(JMSException.class);
+        assertThat(Waits.isAbsence(open)).isTrue();
+        assertThat(Waits.isAbsence(MpregException.of(ErrorCode.LIMIT_REACHED, "full"))).isFalse();
     }
 }

@@ -5,6 +5,7 @@ import io.mpreg.api.MpregException;
 import io.mpreg.api.rpc.CommandOutcome;
 import io.mpreg.api.rpc.RpcResult;
 import io.mpreg.api.stream.StreamPage;
+import io.mpreg.api.transaction.TransactionClient;
 import io.mpreg.engine.transport.Outgoing;
 import io.mpreg.engine.transport.SizeEstimate;
 import io.mpreg.wire.bin.BinaryWriter;
@@ -19,6 +20,7 @@ import java.util.Map;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicReferenceFieldUpdater;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -135,12 +137,15 @@ public final class PendingReply implements Outgoing {
         MpregException known = session.host().clientError(failure, op);
         if (REPLY.compareAndSet(this, null, known)) {
             size = size(known);
-            // The absence of one queue's owner is no failure of this node.
-            boolean elsewhere =
-                    known.code() == ErrorCode.UNAVAILABLE
-                            && known.details().containsKey("uncertain");
-            session.answered(this, known.code(), affectsBreaker && !elsewhere);
+            session.answered(this, known.code(), affectsBreaker && !isPartialAbsence(known));
         }
+    }
+
+    /* That one queue, transaction or other node is out of reach is no failure of this node. */
+    private static boolean isPartialAbsence(MpregException failure) {
+        return failure.code() == ErrorCode.UNAVAILABLE
+                && Stream.of("uncertain", "queue", "transaction", TransactionClient.ROLLED_BACK)
+                        .anyMatch(failure.details()::containsKey);
     }
 
     /** Refuses the request without counting it towards the connection's health. */
