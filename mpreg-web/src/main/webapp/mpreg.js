@@ -47,7 +47,7 @@ const RECONNECTING = 4000;
 const DRAIN_POLL_MS = 20;
 const ACK_RETRY_MS = 1000;
 /** The features of a node without which it would ignore an option. */
-const FEATURES = ["streams", "shared", "throttle", "atomics", "workflows", "copies", "pull", "selectors"];
+const FEATURES = ["streams", "shared", "throttle", "atomics", "workflows", "copies", "pull", "selectors", "unused"];
 /** Operations that carry commands. */
 const WITH_COMMANDS = /^rpc\.(call|submit|explain)$/;
 
@@ -477,6 +477,9 @@ function demandOf(op, fields) {
   const limit = defines && ["ratePerSecond", "maxInFlight"].find((name) => (fields[name] ?? 0) !== 0);
   if (limit) {
     return { field: limit, feature: "throttle", what: "limits of deliveries" };
+  }
+  if (defines && (fields.unusedTimeoutMs ?? 0) !== 0) {
+    return { field: "unusedTimeoutMs", feature: "unused", what: "queues that end" };
   }
   const field = defines
     ? ["retainMs", "retainBytes"].find((name) => fields[name] != null)
@@ -1096,7 +1099,8 @@ export class Mpreg {
 
   /**
    * Creates a queue; false if it exists already. Either of the settings `retainMs` and `retainBytes` makes it a stream.
-   * `ratePerSecond` and `maxInFlight` limit its deliveries over all consumers.
+   * `ratePerSecond` and `maxInFlight` limit its deliveries over all consumers. With `unusedTimeoutMs` it is deleted
+   * once it has had no consumer for that time.
    *
    * @param {string} queue
    * @param {{ratePerSecond?: number, maxInFlight?: number} & Record<string, any>} [settings] see `queue.create`

@@ -302,6 +302,7 @@ test("options that an older node would ignore are not sent to it", async () => {
   await assert.rejects(mpreg.request("queue.configure", { queue: "s", retainBytes: 5 }), refusal("retainBytes"));
   await assert.rejects(mpreg.createQueue("q", { ratePerSecond: 0.5 }), refusal("ratePerSecond"));
   await assert.rejects(mpreg.request("queue.configure", { queue: "q", maxInFlight: 2 }), refusal("maxInFlight"));
+  await assert.rejects(mpreg.createQueue("q", { unusedTimeoutMs: 5000 }), refusal("unusedTimeoutMs"));
   await assert.rejects(mpreg.consume("s", () => {}, { from: "FIRST" }), refusal("from"));
   assert.deepEqual(it.ops(), ["hello", "ping"]);
   await mpreg.subscribe("t", () => {}, { durable: "d", persistent: true, shared: false });
@@ -779,7 +780,7 @@ test("reads and changes the federation", async () => {
 test("leaves a stopping node without a failed request", async () => {
   const it = node({ "queue.send": (frame, socket) => frame.payload > 1 && { via: it.sockets.indexOf(socket) } });
   const mpreg = await it.connect();
-  assert.deepEqual(it.seen[0].features, ["leaving", "streams", "shared", "throttle", "atomics", "workflows", "copies", "pull", "selectors", "redelivered"]);
+  assert.deepEqual(it.seen[0].features, ["leaving", "streams", "shared", "throttle", "atomics", "workflows", "copies", "pull", "selectors", "unused", "redelivered"]);
   const first = mpreg.send("q", 1);
   it.last().push({ op: "node.leaving" });
   await new Promise((resolve) => mpreg.onState(resolve));

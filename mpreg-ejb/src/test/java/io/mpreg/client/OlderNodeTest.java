@@ -231,6 +231,9 @@ class OlderNodeTest {
                     .hasMessageStartingWith("ratePerSecond: the node is too old");
             assertThatThrownBy(() -> client.queues().configure(inFlight))
                     .hasMessageStartingWith("maxInFlight: the node is too old");
+            QueueSpec ending = QueueSpec.builder("q").unusedTimeout(Duration.ofMinutes(1)).build();
+            assertThatThrownBy(() -> client.queues().create(ending))
+                    .hasMessageStartingWith("unusedTimeoutMs: the node is too old");
             assertThat(asked).containsOnly("hello", "ping");
         }
     }

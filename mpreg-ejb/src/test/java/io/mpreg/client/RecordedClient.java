@@ -46,7 +46,8 @@ final class RecordedClient implements Connector, ClientThreads {
                     "stream",
                     "held",
                     "ratePerSecond",
-                    "maxInFlight");
+                    "maxInFlight",
+                    "unusedTimeout");
 
     private final Recording recording;
     private final RecordedNodes nodes;

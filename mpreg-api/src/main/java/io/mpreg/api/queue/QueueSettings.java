@@ -30,7 +30,48 @@ public record QueueSettings(
         Optional<Duration> retainTime,
         OptionalLong retainBytes,
         OptionalDouble ratePerSecond,
-        OptionalInt maxInFlight) {
+        OptionalInt maxInFlight,
+        Optional<Duration> unusedTimeout) {
+
+    /** Creates the settings of a queue that stays without consumers. */
+    public QueueSettings(
+            QueueType type,
+            int maxDepth,
+            int maxRetries,
+            Duration ackTimeout,
+            Optional<Duration> timeToLive,
+            Duration backoff,
+            Dedupe dedupe,
+            Duration dedupeWindow,
+            boolean deadLetter,
+            Durability durability,
+            boolean singleActive,
+            Duration delay,
+            int replicas,
+            Optional<Duration> retainTime,
+            OptionalLong retainBytes,
+            OptionalDouble ratePerSecond,
+            OptionalInt maxInFlight) {
+        this(
+                type,
+                maxDepth,
+                maxRetries,
+                ackTimeout,
+                timeToLive,
+                backoff,
+                dedupe,
+                dedupeWindow,
+                deadLetter,
+                durability,
+                singleActive,
+                delay,
+                replicas,
+                retainTime,
+                retainBytes,
+                ratePerSecond,
+                maxInFlight,
+                Optional.empty());
+    }
 
     /** Creates the settings of a queue whose deliveries have no limits. */
     public QueueSettings(
@@ -179,7 +220,8 @@ public record QueueSettings(
                 retainTime,
                 retainBytes,
                 ratePerSecond,
-                maxInFlight);
+                maxInFlight,
+                unusedTimeout);
     }
 
     /** Returns these settings with another retention; with none, the queue is no stream. */
@@ -201,7 +243,8 @@ public record QueueSettings(
                 time,
                 bytes,
                 ratePerSecond,
-                maxInFlight);
+                maxInFlight,
+                unusedTimeout);
     }
 
     /** Returns these settings with other limits of the deliveries. */
@@ -223,7 +266,31 @@ public record QueueSettings(
                 retainTime,
                 retainBytes,
                 rate,
-                inFlight);
+                inFlight,
+                unusedTimeout);
+    }
+
+    /** Returns these settings with another time for which the queue may be without consumers. */
+    public QueueSettings withUnusedTimeout(Optional<Duration> time) {
+        return new QueueSettings(
+                type,
+                maxDepth,
+                maxRetries,
+                ackTimeout,
+                timeToLive,
+                backoff,
+                dedupe,
+                dedupeWindow,
+                deadLetter,
+                durability,
+                singleActive,
+                delay,
+                replicas,
+                retainTime,
+                retainBytes,
+                ratePerSecond,
+                maxInFlight,
+                time);
     }
 
     /** Returns whether the queue has a {@link #ratePerSecond} or a {@link #maxInFlight}. */

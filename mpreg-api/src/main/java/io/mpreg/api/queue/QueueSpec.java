@@ -42,6 +42,8 @@ import java.util.OptionalLong;
  * @param ratePerSecond the most deliveries per second, over all consumers, groups and nodes, and
  *     with redeliveries; they are spaced evenly. 0.000001 to 1,000,000, or zero for no limit
  * @param maxInFlight the most unsettled deliveries, likewise; zero for no limit
+ * @param unusedTimeout the time without a consumer after which the queue is deleted, with its
+ *     messages and bindings; at least a second, or zero for never
  * @since 0.1
  */
 public record QueueSpec(
@@ -62,7 +64,8 @@ public record QueueSpec(
         Optional<Duration> retainTime,
         OptionalLong retainBytes,
         OptionalDouble ratePerSecond,
-        OptionalInt maxInFlight) {
+        OptionalInt maxInFlight,
+        Optional<Duration> unusedTimeout) {
 
     public QueueSpec {
         Objects.requireNonNull(name, "name");
@@ -83,6 +86,49 @@ public record QueueSpec(
         Objects.requireNonNull(retainBytes, "retainBytes");
         Objects.requireNonNull(ratePerSecond, "ratePerSecond");
         Objects.requireNonNull(maxInFlight, "maxInFlight");
+        Objects.requireNonNull(unusedTimeout, "unusedTimeout");
+    }
+
+    /** Creates the settings of a queue that stays without consumers. */
+    public QueueSpec(
+            String name,
+            Optional<QueueType> order,
+            OptionalInt maxDepth,
+            OptionalInt maxRetries,
+            Optional<Duration> ackTimeout,
+            Optional<Duration> timeToLive,
+            Optional<Duration> backoff,
+            Optional<Dedupe> duplicates,
+            Optional<Duration> dedupeWindow,
+            Optional<Boolean> keepsDead,
+            Optional<Durability> durability,
+            Optional<Boolean> oneActive,
+            Optional<Duration> delay,
+            OptionalInt replicas,
+            Optional<Duration> retainTime,
+            OptionalLong retainBytes,
+            OptionalDouble ratePerSecond,
+            OptionalInt maxInFlight) {
+        this(
+                name,
+                order,
+                maxDepth,
+                maxRetries,
+                ackTimeout,
+                timeToLive,
+                backoff,
+                duplicates,
+                dedupeWindow,
+                keepsDead,
+                durability,
+                oneActive,
+                delay,
+                replicas,
+                retainTime,
+                retainBytes,
+                ratePerSecond,
+                maxInFlight,
+                Optional.empty());
     }
 
     /** Creates settings without limits of the deliveries. */
@@ -319,6 +365,7 @@ public record QueueSpec(
                 has.ratePerSecond().orElse(0),
                 ratePerSecond.stream().boxed().findAny());
         differ(all, "maxInFlight", has.maxInFlight().orElse(0), boxed(maxInFlight));
+        differ(all, "unusedTimeout", has.unusedTimeout().orElse(Duration.ZERO), unusedTimeout);
         return all;
     }
 
@@ -376,6 +423,7 @@ public record QueueSpec(
         private OptionalLong retainBytes = OptionalLong.empty();
         private OptionalDouble ratePerSecond = OptionalDouble.empty();
         private OptionalInt maxInFlight = OptionalInt.empty();
+        private Optional<Duration> unusedTimeout = Optional.empty();
 
         private Builder(String name) {
             this.name = name;
@@ -470,6 +518,12 @@ public record QueueSpec(
             return this;
         }
 
+        /** Has the queue deleted once it has had no consumer for this time; zero keeps it. */
+        public Builder unusedTimeout(Duration time) {
+            unusedTimeout = Optional.of(time);
+            return this;
+        }
+
         public QueueSpec build() {
             return new QueueSpec(
                     name,
@@ -489,7 +543,8 @@ public record QueueSpec(
                     retainTime,
                     retainBytes,
                     ratePerSecond,
-                    maxInFlight);
+                    maxInFlight,
+                    unusedTimeout);
         }
     }
 }

@@ -63,6 +63,15 @@ final class NewerOptions {
             checked =
                     checked(checked, Feature.THROTTLE, "limits of deliveries", field, spec.name());
         }
+        if (spec.unusedTimeout().filter(time -> !time.isZero()).isPresent()) {
+            checked =
+                    checked(
+                            checked,
+                            Feature.UNUSED,
+                            "queues that end",
+                            "unusedTimeoutMs",
+                            spec.name());
+        }
         return checked;
     }
 

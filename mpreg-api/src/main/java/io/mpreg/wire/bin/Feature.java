@@ -65,6 +65,9 @@ public final class Feature {
     /** The mark of a first attempt whose message a listener may have had before. */
     public static final String REDELIVERED = "redelivered";
 
+    /** The time after which a queue without consumers is deleted. */
+    public static final String UNUSED = "unused";
+
     /** All features of this version. */
     public static final List<String> ALL =
             List.of(
@@ -86,7 +89,8 @@ public final class Feature {
                     ATOMICS,
                     WORKFLOWS,
                     SELECTORS,
-                    COPIES);
+                    COPIES,
+                    UNUSED);
 
     private Feature() {}
 }

@@ -197,6 +197,11 @@ final class ClusterPlacement implements QueuePlacement {
     }
 
     @Override
+    public boolean isWithMajority() {
+        return cluster.context.registry().isWritable();
+    }
+
+    @Override
     public void announceTemporaries() {
         cluster.context.await(cluster.context.cluster().catalog().propagated());
     }

@@ -16,6 +16,7 @@ import io.mpreg.engine.monitor.Monitor;
 import io.mpreg.engine.queue.cluster.send.OrderedSender;
 import io.mpreg.engine.queue.host.ServedQueues;
 import io.mpreg.engine.queue.host.TemporaryQueues;
+import io.mpreg.engine.queue.host.UnusedQueues;
 import io.mpreg.engine.queue.live.LiveQueue;
 import io.mpreg.engine.queue.live.QueueContext;
 import io.mpreg.engine.queue.spi.QueueEngineSettings;
@@ -109,6 +110,9 @@ public final class QueueEngine implements AutoCloseable {
         this.exported = new ExportedSends(placement, topics);
         this.deferred = new DeferredSends(placement, topics, exported);
         this.holds = placement.openHolds();
+        UnusedQueues unused = new UnusedQueues(served.shared(), placement);
+        placement.watch(unused::changed);
+        served.all().map(LiveQueue::name).forEach(unused::changed);
     }
 
     private static QueuePlacement place(QueueContext shared, Optional<Membership> member) {

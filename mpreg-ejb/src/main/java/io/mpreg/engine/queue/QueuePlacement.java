@@ -8,6 +8,7 @@ import io.mpreg.engine.queue.cluster.OwnerRequests;
 import io.mpreg.engine.queue.cluster.consume.ConsumerRequest;
 import io.mpreg.engine.queue.cluster.send.OrderedSender;
 import io.mpreg.engine.queue.host.QueueEditor;
+import io.mpreg.engine.queue.host.UnusedQueues;
 import io.mpreg.engine.queue.live.LiveQueue;
 import io.mpreg.engine.queue.spi.client.NodeConsumer;
 import io.mpreg.engine.queue.spi.hold.QueueHolds;
@@ -25,7 +26,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p><b>Threads.</b> Thread-safe.
  */
-interface QueuePlacement extends QueueOwnership, OrderedSender.Destinations, AutoCloseable {
+interface QueuePlacement
+        extends QueueOwnership, OrderedSender.Destinations, UnusedQueues.Owner, AutoCloseable {
 
     /** The consumers of one client. A new one takes the place of the one with its id. */
     interface ConsumerScope {
@@ -76,19 +78,11 @@ interface QueuePlacement extends QueueOwnership, OrderedSender.Destinations, Aut
     /** Returns whether a node is this one, or a member of its cluster. */
     boolean isPresent(String node);
 
-    /** Returns the open queue that this node owns or leads; null if there is none. */
-    @Nullable LiveQueue servedHere(String name);
-
     /** Waits until the other members know this node's temporary queues and their bindings. */
     default void announceTemporaries() {}
 
     /** Waits for a queue that an earlier send is about to create. */
     void awaitCreation(String name);
-
-    /**
-     * Waits until this node can tell whether a queue exists, and returns the means to change it.
-     */
-    Optional<QueueEditor> editor(String name);
 
     // Sends
 

@@ -12,12 +12,16 @@ import io.mpreg.api.queue.QueueSpec;
 import io.mpreg.api.queue.QueueType;
 import io.mpreg.api.queue.pull.PullConsumer;
 import io.mpreg.jms.link.ConnectionScope;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
 /** A durable or shared subscription, as one consumer sees it: a named queue with a binding. */
 final class NamedSubscription implements Source {
+
+    /** The time for which a subscription that is not durable waits for a lost consumer. */
+    private static final Duration GRACE = Duration.ofSeconds(30);
 
     private final ConnectionScope scope;
     private final SubscriptionName name;
@@ -45,11 +49,23 @@ final class NamedSubscription implements Source {
             return consume(client.queues());
         }
         try (FencedLock held = name.lock(client)) {
-            define(client.queues());
-            PullConsumer<Payload> consumer = consume(client.queues());
-            opened = true;
-            return consumer;
+            try {
+                return begin(client.queues());
+            } catch (MpregException e) {
+                if (name.durable() || e.code() != ErrorCode.NOT_FOUND) {
+                    throw e;
+                }
+                // The node takes no lock to delete an unused queue.
+                return begin(client.queues());
+            }
         }
+    }
+
+    private PullConsumer<Payload> begin(QueueClient queues) {
+        define(queues);
+        PullConsumer<Payload> consumer = consume(queues);
+        opened = true;
+        return consumer;
     }
 
     private PullConsumer<Payload> consume(QueueClient queues) {
@@ -98,7 +114,8 @@ final class NamedSubscription implements Source {
 
     private QueueSpec spec() {
         QueueSpec.Builder spec = QueueSpec.builder(queue).type(QueueType.PRIORITY);
-        return (name.durable() ? spec : spec.durability(Durability.MEMORY)).build();
+        return (name.durable() ? spec : spec.durability(Durability.MEMORY).unusedTimeout(GRACE))
+                .build();
     }
 
     /* An existing queue is bound too: its creator may have crashed before it did that. */
@@ -147,7 +164,7 @@ final class NamedSubscription implements Source {
                         + queue
                         + "' of "
                         + name
-                        + " was not removed; delete it if it has no consumer: "
+                        + " was not removed; the node does so once it is unused: "
                         + why.getMessage(),
                 Map.of("queue", queue),
                 why);

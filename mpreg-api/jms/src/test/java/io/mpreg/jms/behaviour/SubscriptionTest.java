@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.mpreg.api.Guarantee;
+import io.mpreg.api.queue.QueueSpec;
 import io.mpreg.api.topic.Publication;
+import io.mpreg.jms.MpregConnectionFactory;
 import jakarta.jms.DeliveryMode;
 import jakarta.jms.IllegalStateRuntimeException;
 import jakarta.jms.InvalidClientIDRuntimeException;
@@ -12,6 +14,7 @@ import jakarta.jms.InvalidDestinationRuntimeException;
 import jakarta.jms.InvalidSelectorRuntimeException;
 import jakarta.jms.JMSConsumer;
 import jakarta.jms.JMSContext;
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -96,6 +99,34 @@ class SubscriptionTest extends ProviderCase {
 
         assertThat(queues()).singleElement().asString().startsWith("jms.durable.pool.");
         assertThat(drain(durable)).containsExactly("a", "b", "c");
+    }
+
+    @Test
+    void theNodeEndsASharedSubscriptionWhoseConsumerIsLostButNoDurableOne() {
+        var lost = closing(node.remote("shop"));
+        JMSContext context =
+                closing(new MpregConnectionFactory((user, password) -> lost).createContext());
+        context.createSharedConsumer(NEWS, "pool");
+        context.createSharedDurableConsumer(NEWS, "kept");
+        var client = node.client("shop").queues();
+        List<String> ending =
+                queues().stream()
+                        .filter(
+                                one ->
+                                        client.info(one)
+                                                .orElseThrow()
+                                                .settings()
+                                                .unusedTimeout()
+                                                .isPresent())
+                        .toList();
+        assertThat(ending).singleElement().asString().startsWith("jms.shared.pool.");
+        client.configure(
+                QueueSpec.builder(ending.get(0)).unusedTimeout(Duration.ofSeconds(1)).build());
+
+        lost.close();
+
+        await(() -> !queues().contains(ending.get(0)));
+        assertThat(queues()).singleElement().asString().startsWith("jms.durable.kept.");
     }
 
     @ParameterizedTest

@@ -1,5 +1,7 @@
 package io.mpreg.engine.queue.cluster;
 
+import io.mpreg.api.queue.Durability;
+import io.mpreg.api.queue.QueueSettings;
 import io.mpreg.api.schedule.MpregSchedule;
 import io.mpreg.concurrent.Futures;
 import io.mpreg.engine.queue.cluster.directory.OwnerContext;
@@ -19,7 +21,8 @@ import java.util.function.Predicate;
 /**
  * Gives new homes to the queues of nodes that stay away. They start empty, and their messages
  * follow if the node returns. A subscription queue gets one at once, so that its subscriber and its
- * publishers go on; so does the queue of a scheduled method, which must not wait for one node.
+ * publishers go on; so does the queue of a scheduled method, which must not wait for one node, and
+ * a {@code MEMORY} queue that ends when it is unused, which only an owner can tell.
  *
  * <p><b>Threads.</b> Thread-safe.
  */
@@ -75,7 +78,7 @@ public final class AbsentOwners {
                         .filter(
                                 queue ->
                                         isSubscription(queue)
-                                                || (writable && isScheduled(queue))
+                                                || (writable && cannotWait(queue))
                                                 || givenUp.test(queue.home()))
                         .filter(queue -> context.isSelf(hosts.homeFor(queue.name())))
                         .limit(MOVES_PER_ROUND)
@@ -87,8 +90,11 @@ public final class AbsentOwners {
         return queue.definition().subscription().isPresent();
     }
 
-    private static boolean isScheduled(KnownQueue queue) {
-        return queue.name().startsWith(MpregSchedule.QUEUES);
+    private static boolean cannotWait(KnownQueue queue) {
+        QueueSettings settings = queue.definition().settings();
+        return queue.name().startsWith(MpregSchedule.QUEUES)
+                || (settings.durability() == Durability.MEMORY
+                        && settings.unusedTimeout().isPresent());
     }
 
     private CompletableFuture<?> takeOver(KnownQueue queue) {
@@ -112,7 +118,7 @@ public final class AbsentOwners {
                                         "queue ''{0}'' starts empty on this node, because node ''{1}'' is {2}; the two are merged if it returns",
                                         queue.name(),
                                         LogText.of(queue.home().id()),
-                                        isScheduled(queue)
+                                        cannotWait(queue)
                                                 ? "away"
                                                 : "still away (mpreg.queue.replace-after)");
                             }

@@ -8,6 +8,7 @@ import io.mpreg.engine.queue.live.QueueArguments;
 import io.mpreg.engine.queue.live.QueueBindings;
 import io.mpreg.engine.registry.spi.Definition;
 import io.mpreg.engine.registry.spi.DefinitionKind;
+import java.time.Duration;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -21,7 +22,8 @@ import java.util.stream.Stream;
  * The rule for two queues of one name that were made apart. The result has the groups and bindings
  * of both, and the home of the one whose fixed settings apply. A setting that somebody has chosen
  * wins against a default, and the lower limit of the deliveries against the higher. If either is a
- * stream, so is the result, unless that would cost replicas.
+ * stream, so is the result, unless that would cost replicas. It ends when it is unused only if both
+ * do.
  *
  * @param defaults the settings of a queue that a send creates
  */
@@ -95,7 +97,17 @@ record DefinitionMerge(QueueSettings defaults) implements DefinitionKind.Merger 
                                         other.ratePerSecond().stream())
                                 .min(),
                         IntStream.concat(one.maxInFlight().stream(), other.maxInFlight().stream())
-                                .min());
+                                .min())
+                .withUnusedTimeout(
+                        one.unusedTimeout()
+                                .flatMap(
+                                        time ->
+                                                other.unusedTimeout()
+                                                        .map(more -> longer(time, more))));
+    }
+
+    private static Duration longer(Duration one, Duration other) {
+        return one.compareTo(other) >= 0 ? one : other;
     }
 
     private <T> T chosen(

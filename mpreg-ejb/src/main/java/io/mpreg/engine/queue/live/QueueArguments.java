@@ -8,6 +8,7 @@ import io.mpreg.api.queue.QueueSettings;
 import io.mpreg.api.queue.QueueSpec;
 import io.mpreg.api.queue.QueueType;
 import io.mpreg.engine.time.Deadlines;
+import io.mpreg.engine.topic.TopicName;
 import io.mpreg.wire.name.NameGrammar;
 import io.mpreg.wire.queue.ThrottleLimits;
 import java.time.Duration;
@@ -77,7 +78,8 @@ public final class QueueArguments {
                 retention.retainTime(),
                 retention.retainBytes(),
                 wanted.ratePerSecond(),
-                wanted.maxInFlight());
+                wanted.maxInFlight(),
+                wanted.unusedTimeout());
     }
 
     private static void requireUnchanged(
@@ -132,8 +134,28 @@ public final class QueueArguments {
                                         : defaults.ratePerSecond(),
                                 spec.maxInFlight().isPresent()
                                         ? ThrottleLimits.inFlight(spec.maxInFlight().getAsInt())
-                                        : defaults.maxInFlight());
+                                        : defaults.maxInFlight())
+                        .withUnusedTimeout(
+                                spec.unusedTimeout().isPresent()
+                                        ? unusedTimeout(spec.name(), spec.unusedTimeout().get())
+                                        : defaults.unusedTimeout());
         return spec.isStream() || defaults.isStream() ? stream(spec, settings, defaults) : settings;
+    }
+
+    private static Optional<Duration> unusedTimeout(String queue, Duration time) {
+        if (time.isZero()) {
+            return Optional.empty();
+        }
+        if (queue.startsWith(TopicName.CONTROL_PREFIX)) {
+            throw MpregRequestException.field(
+                    "unusedTimeoutMs",
+                    "the node decides when queue '" + queue + "' ends; leave this setting out");
+        }
+        if (time.compareTo(Duration.ofSeconds(1)) < 0) {
+            throw MpregRequestException.field(
+                    "unusedTimeoutMs", "it must be at least 1 s, or 0 for never, was " + time);
+        }
+        return Optional.of(bounded(time));
     }
 
     /** Adds the retention to the other settings of a stream. */

@@ -1,5 +1,7 @@
 package io.mpreg.engine.queue.state;
 
+import io.mpreg.api.ErrorCode;
+import io.mpreg.api.MpregException;
 import io.mpreg.api.queue.QueueSettings;
 import io.mpreg.engine.queue.capacity.QueueCapacity;
 import io.mpreg.engine.queue.counters.QueueCounters;
@@ -17,6 +19,7 @@ import io.mpreg.engine.queue.state.Copy.State;
 import io.mpreg.engine.time.Deadlines;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -47,6 +50,7 @@ public final class QueueState {
     private @Nullable StreamGroups streamGroups;
 
     private boolean takenOver;
+    private boolean ending;
 
     private final String name;
     private final Duration groupTime;
@@ -188,6 +192,12 @@ public final class QueueState {
      * @return the consumer's own earlier stay, if that was still attached and has ended now
      */
     public Optional<ConsumerState> attach(ConsumerState consumer, Seat seat) {
+        if (ending) {
+            throw MpregException.of(
+                    ErrorCode.UNAVAILABLE,
+                    "queue '" + name + "' is being deleted, because it was unused; create it again",
+                    Map.of("queue", name));
+        }
         Optional<ConsumerState> earlier =
                 seat.key().isEmpty()
                         ? Optional.empty()
@@ -229,6 +239,30 @@ public final class QueueState {
         return takenOver || !groups.consumers().isEmpty()
                 ? OptionalLong.empty()
                 : OptionalLong.of(groups.highestRank());
+    }
+
+    /**
+     * Returns a number that each new consumer raises; empty while the queue has or expects one, or
+     * a delivery is unsettled or held.
+     */
+    public OptionalLong unusedMark() {
+        boolean used =
+                groups.isCallingRoll()
+                        || !groups.consumers().isEmpty()
+                        || deliveries.unsettled() > 0
+                        || holds.size() > 0;
+        return used ? OptionalLong.empty() : OptionalLong.of(groups.highestRank());
+    }
+
+    /** Refuses consumers from now on if the {@link #unusedMark} is the same, and says so. */
+    public boolean beginEnding(long mark) {
+        ending = unusedMark().equals(OptionalLong.of(mark));
+        return ending;
+    }
+
+    /** Takes back {@link #beginEnding}. */
+    public void cancelEnding() {
+        ending = false;
     }
 
     /** Begins to wait for the consumers of a former owner; see {@link ConsumerGroups}. */

@@ -25,6 +25,12 @@ import java.util.TreeMap;
 /** The record format of a queue definition. */
 final class QueueRecord {
 
+    /**
+     * The version of a queue that ends when it is unused, which an older node must not ignore. It
+     * has the fields of {@link #SELECTING} too.
+     */
+    private static final int ENDING = 8;
+
     /** The version with a durable name that has a selector, which an older node must not ignore. */
     private static final int SELECTING_SUBSCRIPTION = 7;
 
@@ -74,14 +80,15 @@ final class QueueRecord {
                         .text(s.durability().name())
                         .bits8(s.singleActive() ? 1 : 0)
                         .number(s.delay().toMillis());
-        if (s.isStream() || s.isThrottled() || version == SELECTING) {
+        if (s.isStream() || s.isThrottled() || selects(version)) {
             out.number(s.retainTime().map(Duration::toMillis).orElse(-1L))
                     .number(s.retainBytes().orElse(-1));
         }
-        if (s.isThrottled() || version == SELECTING) {
+        if (s.isThrottled() || selects(version)) {
             out.bits64(Double.doubleToLongBits(s.ratePerSecond().orElse(0)))
                     .number(s.maxInFlight().orElse(0));
         }
+        s.unusedTimeout().ifPresent(time -> out.number(time.toMillis()));
         queue.subscription().ifPresent(subscription -> write(out, subscription));
         out.number(queue.groups().size());
         for (StoredQueue.StoredGroup group : queue.groups()) {
@@ -93,7 +100,7 @@ final class QueueRecord {
                     .number(binding.priority())
                     .number(binding.weight())
                     .bits8(binding.enabled() ? 1 : 0);
-            if (version == SELECTING) {
+            if (selects(version)) {
                 out.text(binding.selector());
             }
         }
@@ -122,8 +129,8 @@ final class QueueRecord {
     static StoredQueue read(ByteBuffer record) {
         FieldReader in = new FieldReader(record);
         int version = in.bits8();
-        if (version < EARLIER || version > SELECTING_SUBSCRIPTION) {
-            FieldReader.checkVersion("queue", version, SELECTING_SUBSCRIPTION);
+        if (version < EARLIER || version > ENDING) {
+            FieldReader.checkVersion("queue", version, ENDING);
         }
         int number = (int) in.number();
         String name = in.text();
@@ -147,7 +154,7 @@ final class QueueRecord {
                         Durability.valueOf(in.text()),
                         in.bits8() != 0,
                         Duration.ofMillis(version == EARLIER ? 0 : in.number()));
-        if (version == STREAM || version == THROTTLED || version == SELECTING) {
+        if (version == STREAM || version == THROTTLED || selects(version)) {
             long time = in.number();
             long bytes = in.number();
             settings =
@@ -155,13 +162,16 @@ final class QueueRecord {
                             time < 0 ? Optional.empty() : Optional.of(Duration.ofMillis(time)),
                             bytes < 0 ? OptionalLong.empty() : OptionalLong.of(bytes));
         }
-        if (version == THROTTLED || version == SELECTING) {
+        if (version == THROTTLED || selects(version)) {
             double rate = Double.longBitsToDouble(in.bits64());
             int inFlight = (int) in.number();
             settings =
                     settings.withThrottle(
                             rate == 0 ? OptionalDouble.empty() : OptionalDouble.of(rate),
                             inFlight == 0 ? OptionalInt.empty() : OptionalInt.of(inFlight));
+        }
+        if (version == ENDING) {
+            settings = settings.withUnusedTimeout(Optional.of(Duration.ofMillis(in.number())));
         }
         Optional<QueueSubscription> subscription =
                 version == SUBSCRIPTION || version == SELECTING_SUBSCRIPTION
@@ -179,9 +189,7 @@ final class QueueRecord {
             QueueBinding binding =
                     new QueueBinding(name, patterns, priority, weight, in.bits8() != 0);
             bindings.add(
-                    version == SELECTING
-                            ? binding.selector(in.optionalText().orElse(""))
-                            : binding);
+                    selects(version) ? binding.selector(in.optionalText().orElse("")) : binding);
         }
         String owner = in.hasMore() ? in.text() : "";
         if (!in.hasMore()) {
@@ -213,11 +221,18 @@ final class QueueRecord {
                 subscription);
     }
 
+    private static boolean selects(int version) {
+        return version == SELECTING || version == ENDING;
+    }
+
     private static int version(StoredQueue queue) {
         if (queue.subscription().isPresent()) {
             return queue.subscription().get().selector().isEmpty()
                     ? SUBSCRIPTION
                     : SELECTING_SUBSCRIPTION;
+        }
+        if (queue.settings().unusedTimeout().isPresent()) {
+            return ENDING;
         }
         if (queue.bindings().stream().anyMatch(binding -> binding.selector().isPresent())) {
             return SELECTING;

@@ -1,0 +1,141 @@
+package io.mpreg.engine.queue.host;
+
+import io.mpreg.api.MpregException;
+import io.mpreg.engine.queue.live.LiveQueue;
+import io.mpreg.engine.queue.live.QueueContext;
+import io.mpreg.engine.queue.state.QueueState;
+import io.mpreg.engine.time.Deadlines;
+import io.mpreg.wire.text.LogText;
+import java.lang.System.Logger;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Deletes the queues of this node that have had no consumer for their {@code unusedTimeout}. Only
+ * the owner of a queue knows all its consumers, so it counts the time, and stores nothing of it. A
+ * sweep runs each second while the node serves such a queue.
+ *
+ * <p><b>Threads.</b> Thread-safe. One sweep runs at a time.
+ */
+public final class UnusedQueues {
+    private static final Logger LOG = System.getLogger(UnusedQueues.class.getName());
+    private static final Duration SWEEP = Duration.ofSeconds(1);
+
+    /** The way from a name to its queue. */
+    public interface Owner {
+        /** Returns the open queue that this node owns or leads; null if there is none. */
+        @Nullable LiveQueue servedHere(String name);
+
+        /**
+         * Waits until this node can tell whether a queue exists, and returns the means to change
+         * it.
+         */
+        Optional<QueueEditor> editor(String name);
+
+        /** Returns whether this node is alone or with the majority, where consumers look for it. */
+        default boolean isWithMajority() {
+            return true;
+        }
+    }
+
+    /** A time in which a queue has had the same {@link QueueState#unusedMark}. */
+    private record Lull(LiveQueue queue, long mark, long since) {}
+
+    private final QueueContext shared;
+    private final Owner owner;
+    private final Set<String> watched = new ConcurrentSkipListSet<>();
+    private final AtomicBoolean sweeping = new AtomicBoolean();
+
+    /** Used by the sweep. */
+    private final Map<String, Lull> lulls = new HashMap<>();
+
+    public UnusedQueues(QueueContext shared, Owner owner) {
+        this.shared = shared;
+        this.owner = owner;
+    }
+
+    /** Notes that the queue of a name, or its owner, may have changed. It does not block. */
+    public void changed(String name) {
+        if (timeout(owner.servedHere(name)).isPresent()) {
+            watched.add(name);
+            sweepLater();
+        }
+    }
+
+    private static Optional<Duration> timeout(@Nullable LiveQueue queue) {
+        return queue == null || queue.isClosed()
+                ? Optional.empty()
+                : queue.settings().unusedTimeout();
+    }
+
+    private void sweepLater() {
+        if (!watched.isEmpty() && !shared.stopping.get() && sweeping.compareAndSet(false, true)) {
+            shared.workers.upkeep(SWEEP, this::sweep);
+        }
+    }
+
+    private void sweep() {
+        try {
+            watched.forEach(this::look);
+        } finally {
+            sweeping.set(false);
+            sweepLater();
+        }
+    }
+
+    private void look(String name) {
+        Lull before = lulls.remove(name);
+        LiveQueue queue = owner.servedHere(name);
+        Optional<Duration> timeout = timeout(queue);
+        if (queue == null || timeout.isEmpty()) {
+            watched.remove(name);
+            // Another queue may have got the name meanwhile.
+            changed(name);
+            return;
+        }
+        OptionalLong mark = queue.call(QueueState::unusedMark);
+        if (mark.isEmpty() || !owner.isWithMajority() || shared.stopping.get()) {
+            return;
+        }
+        Lull lull =
+                before != null && before.queue == queue && before.mark == mark.getAsLong()
+                        ? before
+                        : new Lull(queue, mark.getAsLong(), shared.now());
+        lulls.put(name, lull);
+        if (shared.now() >= Deadlines.after(lull.since, timeout.get()) && queue.beginJob()) {
+            try {
+                delete(lull, timeout.get());
+            } finally {
+                queue.endJob();
+            }
+        }
+    }
+
+    private void delete(Lull lull, Duration timeout) {
+        LiveQueue queue = lull.queue;
+        try {
+            Optional<QueueEditor> editor = owner.editor(queue.name());
+            // The editor is that of this queue only if this is still served afterwards.
+            if (editor.isPresent()
+                    && owner.servedHere(queue.name()) == queue
+                    && queue.call(state -> state.beginEnding(lull.mark))
+                    && editor.get().delete()) {
+                LOG.log(
+                        Logger.Level.INFO,
+                        "queue ''{0}'' is deleted, because it has had no consumer for {1} ms (unusedTimeoutMs)",
+                        LogText.of(queue.name()),
+                        timeout.toMillis());
+            }
+        } catch (MpregException e) {
+            queue.run(QueueState::cancelEnding);
+            LOG.log(Logger.Level.DEBUG, "the deletion of an unused queue is put off", e);
+        }
+    }
+}
