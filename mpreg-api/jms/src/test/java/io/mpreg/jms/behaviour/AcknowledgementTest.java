@@ -4,11 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.mpreg.api.Guarantee;
+import io.mpreg.api.codec.Codecs;
 import io.mpreg.api.queue.ConsumerSpec;
 import io.mpreg.api.queue.QueueClient;
 import io.mpreg.api.queue.QueueMessage;
 import io.mpreg.api.queue.QueueSpec;
 import io.mpreg.api.queue.pull.PullConsumer;
+import io.mpreg.api.transaction.DeferredOperation;
+import io.mpreg.api.transaction.DeferredOperations;
+import io.mpreg.api.transaction.TransactionWork;
 import jakarta.jms.JMSConsumer;
 import jakarta.jms.JMSContext;
 import jakarta.jms.JMSException;
@@ -16,8 +20,10 @@ import jakarta.jms.JMSProducer;
 import jakarta.jms.Message;
 import jakarta.jms.MessageFormatRuntimeException;
 import jakarta.jms.TransactionRolledBackRuntimeException;
+import java.time.Clock;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -183,5 +189,20 @@ class AcknowledgementTest extends ProviderCase {
         assertThat(drain(consumer)).containsExactly("0", "1", "2");
         context.rollback();
         assertThat(drain(consumer)).containsExactly("0*", "1*", "2*");
+    }
+
+    @Test
+    void aCommittedNativeMessageWithoutAGuaranteeWaitsForAConsumerToo() {
+        JMSConsumer consumer = context(Way.DIRECT).createConsumer(ORDERS);
+        DeferredOperations operations = new DeferredOperations(Codecs.plain(), Clock.systemUTC());
+        DeferredOperation send =
+                operations.send(
+                        "orders", QueueMessage.of("a").guarantee(Guarantee.FIRE_AND_FORGET));
+
+        node.client("page")
+                .transactions()
+                .execute(operations.nextId(), new TransactionWork(List.of(send), List.of()));
+
+        assertThat(next(consumer)).isEqualTo("a");
     }
 }

@@ -7,10 +7,12 @@ import static java.time.Duration.ZERO;
 import static java.time.Duration.ofMinutes;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.Guarantee;
 import io.mpreg.api.Headers;
+import io.mpreg.api.MpregLimitException;
 import io.mpreg.api.queue.ConsumerSpec;
 import io.mpreg.api.queue.Delivery;
 import io.mpreg.api.queue.QueueMessage;
@@ -229,6 +231,17 @@ class PullInAClusterTest {
         sendWithoutGuarantee(1);
 
         assertThat(lab.waiting("c", "q")).isEmpty();
+    }
+
+    @Test
+    void aReplicatedQueueKeepsAMessageWithoutAGuaranteeForAPullConsumerOrRefusesIt() {
+        lab.at("a").create(QueueSpec.builder("q").replicas(3).maxDepth(2).build());
+        PullConsumer<Integer> consumer = open("b", SPEC);
+        lab.pass(100);
+        List.of(1, 2).forEach(this::sendWithoutGuarantee);
+
+        assertThatThrownBy(() -> sendWithoutGuarantee(3)).isInstanceOf(MpregLimitException.class);
+        assertThat(bodies(begin(consumer, 9, ZERO))).containsExactly(1, 2);
     }
 
     private void sendWithoutGuarantee(int number) {
