@@ -61,6 +61,7 @@
     <htm.version>3.1.1</htm.version>
 
     <!-- Bundled in the command line -->
+    <asm.version>9.11.1</asm.version>
     <picocli.version>4.7.7</picocli.version>
 
     <!-- Tests -->

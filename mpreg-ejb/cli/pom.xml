@@ -15,7 +15,7 @@
   <description>The command mpreg, as one runnable jar</description>
 
   <properties>
-    <bundled.groups>io.mpreg:*,info.picocli:*,org.hdrhistogram:*</bundled.groups>
+    <bundled.groups>io.mpreg:*,info.picocli:*,org.hdrhistogram:*,org.ow2.asm:*</bundled.groups>
   </properties>
 
   <dependencies>
@@ -38,10 +38,21 @@
       <groupId>org.hdrhistogram</groupId>
       <artifactId>HdrHistogram</artifactId>
     </dependency>
+    <!-- For jms configure, which reads class files. -->
+    <dependency>
+      <groupId>org.ow2.asm</groupId>
+      <artifactId>asm-tree</artifactId>
+      <version>${asm.version}</version>
+    </dependency>
     <dependency>
       <groupId>org.jspecify</groupId>
       <artifactId>jspecify</artifactId>
       <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <groupId>jakarta.platform</groupId>
+      <artifactId>jakarta.jakartaee-api</artifactId>
+      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>org.junit.jupiter</groupId>
@@ -107,6 +118,12 @@
                   <artifact>org.hdrhistogram:*</artifact>
                   <excludes>
                     <exclude>META-INF/LICENSE.txt</exclude>
+                  </excludes>
+                </filter>
+                <filter>
+                  <artifact>org.ow2.asm:*</artifact>
+                  <excludes>
+                    <exclude>module-info.class</exclude>
                   </excludes>
                 </filter>
               </filters>

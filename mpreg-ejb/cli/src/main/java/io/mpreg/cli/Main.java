@@ -25,6 +25,7 @@ import io.mpreg.cli.coordination.BranchCommands;
 import io.mpreg.cli.coordination.CounterCommands;
 import io.mpreg.cli.coordination.LockCommands;
 import io.mpreg.cli.coordination.ScheduleCommands;
+import io.mpreg.cli.jms.JmsCommands;
 import io.mpreg.cli.terminal.CommandFailure;
 import io.mpreg.cli.terminal.PositionText;
 import io.mpreg.cli.terminal.Terminal;
@@ -176,6 +177,7 @@ public final class Main {
                 .addSubcommand(new BranchCommands(connector));
         ListCommand.nouns(connector).forEach(root::addSubcommand);
         return root.addSubcommand(new JournalCommands(terminal))
+                .addSubcommand(JmsCommands.create(terminal))
                 .addSubcommand(new BenchCommand(connector))
                 .addSubcommand(new ContextCommands(connector));
     }

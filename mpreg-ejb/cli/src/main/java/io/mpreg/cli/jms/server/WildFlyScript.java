@@ -1,0 +1,287 @@
+package io.mpreg.cli.jms.server;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.mpreg.cli.jms.archive.AppModule;
+import io.mpreg.cli.jms.archive.Application;
+import io.mpreg.cli.jms.archive.Descriptor;
+import io.mpreg.cli.jms.archive.XmlElement;
+import io.mpreg.cli.jms.declaration.Bean;
+import io.mpreg.cli.jms.declaration.Declarations;
+import io.mpreg.cli.jms.declaration.Definition;
+import io.mpreg.cli.jms.declaration.JndiName;
+import io.mpreg.cli.jms.declaration.Reference;
+import io.mpreg.cli.jms.declaration.Reference.Source;
+import io.mpreg.cli.jms.declaration.ResourceKind;
+import io.mpreg.cli.jms.declaration.Server;
+import io.mpreg.cli.jms.wiring.Findings;
+import io.mpreg.cli.jms.wiring.Listener;
+import io.mpreg.cli.jms.wiring.Resource;
+import io.mpreg.cli.jms.wiring.Wiring;
+import io.mpreg.cli.terminal.Formats;
+import java.util.HexFormat;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/**
+ * WildFly's configuration for an application, as a script that can be repeated. A definition
+ * becomes a reference to an object of the server: else WildFly would start another adapter for it,
+ * without the properties and the recovery of the first, and only for one application.
+ */
+final class WildFlyScript {
+    private static final String ADAPTER =
+            "/subsystem=resource-adapters/resource-adapter=" + Resource.ADAPTER;
+
+    private final Application application;
+    private final Declarations declarations;
+    private final Wiring wiring;
+    private final DescriptorEdits edits;
+    private final Findings findings;
+    private final StringBuilder script = new StringBuilder();
+
+    WildFlyScript(
+            Application application,
+            Declarations declarations,
+            Wiring wiring,
+            DescriptorEdits edits,
+            Findings findings) {
+        this.application = application;
+        this.declarations = declarations;
+        this.wiring = wiring;
+        this.edits = edits;
+        this.findings = findings;
+    }
+
+    String write() {
+        comment(application.fileName() + " on MPREG, by mpreg jms configure. It can be run again.");
+        comment(
+                "Run it after mpreg-jms.cli, with the server stopped:  bin/jboss-cli.sh --file=FILE");
+        line("embed-server --server-config=standalone-mpreg.xml --std-out=discard");
+        Map<JndiName, Runnable> objects = new LinkedHashMap<>();
+        wiring.serverNames()
+                .forEach(
+                        (name, resource) ->
+                                objects.put(name, () -> bind(name, resource, Map.of())));
+        for (Wiring.Defined defined : wiring.definitions()) {
+            JndiName name = define(defined.definition(), defined.resource());
+            objects.put(
+                    name, () -> bind(name, defined.resource(), defined.definition().settings()));
+        }
+        objects.values().forEach(Runnable::run);
+        wiring.targets().forEach(this::refer);
+        wiring.listeners().forEach(this::activate);
+        emptyBrokerFiles();
+        allowClasses();
+        overlay();
+        line("stop-embedded-server");
+        return script.toString();
+    }
+
+    /** Returns the name under which the server binds what a definition describes. */
+    private JndiName define(Definition definition, Resource resource) {
+        JndiName name = definition.name();
+        if (definition.isOfBrokerFile()) {
+            return name;
+        }
+        JndiName target = resource.ownName();
+        if (resource.kind() == ResourceKind.FACTORY) {
+            String owner =
+                    (name.isShared() ? "" : application.fileName() + "/")
+                            + (name.isLocal() ? definition.scope().module().name() + "/" : "")
+                            + (name.isOfComponent() ? definition.scope().bean() + "/" : "");
+            target =
+                    new JndiName(
+                            "java:/%s/factory/%s"
+                                    .formatted(Resource.ADAPTER, Resource.word(owner + name)));
+        }
+        definition.elements().stream()
+                .filter(element -> Server.WILDFLY.reads(element.file()))
+                .forEach(XmlElement::remove);
+        edits.addReference(
+                definition.scope(), name, resource.kind(), target.text(), definition.place());
+        if (name.isOfServer()) {
+            removeIfPresent(address(name, resource.kind()));
+            findings.note(
+                    definition.place(),
+                    "the application binds %s itself; configure others that use it with --defined %<s"
+                            .formatted(name));
+        }
+        return target;
+    }
+
+    private static String address(JndiName name, ResourceKind kind) {
+        return ADAPTER
+                + (kind == ResourceKind.FACTORY ? "/connection-definitions=" : "/admin-objects=")
+                + Resource.word(name.text().substring("java:".length()));
+    }
+
+    private void bind(JndiName name, Resource resource, Map<String, String> settings) {
+        String address = address(name, resource.kind());
+        String attributes =
+                switch (resource.kind()) {
+                    case FACTORY ->
+                            "class-name=io.mpreg.jms.adapter.MpregManagedConnectionFactory"
+                                    + pool("min", settings, 0)
+                                    + pool("max", settings, 200)
+                                    + ",recovery-username=none,recovery-password=none";
+                    case TOPIC -> "class-name=io.mpreg.jms.destination.MpregTopic";
+                    default -> "class-name=io.mpreg.jms.destination.MpregQueue";
+                };
+        line("");
+        removeIfPresent(address);
+        line("%s:add(jndi-name=%s,%s)".formatted(address, quoted(name.text()), attributes));
+        resource.allProperties()
+                .forEach(
+                        (property, value) ->
+                                line(
+                                        "%s/config-properties=%s:add(value=%s)"
+                                                .formatted(address, property, quoted(value))));
+    }
+
+    private static String pool(String bound, Map<String, String> settings, int otherwise) {
+        String size = settings.getOrDefault(bound + "PoolSize", "");
+        return ",%s-pool-size=%s"
+                .formatted(bound, size.matches("[1-9]\\d{0,8}") ? size : otherwise);
+    }
+
+    private void refer(Reference reference, JndiName target) {
+        String followed =
+                Stream.of(Source.BINDING, Source.LOOKUP, Source.MAPPED_NAME)
+                        .map(source -> reference.targets().getOrDefault(source, ""))
+                        .filter(name -> !name.isEmpty())
+                        .findFirst()
+                        .orElse("");
+        boolean arrives;
+        if (followed.isEmpty()) {
+            arrives =
+                    target.equals(reference.name())
+                            || (reference.type().equals(ResourceKind.FACTORY.type())
+                                    && target.equals(JndiName.DEFAULT_FACTORY));
+        } else {
+            arrives = JndiName.ofDeclaration(followed).equals(target);
+        }
+        // The libraries of an EAR have no environment; their relative names are the server's.
+        boolean inLibrary =
+                reference.scope().module().type() == AppModule.Type.EAR
+                        && JndiName.ofLookup(followed).equals(target);
+        if (!arrives && !inLibrary) {
+            edits.redirect(reference, target.text());
+        }
+    }
+
+    private void activate(Listener listener) {
+        Bean bean = listener.bean();
+        String given =
+                bean.activation()
+                        .getOrDefault(
+                                "destinationLookup",
+                                bean.activation().getOrDefault("destination", ""));
+        if (given.isBlank() || !JndiName.ofLookup(given).equals(listener.destination())) {
+            edits.activate(bean, "destinationLookup", listener.destination().text());
+        }
+        listener.additions()
+                .forEach(
+                        (property, value) -> {
+                            if (!value.equals(bean.activation().get(property))) {
+                                edits.activate(bean, property, value);
+                            }
+                        });
+        if (!declarations.adapter(bean).matches("|" + Resource.ADAPTER + "(\\.rar)?")) {
+            edits.chooseAdapter(bean);
+        }
+    }
+
+    /* Such a file needs Artemis. The adapter binds its entries now. */
+    private void emptyBrokerFiles() {
+        application.modules().stream()
+                .flatMap(module -> module.descriptors().stream())
+                .map(Descriptor::root)
+                .filter(root -> root.tag().equals("messaging-deployment"))
+                .forEach(root -> root.children().forEach(XmlElement::remove));
+    }
+
+    /** Adds to the adapter's filter, which all applications share. */
+    private void allowClasses() {
+        String filter = wiring.objectFilter();
+        if (filter.isEmpty()) {
+            return;
+        }
+        String address = ADAPTER + "/config-properties=objectFilter";
+        String value = quoted(filter);
+        line("");
+        line("if (outcome != success) of " + address + ":read-resource");
+        line("  " + address + ":add(value=" + value + ")");
+        line("end-if");
+        line("set present=`" + address + ":read-attribute(name=value)`");
+        line(
+                "if (result ~= \"(.*;)?%s(;.*)?\") of %s:read-attribute(name=value)"
+                        .formatted(filter.replaceAll("[^A-Za-z0-9;_]", "."), address));
+        line("  echo The adapter allows these classes already.");
+        line("else");
+        line("  " + address + ":remove");
+        line("  " + address + ":add(value=\"$present;" + value.substring(1) + ")");
+        line("end-if");
+    }
+
+    private void overlay() {
+        String address =
+                "/deployment-overlay="
+                        + Resource.ADAPTER
+                        + "."
+                        + Resource.word(application.fileName());
+        line("");
+        removeIfPresent(address);
+        if (application.changes().isEmpty()) {
+            return;
+        }
+        line(address + ":add");
+        line(address + "/deployment=" + quoted(application.fileName()) + ":add");
+        for (Descriptor file : application.changes()) {
+            byte[] content = file.bytes();
+            line("");
+            new String(content, UTF_8).lines().forEach(this::comment);
+            line(
+                    "%s/content=%s:add(content={bytes=bytes{%s}})"
+                            .formatted(
+                                    address,
+                                    quoted(file.path()),
+                                    HexFormat.ofDelimiter(",")
+                                            .withPrefix("0x")
+                                            .formatHex(content)));
+            if (file.isOriginal()) {
+                findings.note(
+                        file.path(),
+                        "an overlay replaces this file with an amended one; configure again whenever it changes");
+            }
+        }
+    }
+
+    private void removeIfPresent(String address) {
+        line("if (outcome == success) of " + address + ":read-resource");
+        line("  " + address + ":remove");
+        line("end-if");
+    }
+
+    /** Returns a text that neither the command line nor the server expands. */
+    private static String quoted(String text) {
+        return '"'
+                + text.replace("\\", "\\\\")
+                        .replace("\"", "\\\"")
+                        .replace("`", "\\`")
+                        .replace("${", "$${")
+                        .replace("$", "\\$")
+                        .replace("\n", "\\n")
+                        .replace("\r", "\\r")
+                + '"';
+    }
+
+    /* A backslash at the end would continue the comment on the next line. */
+    private void comment(String text) {
+        line("# " + Formats.printable(text).replaceFirst("\\\\\\s*$", "\\\\ ."));
+    }
+
+    private void line(String text) {
+        script.append(text).append('\n');
+    }
+}
