@@ -91,6 +91,11 @@ public final class DeferredSends {
             return name;
         }
 
+        /** Returns the size of the message in bytes. */
+        public int size() {
+            return content.size();
+        }
+
         /** Gives the room back, unless the message was sent. */
         public void release() {
             if (queue != null) {
@@ -354,9 +359,20 @@ public final class DeferredSends {
         shared.store.drive();
     }
 
-    /** Stores notes atomically and returns their references. */
+    /** Returns whether a queue is in this node's own store, and no restart finds its messages. */
+    public boolean isVolatile(String queue) {
+        LiveQueue own = placement.served().own().find(queue);
+        return own != null && own.settings().durability() == Durability.MEMORY;
+    }
+
+    /**
+     * Stores notes atomically and returns their references. With {@link Durability#MEMORY} it does
+     * not wait, and until the next write a crash may leave only the first ones.
+     */
     public long[] putNotes(List<byte[]> notes, Durability level) {
-        return shared.store.putAll(shared.random.nextLong() | 1, List.of(), notes, level);
+        return level == Durability.MEMORY
+                ? shared.store.putNotesAhead(notes)
+                : shared.store.putAll(shared.random.nextLong() | 1, List.of(), notes, level);
     }
 
     /** Puts a short note on stable storage, even if the disk is full. */

@@ -65,35 +65,49 @@ final class HeldDeliveries {
     /** Adds and holds deliveries, waits until every queue has answered, and throws a refusal. */
     void hold(List<HoldPart> parts) {
         parts.forEach(this::add);
-        CompletableFuture<Void> all =
-                Futures.forAll(parts, part -> services.holds().hold(sender, id, part));
+        CompletableFuture<Void> all = Futures.forAll(parts, this::hold);
         if (!all.isDone()) {
             services.store().drive();
         }
         services.members().questions.await(all);
     }
 
+    private CompletableFuture<Void> hold(HoldPart part) {
+        return part.isOwn()
+                ? services.holds().holdInOrder(sender, id, part)
+                : services.holds().hold(sender, id, part);
+    }
+
     /**
      * Settles the deliveries of the queues that are not being asked. The callbacks may run on a
      * thread of the store.
      *
-     * @param settled runs when the last queue has settled
+     * @param settled runs when the last queue has settled, unless it does so at once
      * @param failed receives the failure of a queue, which the next call asks again
+     * @return true if the last queue has settled at once
      */
-    void settle(HoldOutcome outcome, Runnable settled, Consumer<MpregException> failed) {
+    boolean settle(HoldOutcome outcome, Runnable settled, Consumer<MpregException> failed) {
+        boolean atOnce = false;
         for (HoldPart part : ask()) {
+            CompletableFuture<Void> answer =
+                    part.isOwn()
+                            ? services.holds().settleInOrder(sender, id, part, outcome)
+                            : services.holds().settle(sender, id, part, outcome);
+            if (answer.isDone() && !answer.isCompletedExceptionally()) {
+                atOnce = answered(part.queue(), null);
+                continue;
+            }
             var unused =
-                    services.holds()
-                            .settle(sender, id, part, outcome)
-                            .whenComplete(
-                                    (done, failure) -> {
-                                        if (answered(part.queue(), failure)) {
-                                            settled.run();
-                                        } else if (failure != null) {
-                                            failed.accept(ErrorCodec.typed(failure));
-                                        }
-                                    });
+                    answer.whenComplete(
+                            (done, failure) -> {
+                                if (answered(part.queue(), failure)) {
+                                    settled.run();
+                                } else if (failure != null) {
+                                    failed.accept(ErrorCodec.typed(failure));
+                                }
+                            });
         }
+        return atOnce;
     }
 
     private synchronized List<HoldPart> ask() {

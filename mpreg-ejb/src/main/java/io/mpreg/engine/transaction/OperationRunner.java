@@ -51,6 +51,12 @@ final class OperationRunner {
                 || operation instanceof DeferredOperation.Call;
     }
 
+    /** Returns whether all that an operation does is part of the first phase's atomic write. */
+    static boolean isSend(DeferredOperation operation) {
+        return operation instanceof DeferredOperation.Send
+                || operation instanceof DeferredOperation.SendVia;
+    }
+
     /** Checks an operation without keeping capacity or advancing a rotation of queues. */
     void check(Caller sender, DeferredOperation operation) {
         if (operation instanceof DeferredOperation.SendVia routed

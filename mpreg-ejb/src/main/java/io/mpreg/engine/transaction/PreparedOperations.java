@@ -78,9 +78,14 @@ final class PreparedOperations {
      * Adds the operations that it does not have yet: all of them, or none.
      *
      * @param leading notes that are stored before those of the operations, in the same atomic write
+     * @param noted false to keep the operations only on the heap
      * @return the references of the leading notes
      */
-    List<Long> add(List<? extends DeferredOperation> more, List<byte[]> leading, Durability level) {
+    List<Long> add(
+            List<? extends DeferredOperation> more,
+            boolean noted,
+            List<byte[]> leading,
+            Durability level) {
         Map<Ulid, AdmittedOperation> admitted = new LinkedHashMap<>();
         List<byte[]> forms = new ArrayList<>(leading);
         List<Long> refs = List.of();
@@ -92,11 +97,13 @@ final class PreparedOperations {
                     AdmittedOperation one = services.runner().admit(sender, operation);
                     admitted.put(operation.id(), one);
                     one.sends().forEach(send -> services.store().checkMajority(send, true));
-                    byte[] form = note(one);
-                    long weight = TransactionMemory.weight(form.length);
+                    byte[] form = noted ? note(one) : null;
+                    long weight = TransactionMemory.weight(form == null ? size(one) : form.length);
                     services.memory().reserve(sender.owner(), weight);
                     reserved += weight;
-                    forms.add(form);
+                    if (form != null) {
+                        forms.add(form);
+                    }
                 }
             }
             if (!forms.isEmpty()) {
@@ -112,6 +119,17 @@ final class PreparedOperations {
         operationIds.addAll(admitted.keySet());
         bytes += reserved;
         return refs.subList(0, leading.size());
+    }
+
+    private static int size(AdmittedOperation one) {
+        return one.sends().isEmpty() ? one.operation().payload().size() : one.sends().get(0).size();
+    }
+
+    /** Returns whether no restart finds a message of its operations in a queue. */
+    boolean isVolatile() {
+        return operations.stream()
+                .flatMap(one -> one.sends().stream())
+                .allMatch(send -> services.store().isVolatile(send.name()));
     }
 
     private byte[] note(AdmittedOperation one) {

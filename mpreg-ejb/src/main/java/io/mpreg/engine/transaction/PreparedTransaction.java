@@ -9,6 +9,7 @@ import io.mpreg.api.transaction.DeferredOperation;
 import io.mpreg.api.transaction.TransactionWork;
 import io.mpreg.api.transaction.UndecidedTransaction;
 import io.mpreg.engine.gate.Caller;
+import io.mpreg.engine.queue.spi.QueueStore;
 import io.mpreg.engine.queue.spi.hold.HoldId;
 import io.mpreg.engine.queue.spi.hold.HoldPart;
 import io.mpreg.engine.transaction.TransactionNotes.Mark;
@@ -75,6 +76,12 @@ final class PreparedTransaction {
 
     /** The time from which its messages age, once it has committed. */
     private long committedAt;
+
+    /** Whether its sends have no notes, so that its commit is stored only together with them. */
+    private boolean unnoted;
+
+    /** The durability of the decision of an atomic commit. */
+    private Durability decision = Durability.DISK;
 
     private volatile State state;
 
@@ -157,7 +164,7 @@ final class PreparedTransaction {
         }
         // A cache does not survive the loss of power, so its invalidations need not either.
         boolean cacheOnly = more.stream().allMatch(DeferredOperation.Invalidate.class::isInstance);
-        operations.add(more, List.of(), cacheOnly ? Durability.OS : Durability.DISK);
+        operations.add(more, true, List.of(), cacheOnly ? Durability.OS : Durability.DISK);
         held = null;
         overdue = false;
     }
@@ -170,7 +177,14 @@ final class PreparedTransaction {
         List<HoldPart> parts = services.holds().locate(acknowledgements);
         boolean holds = !parts.isEmpty();
         boolean ready = isBranch() && !holds;
-        List<byte[]> leading = TransactionNotes.head(head.orElseThrow(), parts, ready);
+        // A restart rolls an undecided atomic commit back, so it needs no notes of its sends.
+        boolean direct =
+                !isBranch() && work.operations().stream().allMatch(OperationRunner::isSend);
+        List<byte[]> leading =
+                direct && !holds
+                        ? List.of()
+                        : TransactionNotes.head(head.orElseThrow(), parts, ready);
+        unnoted = direct && (!holds || !work.operations().isEmpty());
         long weight = leading.stream().mapToLong(one -> TransactionMemory.weight(one.length)).sum();
         services.memory().reserve(sender.owner(), weight);
         bytes = weight;
@@ -178,7 +192,16 @@ final class PreparedTransaction {
         boolean forced = ready || !parts.stream().allMatch(HoldPart::isOwn);
         notes.addAll(
                 operations.add(
-                        work.operations(), leading, forced ? Durability.DISK : Durability.OS));
+                        work.operations(),
+                        !direct,
+                        leading,
+                        forced ? Durability.DISK : Durability.MEMORY));
+        if (direct
+                && !forced
+                && parts.stream().map(HoldPart::queue).allMatch(services.store()::isVolatile)
+                && operations.isVolatile()) {
+            decision = Durability.OS;
+        }
         if (holds) {
             deliveries.hold(parts);
         }
@@ -241,7 +264,8 @@ final class PreparedTransaction {
      *
      * @param now the time in milliseconds since 1970
      * @return the failure that delays the rest, if any
-     * @throws MpregException if the decision cannot be stored
+     * @throws MpregException if the decision cannot be stored; roll back then, unless it {@link
+     *     #isCommitting}
      */
     synchronized Optional<MpregException> commit(long now) {
         if (state == State.ROLLED_BACK) {
@@ -250,12 +274,17 @@ final class PreparedTransaction {
         if (!state.isDecided() && !overdue) {
             committedAt = now;
         }
+        boolean triedBefore = commitTried;
         commitTried = head.isPresent();
         long age = now - committedAt;
         if (state != State.QUEUED && state != State.COMMITTED) {
             try {
                 storeDecision(age);
             } catch (MpregException e) {
+                if (unnoted) {
+                    commitTried = triedBefore || e.details().containsKey(QueueStore.MAY_BE_STORED);
+                    throw e;
+                }
                 if (state != State.DECIDED) {
                     mark(Mark.COMMITTED);
                     state = State.DECIDED;
@@ -280,7 +309,7 @@ final class PreparedTransaction {
             notes.add(operations.store(TransactionNotes.mark(id, Mark.QUEUED), age, least));
         } else {
             byte[] note = TransactionNotes.executed(id, sender.owner());
-            executed = operations.store(note, age, Durability.DISK);
+            executed = operations.store(note, age, decision);
         }
     }
 

@@ -10,6 +10,7 @@ import io.mpreg.engine.memory.RecentMap;
 import io.mpreg.engine.queue.spi.hold.HoldOutcome;
 import io.mpreg.engine.time.Platform;
 import io.mpreg.engine.transaction.PreparedTransaction.State;
+import io.mpreg.wire.transaction.BranchForms;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.Comparator;
@@ -192,6 +193,10 @@ final class TransactionTable {
         } catch (RuntimeException e) {
             if (transaction.isCommitting()) {
                 retryLater(transaction, ErrorCodec.typed(e), MAX_DOUBLINGS);
+            } else if (transaction.state() == State.PREPARING) {
+                // The queues have refused the only write of an atomic commit's messages.
+                rollback(transaction);
+                throw BranchForms.rolledBack(ErrorCodec.typed(e));
             }
             throw e;
         }
@@ -218,10 +223,16 @@ final class TransactionTable {
             return;
         }
         attendIn(transaction, SWEEP);
-        transaction.deliveries.settle(
-                transaction.state().isCommitted() ? HoldOutcome.COMMIT : HoldOutcome.ROLLBACK,
-                () -> endOnWorker(transaction),
-                reason -> retryLater(transaction, reason, MAX_SETTLING_DOUBLINGS));
+        boolean atOnce =
+                transaction.deliveries.settle(
+                        transaction.state().isCommitted()
+                                ? HoldOutcome.COMMIT
+                                : HoldOutcome.ROLLBACK,
+                        () -> endOnWorker(transaction),
+                        reason -> retryLater(transaction, reason, MAX_SETTLING_DOUBLINGS));
+        if (atOnce) {
+            end(transaction);
+        }
     }
 
     private void endOnWorker(PreparedTransaction transaction) {

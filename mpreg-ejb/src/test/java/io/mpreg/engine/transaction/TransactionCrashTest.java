@@ -17,6 +17,7 @@ import io.mpreg.api.transaction.TransactionClient;
 import io.mpreg.api.transaction.TransactionWork;
 import io.mpreg.api.transaction.UndecidedTransaction;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -220,6 +221,45 @@ class TransactionCrashTest {
     }
 
     @ParameterizedTest
+    @CsvSource({"0, 1, 0", "0, 1, 1", "1, 0, 0", "1, 0, 1", "1, 1, 0", "1, 1, 2"})
+    void everyAnswerAboutAnAtomicCommitIsTrue(int taken, int sent, int seed) {
+        for (int after = 0, confirmed = 0; confirmed != Integer.MAX_VALUE; after++) {
+            CrashableNode node = new CrashableNode();
+            node.client.queues().create(QueueSpec.named("out"));
+            node.client.queues().send("in", "order");
+            TransactionWork both = new Relay(false, "out").work(node.receive("in"));
+            TransactionWork work =
+                    new TransactionWork(
+                            both.operations().subList(0, sent),
+                            both.acknowledgements().subList(0, taken));
+            Ulid id = node.deferred.nextId();
+            List<Boolean> answers = new ArrayList<>();
+            Runnable execute =
+                    () -> {
+                        try {
+                            node.transactions.execute(id, work);
+                            answers.add(true);
+                        } catch (MpregException e) {
+                            if (!TransactionClient.isRolledBack(e)) {
+                                throw e;
+                            }
+                            answers.add(false);
+                        }
+                    };
+            confirmed = crash(node, after, seed, execute);
+            node.advance(2);
+            if (answers.isEmpty()) {
+                execute.run();
+                node.advance(2);
+            }
+            boolean committed = answers.get(0);
+            assertThat(node.waiting("out")).as("after %d", after).hasSize(committed ? sent : 0);
+            assertThat(node.waiting("in")).as("after %d", after).hasSize(committed ? 1 - taken : 1);
+            assertThat(node.metric("transactions.open")).isZero();
+        }
+    }
+
+    @ParameterizedTest
     @CsvSource({"true, 0", "true, 1", "false, 0", "false, 1"})
     void aDecisionByHandNeverTakesEffectWithoutItsRecord(boolean commits, int seed) {
         for (int after = 0, confirmed = 0; confirmed != Integer.MAX_VALUE; after++) {
@@ -284,6 +324,9 @@ class TransactionCrashTest {
                 .isInstanceOfSatisfying(
                         MpregStorageException.class,
                         e -> assertThat(TransactionClient.isRolledBack(e)).isTrue());
+        TransactionWork lone = new TransactionWork(refused.operations(), List.of());
+        assertThatThrownBy(() -> node.transactions.execute(node.deferred.nextId(), lone))
+                .matches(e -> TransactionClient.isRolledBack((MpregStorageException) e));
         assertThat(node.transactions.branches().commit(Relay.xid(0)))
                 .isEqualTo(BranchState.COMMITTED);
         assertThat(node.transactions.branches().rollback(Relay.xid(1)))

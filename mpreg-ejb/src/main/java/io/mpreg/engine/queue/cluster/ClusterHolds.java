@@ -123,6 +123,17 @@ public final class ClusterHolds implements QueueHolds {
     }
 
     @Override
+    public CompletableFuture<Void> holdInOrder(Caller caller, HoldId id, HoldPart part) {
+        return own.holdInOrder(caller, id, part);
+    }
+
+    @Override
+    public CompletableFuture<Void> settleInOrder(
+            Caller caller, HoldId id, HoldPart part, HoldOutcome outcome) {
+        return own.settleInOrder(caller, id, part, outcome);
+    }
+
+    @Override
     public List<HoldSummary> list(String queue) {
         return own.list(queue);
     }
@@ -199,6 +210,6 @@ public final class ClusterHolds implements QueueHolds {
                             + "' yet; try again when a majority of the nodes runs",
                     Map.of("queue", name));
         }
-        return request.runIn(queue, own.writer()).thenApply(done -> Nothing.VALUE);
+        return request.runIn(queue, own.writer(), false).thenApply(done -> Nothing.VALUE);
     }
 }

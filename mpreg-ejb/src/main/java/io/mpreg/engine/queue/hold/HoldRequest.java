@@ -45,12 +45,17 @@ public record HoldRequest(Caller caller, HoldId id, HoldPart part, Optional<Hold
         return parts;
     }
 
-    /** Runs the request in its queue, which is null if the store has none for good. */
-    public CompletableFuture<Void> runIn(@Nullable LiveQueue queue, HoldWriter writer) {
+    /**
+     * Runs the request in its queue, which is null if the store has none for good.
+     *
+     * @param inOrder true to wait only until the writes have their place in the store
+     */
+    public CompletableFuture<Void> runIn(
+            @Nullable LiveQueue queue, HoldWriter writer, boolean inOrder) {
         if (queue != null) {
             return outcome.isPresent()
-                    ? writer.settle(queue, caller, id, claims(), outcome.get())
-                    : writer.hold(queue, caller, id, claims());
+                    ? writer.settle(queue, caller, id, claims(), outcome.get(), inOrder)
+                    : writer.hold(queue, caller, id, claims(), inOrder);
         }
         return outcome.isPresent() || part.acknowledgements().isEmpty()
                 ? CompletableFuture.completedFuture(null)

@@ -43,25 +43,37 @@ public final class HoldWriter {
 
     /** Holds deliveries of a caller's consumers. */
     public CompletableFuture<Void> hold(
-            LiveQueue queue, Caller caller, HoldId id, Set<Claim> claims) {
+            LiveQueue queue, Caller caller, HoldId id, Set<Claim> claims, boolean inOrder) {
         return inTurn(
                 queue,
                 id,
-                () -> store(queue, queue.call(s -> s.holds().hold(id, claims, of(caller)))));
+                () ->
+                        store(
+                                queue,
+                                queue.call(s -> s.holds().hold(id, claims, of(caller))),
+                                inOrder));
     }
 
-    private static CompletableFuture<Void> store(LiveQueue queue, List<Entry> entries) {
-        Durability level = queue.settings().durability();
+    private static CompletableFuture<Void> store(
+            LiveQueue queue, List<Entry> entries, boolean inOrder) {
+        Durability asked = queue.settings().durability();
+        Durability level = inOrder ? Durability.MEMORY : asked;
         QueueStore store = queue.shared().store;
-        return level == Durability.MEMORY
+        return asked == Durability.MEMORY
                 ? DONE
                 : Futures.forAll(entries, one -> write(done -> one.writeTo(store, level, done)));
     }
 
     /** Ends the hold of some deliveries. A rollback also fails those that are in flight. */
     public CompletableFuture<Void> settle(
-            LiveQueue queue, Caller caller, HoldId id, Set<Claim> claims, HoldOutcome outcome) {
-        return inTurn(queue, id, () -> end(queue, plan(queue, caller, id, claims, outcome)));
+            LiveQueue queue,
+            Caller caller,
+            HoldId id,
+            Set<Claim> claims,
+            HoldOutcome outcome,
+            boolean inOrder) {
+        return inTurn(
+                queue, id, () -> end(queue, plan(queue, caller, id, claims, outcome), inOrder));
     }
 
     private static List<Settlement> plan(
@@ -78,15 +90,16 @@ public final class HoldWriter {
                 });
     }
 
-    private static CompletableFuture<Void> end(LiveQueue queue, List<Settlement> settlements) {
+    private static CompletableFuture<Void> end(
+            LiveQueue queue, List<Settlement> settlements, boolean inOrder) {
         QueueStore store = queue.shared().store;
         if (settlements.isEmpty()) {
             // A later leader may have the hold.
             return write(store::confirmLead).thenCompose(confirmed -> DONE);
         }
-        // A hold that returned after a loss of power would wait for ever, so its end is forced.
+        // A hold that a loss of power brought back without its notes would wait for ever.
         Durability level =
-                queue.settings().durability() == Durability.MEMORY
+                inOrder || queue.settings().durability() == Durability.MEMORY
                         ? Durability.MEMORY
                         : Durability.DISK;
         queue.settlements().prepareHeld(settlements);

@@ -49,6 +49,17 @@ public record OwnHolds(ServedQueues served, HoldWriter writer) implements QueueH
         return runIfHere(new HoldRequest(caller, id, part, Optional.of(outcome)));
     }
 
+    @Override
+    public CompletableFuture<Void> holdInOrder(Caller caller, HoldId id, HoldPart part) {
+        return run(new HoldRequest(caller, id, part, Optional.empty()), true);
+    }
+
+    @Override
+    public CompletableFuture<Void> settleInOrder(
+            Caller caller, HoldId id, HoldPart part, HoldOutcome outcome) {
+        return run(new HoldRequest(caller, id, part, Optional.of(outcome)), true);
+    }
+
     private CompletableFuture<Void> runIfHere(HoldRequest request) {
         return request.part().isOwn()
                 ? run(request)
@@ -91,7 +102,8 @@ public record OwnHolds(ServedQueues served, HoldWriter writer) implements QueueH
                                                     Caller.NODE,
                                                     id,
                                                     new LinkedHashSet<>(claims),
-                                                    outcome));
+                                                    outcome,
+                                                    false));
                                 }
                             });
         }
@@ -114,6 +126,10 @@ public record OwnHolds(ServedQueues served, HoldWriter writer) implements QueueH
 
     /** Runs a request in this node's own store. */
     public CompletableFuture<Void> run(HoldRequest request) {
+        return run(request, false);
+    }
+
+    private CompletableFuture<Void> run(HoldRequest request, boolean inOrder) {
         String name = request.part().queue();
         OwnQueues own = served.own();
         try {
@@ -121,7 +137,7 @@ public record OwnHolds(ServedQueues served, HoldWriter writer) implements QueueH
             LiveQueue queue = own.find(name);
             // A crash would bring the queue back with its holds.
             own.checkNotDeleting(name);
-            return request.runIn(queue, writer);
+            return request.runIn(queue, writer, inOrder);
         } catch (MpregException e) {
             return CompletableFuture.failedFuture(e);
         }

@@ -22,6 +22,9 @@ import org.jspecify.annotations.Nullable;
  */
 public interface QueueStore extends AutoCloseable {
 
+    /** The detail of a failure after which a restart may still find the write. */
+    String MAY_BE_STORED = "mayBeStored";
+
     /** The group number that stands for the whole message. */
     int ALL = -1;
 
@@ -157,8 +160,17 @@ public interface QueueStore extends AutoCloseable {
      *
      * @param change adds the progress; a store may apply it to {@link StoredCopies#FRESH} and keep
      *     only the difference
+     * @param level {@link Durability#MEMORY} is reached when the change precedes all later writes
      */
     void change(long ref, UnaryOperator<StoredCopies> change, Durability level, Progress progress);
+
+    /**
+     * Appends notes without waiting, and returns their references. They are durable once a later
+     * write is. Until then a restart may find only the first ones.
+     */
+    default long[] putNotesAhead(List<byte[]> notes) {
+        return new long[notes.size()];
+    }
 
     /**
      * Stores messages and notes so that a restart finds all of them or none, and returns when they
@@ -166,6 +178,7 @@ public interface QueueStore extends AutoCloseable {
      *
      * @param batch a random number other than 0
      * @return the references of the messages, then those of the notes
+     * @throws MpregException with the detail {@link #MAY_BE_STORED}, unless nothing is stored
      */
     default long[] putAll(
             long batch, List<StoredMessage> messages, List<byte[]> notes, Durability level) {

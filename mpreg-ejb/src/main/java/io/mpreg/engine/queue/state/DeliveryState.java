@@ -3,7 +3,9 @@ package io.mpreg.engine.queue.state;
 import io.mpreg.engine.time.Deadlines;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.TreeSet;
 import java.util.function.Consumer;
@@ -113,6 +115,9 @@ public abstract class DeliveryState {
         private @Nullable DeliveryState last;
         private int size;
 
+        /** The deliveries by number; null until the first search, which few queues have. */
+        private @Nullable Map<Long, DeliveryState> byNumber;
+
         int size() {
             return size;
         }
@@ -131,10 +136,29 @@ public abstract class DeliveryState {
             }
             last = delivery;
             size++;
+            if (byNumber != null) {
+                byNumber.put(delivery.number, delivery);
+            }
+        }
+
+        @Nullable DeliveryState find(long number) {
+            if (byNumber == null) {
+                Map<Long, DeliveryState> all = new HashMap<>();
+                forEach(delivery -> all.put(delivery.number, delivery));
+                byNumber = all;
+            }
+            return byNumber.get(number);
         }
 
         void remove(DeliveryState delivery) {
+            unlink(delivery);
             size--;
+            if (byNumber != null) {
+                byNumber.remove(delivery.number);
+            }
+        }
+
+        private void unlink(DeliveryState delivery) {
             if (delivery.extended) {
                 extended.remove(delivery);
                 return;
@@ -155,11 +179,10 @@ public abstract class DeliveryState {
 
         /** Changes the deadline of a delivery. */
         void extend(DeliveryState delivery, long deadline) {
-            remove(delivery);
+            unlink(delivery);
             delivery.extended = true;
             delivery.deadline = deadline;
             extended.add(delivery);
-            size++;
         }
 
         /** Returns the overdue deliveries without removing them. */

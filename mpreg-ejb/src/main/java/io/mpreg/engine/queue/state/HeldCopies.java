@@ -116,15 +116,12 @@ public final class HeldCopies {
     }
 
     private Map<Claim, DeliveryState> inFlight(Set<Claim> claims, Predicate<DeliveryState> own) {
-        long lowest = claims.stream().mapToLong(Claim::delivery).min().orElse(0);
-        long highest = claims.stream().mapToLong(Claim::delivery).max().orElse(0);
         Map<Claim, DeliveryState> found = new LinkedHashMap<>();
-        for (DeliveryState delivery :
-                state.deliveries()
-                        .inFlight
-                        .select(d -> d.number >= lowest && d.number <= highest)) {
-            Claim claim = new Claim(delivery.number, delivery.copy().id());
-            if (claims.contains(claim) && own.test(delivery)) {
+        for (Claim claim : claims) {
+            DeliveryState delivery = state.deliveries().inFlight.find(claim.delivery);
+            if (delivery != null
+                    && delivery.copy().id().equals(claim.messageId)
+                    && own.test(delivery)) {
                 found.put(claim, delivery);
             }
         }

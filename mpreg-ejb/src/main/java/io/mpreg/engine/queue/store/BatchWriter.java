@@ -14,9 +14,12 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.function.LongSupplier;
 
 /**
  * Writes messages and notes that a restart finds together or not at all, with one force.
@@ -54,14 +57,14 @@ final class BatchWriter {
         AwaitedWrite written = new AwaitedWrite();
         if (messages.isEmpty() && notes.size() == 1) {
             journal.appendAndDrive(JournalStore.NOTE, header(0), notes.get(0), level, written);
-            return new long[] {written.await()};
+            return new long[] {outcome(written::await)};
         }
         Members members = new Members(batch, messages.size() + notes.size());
         try {
             members.append(messages, notes);
             members.commit(level, written);
             journal.drive();
-            written.await();
+            outcome(written::await);
         } catch (MpregException e) {
             members.discard();
             throw e;
@@ -118,9 +121,34 @@ final class BatchWriter {
         work.journal.drive();
         long[] refs = members.refs.clone();
         for (int i = 0; i < streamed.size(); i++) {
-            refs[plain + i] = streamed.get(i).readable.awaitWithoutLimit();
+            refs[plain + i] = outcome(streamed.get(i).readable::awaitWithoutLimit);
         }
         return refs;
+    }
+
+    /** Waits for a write whose last record is appended, so that it may survive its failure. */
+    private static long outcome(LongSupplier wait) {
+        try {
+            return wait.getAsLong();
+        } catch (MpregException e) {
+            Map<String, Object> details = new HashMap<>(e.details());
+            details.put(QueueStore.MAY_BE_STORED, true);
+            throw MpregException.of(e.code(), String.valueOf(e.getMessage()), details, e);
+        }
+    }
+
+    /** Appends notes, each on its own, which are written with the next append or release. */
+    long[] appendAhead(List<byte[]> notes) {
+        Members members = new Members(0, notes.size());
+        try {
+            for (byte[] note : notes) {
+                members.add(work.journal.appendAhead(JournalStore.NOTE, header(0), note));
+            }
+        } catch (MpregException e) {
+            members.discard();
+            throw e;
+        }
+        return members.refs;
     }
 
     /** Appends a note on its own, and does not wait. */

@@ -261,6 +261,11 @@ public final class JournalStore implements QueueStore {
     }
 
     @Override
+    public long[] putNotesAhead(List<byte[]> notes) {
+        return work().batches.appendAhead(notes);
+    }
+
+    @Override
     public void putNote(byte[] note, Progress progress) {
         work().batches.append(note, new AppendCallback(Durability.DISK, progress));
     }

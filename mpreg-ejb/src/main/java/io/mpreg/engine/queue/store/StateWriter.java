@@ -54,6 +54,7 @@ final class StateWriter {
      * share the next record.
      */
     void change(long ref, UnaryOperator<StoredCopies> change, Durability level, Progress progress) {
+        boolean waits = level != Durability.MEMORY;
         try {
             synchronized (byRef) {
                 State state = byRef.get(ref);
@@ -75,11 +76,14 @@ final class StateWriter {
                     return;
                 }
                 try {
-                    write(state, level, List.of(progress));
+                    write(state, level, waits ? List.of(progress) : List.of());
                 } catch (MpregException e) {
                     state.states = before;
                     throw e;
                 }
+            }
+            if (!waits) {
+                progress.reached(ref, level);
             }
         } catch (MpregLimitException e) {
             // The journal is busy.

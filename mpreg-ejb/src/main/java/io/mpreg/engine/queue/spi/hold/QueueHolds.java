@@ -26,8 +26,7 @@ public interface QueueHolds {
     List<HoldPart> locate(List<Acknowledgement> acknowledgements);
 
     /**
-     * Holds all deliveries of a part, or none. It is safe to repeat. A write to this node's own
-     * store is appended before the call returns.
+     * Holds all deliveries of a part, or none. It is safe to repeat.
      *
      * @param caller the user or application whose consumers got the deliveries
      * @return completes when the hold has the queue's durability. It fails with {@code CONFLICT} if
@@ -46,6 +45,20 @@ public interface QueueHolds {
      *     or the cluster has done without that for a day.
      */
     CompletableFuture<Void> settle(Caller caller, HoldId id, HoldPart part, HoldOutcome outcome);
+
+    /**
+     * Holds a part of this node's own store like {@link #hold}, but completes as soon as the hold
+     * precedes all later writes. It is durable with the coordinator's next forced note.
+     */
+    CompletableFuture<Void> holdInOrder(Caller caller, HoldId id, HoldPart part);
+
+    /**
+     * Settles a part of this node's own store like {@link #settle}, but completes as soon as the
+     * settlement precedes all later removals of notes. A crash that undoes it leaves the
+     * coordinator's notes too, which has to settle again.
+     */
+    CompletableFuture<Void> settleInOrder(
+            Caller caller, HoldId id, HoldPart part, HoldOutcome outcome);
 
     /**
      * Lists the holds of a queue in this node's own store and in the groups that it leads, wherever
