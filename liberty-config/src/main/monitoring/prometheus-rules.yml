@@ -143,3 +143,15 @@ groups:
         keep_firing_for: 2m
         labels: {severity: warning}
         annotations: {summary: "{{ $labels.instance }} has transactions that wait for an operator"}
+      - alert: MpregBranchWaits
+        expr: mpreg_transactions_oldest_branch_seconds > 300
+        for: 1m
+        keep_firing_for: 2m
+        labels: {severity: warning}
+        annotations: {summary: "{{ $labels.instance }} has a branch that waits for its transaction manager"}
+      - alert: MpregMessageHeld
+        expr: max by (job, queue) (mpreg_queue_oldest_hold_seconds) > 300
+        for: 1m
+        keep_firing_for: 2m
+        labels: {severity: warning}
+        annotations: {summary: "A transaction holds a message of queue {{ $labels.queue }}"}

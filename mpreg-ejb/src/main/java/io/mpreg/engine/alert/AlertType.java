@@ -88,6 +88,18 @@ public enum AlertType {
             1,
             100,
             "The number of undecided transactions on node '{subject}' is {value}"),
+    BRANCH_AGE(
+            "transactions",
+            Unit.SECONDS,
+            300,
+            1800,
+            "A branch on node '{subject}' has waited {value} for its transaction manager"),
+    HOLD_AGE(
+            "queue",
+            Unit.SECONDS,
+            300,
+            1800,
+            "A transaction has held a message of queue '{subject}' for {value}"),
     SCHEDULE_FAILING(
             "schedule",
             Unit.SECONDS,

@@ -9,6 +9,8 @@ import java.util.stream.Stream;
 public enum Metric {
     QUEUE_MESSAGES(Type.GAUGE, "Messages in a queue", "queue", "state"),
     QUEUE_OLDEST_SECONDS(Type.GAUGE, "Age of the oldest ready message", "queue"),
+    QUEUE_OLDEST_HOLD_SECONDS(
+            Type.GAUGE, "Time for which a transaction has held a message of a queue", "queue"),
     QUEUE_CONSUMERS(Type.GAUGE, "Consumers of a queue", "queue"),
     QUEUE_THROTTLED_SECONDS(
             Type.COUNTER, "Time for which the limits of a queue have held consumers back", "queue"),
@@ -99,6 +101,7 @@ public enum Metric {
             "remote_cluster"),
     TRANSACTIONS_UNDECIDED(Type.GAUGE, "Prepared transactions that wait for an operator"),
     TRANSACTIONS_BRANCHES(Type.GAUGE, "Prepared branches that wait for their transaction manager"),
+    TRANSACTIONS_OLDEST_BRANCH_SECONDS(Type.GAUGE, "Age of the oldest prepared branch"),
     DENIED(Type.COUNTER, "Requests and connections denied", "action"),
     ALERTS(Type.GAUGE, "Active alerts", "severity"),
     OPERATIONS(Type.COUNTER, "Operations of a system", "system", "outcome"),

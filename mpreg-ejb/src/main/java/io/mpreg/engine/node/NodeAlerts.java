@@ -122,6 +122,9 @@ final class NodeAlerts implements AutoCloseable {
                             || systems.queues().isHalfFullName(name)) {
                         readings.add(AlertType.QUEUE_AGE, name, waited);
                     }
+                    if (queue.held() > 0) {
+                        readings.add(AlertType.HOLD_AGE, name, queue.oldestHoldMs() / 1e3);
+                    }
                     totals.put(name, queue.counts().dead());
                     present.put(name, (long) queue.dead());
                 });
@@ -164,6 +167,7 @@ final class NodeAlerts implements AutoCloseable {
                 AlertType.UNDECIDED_TRANSACTIONS,
                 node,
                 (double) systems.transactions().undecided());
+        readings.add(AlertType.BRANCH_AGE, node, systems.transactions().oldestBranchSeconds());
         systems.storage()
                 .ifPresent(
                         journal ->

@@ -66,6 +66,9 @@ final class SystemMetrics {
                 out -> {
                     out.value(Metric.TRANSACTIONS_UNDECIDED, systems.transactions().undecided());
                     out.value(Metric.TRANSACTIONS_BRANCHES, systems.transactions().branches());
+                    out.value(
+                            Metric.TRANSACTIONS_OLDEST_BRANCH_SECONDS,
+                            systems.transactions().oldestBranchSeconds());
                 });
     }
 
@@ -80,6 +83,9 @@ final class SystemMetrics {
         out.value(Metric.QUEUE_MESSAGES, queue.delayed(), name, "delayed");
         out.value(Metric.QUEUE_MESSAGES, queue.dead(), name, "dead");
         out.value(Metric.QUEUE_OLDEST_SECONDS, queue.oldestMs() / 1e3, name);
+        if (queue.held() > 0) {
+            out.value(Metric.QUEUE_OLDEST_HOLD_SECONDS, queue.oldestHoldMs() / 1e3, name);
+        }
         out.value(Metric.QUEUE_CONSUMERS, queue.consumers(), name);
         out.value(Metric.QUEUE_SENT, queue.counts().sent(), name);
         out.value(Metric.QUEUE_ACKNOWLEDGED, queue.counts().acknowledged(), name);

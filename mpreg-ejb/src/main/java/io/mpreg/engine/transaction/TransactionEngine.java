@@ -2,6 +2,7 @@ package io.mpreg.engine.transaction;
 
 import io.mpreg.api.Ulid;
 import io.mpreg.api.queue.Durability;
+import io.mpreg.api.transaction.BranchState;
 import io.mpreg.engine.cluster.Cluster;
 import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.gate.ClientContext;
@@ -115,6 +116,16 @@ public final class TransactionEngine implements AutoCloseable {
     /** Returns the number of branches that wait for their transaction manager. */
     public long branches() {
         return branches(false);
+    }
+
+    /** Returns the seconds for which the oldest of those has waited; 0 if there is none. */
+    public double oldestBranchSeconds() {
+        long now = clock.millis();
+        return table.all()
+                        .filter(one -> one.isBranch() && one.branchState() == BranchState.PREPARED)
+                        .mapToLong(one -> now - one.since)
+                        .reduce(0, Math::max)
+                / 1e3;
     }
 
     private long branches(boolean heuristic) {

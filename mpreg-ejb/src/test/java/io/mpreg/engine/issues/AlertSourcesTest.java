@@ -7,13 +7,18 @@ import io.mpreg.api.codec.Codecs;
 import io.mpreg.api.monitor.Alert;
 import io.mpreg.api.queue.QueueMessage;
 import io.mpreg.api.queue.QueueSpec;
+import io.mpreg.api.transaction.Acknowledgement;
+import io.mpreg.api.transaction.BranchClient;
+import io.mpreg.api.transaction.BranchId;
 import io.mpreg.api.transaction.DeferredOperations;
+import io.mpreg.api.transaction.TransactionWork;
 import io.mpreg.config.NodeConfiguration;
 import io.mpreg.engine.node.SimulatedNodes;
 import io.mpreg.engine.queue.replica.ReplicaLab;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -72,6 +77,23 @@ class AlertSourcesTest {
             lab.nodes.node("a").left("test");
             assertThat(alerts(lab.nodes, 6)).containsExactly("undecided_transactions");
             lab.nodes.client("a").transactions().rollback(id);
+            assertThat(alerts(lab.nodes, 20)).isEmpty();
+        }
+    }
+
+    @Test
+    void aBranchAndItsHoldWarnFromTheFifthMinuteToTheDecision() {
+        try (ReplicaLab lab = new ReplicaLab(1, Map.of()).start("a")) {
+            lab.queues("a").send(QUEUE, 1);
+            List<Acknowledgement> got = new ArrayList<>();
+            lab.queues("a").consume(QUEUE, Integer.class, one -> got.add(Acknowledgement.of(one)));
+            assertThat(alerts(lab.nodes, 1)).isEmpty();
+            BranchId xid = BranchId.parse("7:01:");
+            BranchClient branches = lab.running.get("a").transactions().branches();
+            branches.prepare(xid, new TransactionWork(List.of(), got));
+            assertThat(alerts(lab.nodes, 290)).isEmpty();
+            assertThat(alerts(lab.nodes, 20)).containsExactlyInAnyOrder("branch_age", "hold_age");
+            branches.commit(xid);
             assertThat(alerts(lab.nodes, 20)).isEmpty();
         }
     }

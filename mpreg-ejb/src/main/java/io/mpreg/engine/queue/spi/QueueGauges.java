@@ -11,6 +11,7 @@ import java.util.Optional;
  *
  * @param unacknowledged the messages that are in flight or held
  * @param held those of them whose acknowledgements wait for a transaction
+ * @param oldestHoldMs the time for which the first of those has waited
  * @param oldestMs the age of the oldest message that is next in a group
  * @param work the times from delivery to acknowledgement
  * @param stream present for a stream, to which no limit of depth applies
@@ -21,6 +22,7 @@ public record QueueGauges(
         int ready,
         int unacknowledged,
         int held,
+        long oldestHoldMs,
         int delayed,
         int dead,
         long oldestMs,

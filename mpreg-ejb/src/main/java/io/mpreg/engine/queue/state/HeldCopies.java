@@ -262,6 +262,16 @@ public final class HeldCopies {
         return size;
     }
 
+    /** Returns the age of the oldest hold in milliseconds; 0 if there is none. */
+    long oldestAge() {
+        long oldest = 0;
+        for (Map<Claim, Entry> entries : byId.values()) {
+            long since = entries.values().iterator().next().hold.since();
+            oldest = Math.max(oldest, state.step.millis() - since);
+        }
+        return oldest;
+    }
+
     /** Returns a new list of all entries, those of one hold together. */
     public List<Entry> all() {
         List<Entry> all = new ArrayList<>(size);

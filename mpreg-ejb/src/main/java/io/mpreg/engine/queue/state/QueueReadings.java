@@ -56,6 +56,7 @@ public final class QueueReadings {
                 saturated(state.copies.readyCopies() + unloaded(state) + more),
                 state.deliveries().unsettled() + state.holds().size(),
                 state.holds().size(),
+                state.holds().oldestAge(),
                 state.copies.schedule.delayed(),
                 state.copies.dead.size(),
                 oldest,
