@@ -35,12 +35,17 @@ class SelectingMethodTest {
         public void ship(String order) {
             seen.add("shipped " + order);
         }
+    }
 
+    @Singleton
+    public static class Malformed {
         @MpregSubscribe("orders")
         @MpregSelector("amount != 100")
-        public void malformed(String order) {
-            seen.add("malformed " + order);
-        }
+        public void watch(String order) {}
+
+        @MpregConsumer(queue = "orders")
+        @MpregSelector("amount >")
+        public void ship(String order) {}
     }
 
     public static class Wrong {
@@ -63,6 +68,13 @@ class SelectingMethodTest {
             assertThat(node.bean(Orders.class).seen)
                     .containsExactlyInAnyOrder("watched for 250", "shipped for 5");
         }
+    }
+
+    @Test
+    void aMalformedSelectorKeepsTheApplicationFromStarting() {
+        assertThatThrownBy(() -> TestNode.start(Malformed.class).close())
+                .hasMessageContaining("watch(String): value: at character 8: '!' is no operator")
+                .hasMessageContaining("ship(String): value: at character");
     }
 
     @Test

@@ -16,8 +16,9 @@ import java.lang.annotation.Target;
  * public void review(Order order) { ... }
  * </pre>
  *
- * <p><b>Failure.</b> Only the node parses the condition. If it refuses it, the application logs an
- * error with {@code MPREG-1422}, and the method gets no messages.
+ * <p><b>Failure.</b> Only a node parses the condition. A wrong one fails the deployment if the
+ * server's node runs already and shares its API classes with the application. Otherwise the
+ * application logs an error with {@code MPREG-1422}, and the method gets no messages.
  *
  * @since 0.1
  */

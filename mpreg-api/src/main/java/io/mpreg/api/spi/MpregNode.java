@@ -57,6 +57,14 @@ public interface MpregNode {
     default void left(String application) {}
 
     /**
+     * Checks the text of a selector, which only a node can parse.
+     *
+     * @param field the name of the text in the error
+     * @throws io.mpreg.api.MpregRequestException {@link io.mpreg.api.ErrorCode#BAD_SELECTOR}
+     */
+    default void checkSelector(String field, String selector) {}
+
+    /**
      * Returns a view of this node whose clients and sessions act as a user, with that user's
      * permissions.
      *

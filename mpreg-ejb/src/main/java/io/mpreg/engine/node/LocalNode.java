@@ -24,6 +24,7 @@ import io.mpreg.engine.queue.QueueEngine;
 import io.mpreg.engine.registry.ClusterRegistry;
 import io.mpreg.engine.route.Router;
 import io.mpreg.engine.rpc.RpcEngine;
+import io.mpreg.engine.selector.MessageSelector;
 import io.mpreg.engine.session.PayloadCodec;
 import io.mpreg.engine.session.Session;
 import io.mpreg.engine.session.Sessions;
@@ -174,6 +175,11 @@ public final class LocalNode implements MpregNode, AutoCloseable {
                 left(caller.application());
             }
         };
+    }
+
+    @Override
+    public void checkSelector(String field, String selector) {
+        MessageSelector.parse(field, selector);
     }
 
     @Override

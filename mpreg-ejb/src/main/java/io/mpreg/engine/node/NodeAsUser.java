@@ -32,6 +32,11 @@ record NodeAsUser(LocalNode node, Identity identity) implements MpregNode {
     }
 
     @Override
+    public void checkSelector(String field, String selector) {
+        node.checkSelector(field, selector);
+    }
+
+    @Override
     public void left(String application) {
         node.left(application);
     }

@@ -4,6 +4,7 @@ import io.mpreg.api.cdi.bean.BeanMethod;
 import io.mpreg.api.cdi.definition.DefinitionErrors;
 import io.mpreg.api.queue.MpregConsumer;
 import io.mpreg.api.selector.MpregSelector;
+import io.mpreg.api.spi.NodeRegistry;
 import io.mpreg.api.topic.MpregSubscribe;
 
 /** The {@link MpregSelector} of a method. */
@@ -17,7 +18,10 @@ final class DeclaredSelector {
         return selector == null ? "" : selector.value();
     }
 
-    /** Refuses a selector on a method that it cannot act on. */
+    /**
+     * Refuses a selector on a method that it cannot act on, and a malformed one if a node shares
+     * this application's classes and runs already.
+     */
     static void check(BeanMethod found, DefinitionErrors problems) {
         if (found.has(MpregSelector.class)
                 && !found.has(MpregSubscribe.class)
@@ -26,6 +30,14 @@ final class DeclaredSelector {
                     MpregSelector.class,
                     found.method(),
                     "the method has neither @MpregSubscribe nor @MpregConsumer; add one");
+        }
+        if (found.has(MpregSelector.class)) {
+            problems.check(
+                    MpregSelector.class,
+                    found.method(),
+                    () ->
+                            NodeRegistry.current()
+                                    .ifPresent(node -> node.checkSelector("value", of(found))));
         }
     }
 }
