@@ -31,6 +31,8 @@
   <variable name="tokens.store-password" value="changeit"/>
   <variable name="tokens.issuer" value="https://issuer.example"/>
   <applicationMonitor updateTrigger="mbean"/>
+  <!-- Each deployment waits until the server has seen the change of this file. -->
+  <config monitorInterval="100ms"/>
   <library id="mpreg">
     <fileset dir="${server.config.dir}/mpreg" includes="*.jar"/>
   </library>

@@ -47,21 +47,19 @@ public class FaultIT {
 
     private FaultProxy proxy;
 
-    @Deployment(name = "node", managed = false, testable = false)
+    @Deployment(name = "node", testable = false)
     public static EnterpriseArchive node() {
         return Artefacts.configured("mpreg.transport.heartbeat=1s\n");
     }
 
     @BeforeEach
     void begin() throws Exception {
-        deployer.deploy("node");
         proxy = FaultProxy.open();
     }
 
     @AfterEach
     void end() throws Exception {
         proxy.close();
-        deployer.undeploy("node");
     }
 
     private RemoteMpregClient behindTheProxy() {

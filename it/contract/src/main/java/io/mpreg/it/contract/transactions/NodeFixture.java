@@ -25,8 +25,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
- * The base of the transaction tests: a fresh node for each class, and a client and an id for each
- * test.
+ * The base of the transaction tests: a node that is emptied for each class, and a client and an id
+ * for each test.
  */
 @ExtendWith(ArquillianExtension.class)
 public abstract class NodeFixture {
@@ -36,7 +36,7 @@ public abstract class NodeFixture {
     final String id = newId();
     RemoteMpregClient client;
 
-    @Deployment(name = "mpreg", order = 1, testable = false)
+    @Deployment(name = KeptNode.NAME, order = 1, testable = false)
     public static EnterpriseArchive mpreg() throws IOException {
         return Deployments.node();
     }
