@@ -29,11 +29,14 @@ import java.lang.reflect.RecordComponent;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
 
 /** An option that nothing reads cannot act. */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class EveryOptionIsUsedTest {
 
-    private static final JavaClasses MAIN =
+    /* Not static: the classes would fill a third of the heap of all later tests. */
+    private final JavaClasses classes =
             new ClassFileImporter()
                     .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
                     .importPackages("io.mpreg");
@@ -67,7 +70,7 @@ class EveryOptionIsUsedTest {
 
     @Test
     void eachOptionOfAWarmUpIsReadOutsideItsRecord() {
-        JavaClass options = MAIN.get(WarmOptions.class);
+        JavaClass options = classes.get(WarmOptions.class);
         for (RecordComponent component : WarmOptions.class.getRecordComponents()) {
             assertFalse(
                     options.getMethod(component.getName()).getAccessesToSelf().stream()
@@ -76,13 +79,13 @@ class EveryOptionIsUsedTest {
         }
     }
 
-    private static boolean isReadByAnEngine(RecordComponent component) {
+    private boolean isReadByAnEngine(RecordComponent component) {
         // The transaction mode acts before a message leaves the application.
         String reader =
                 component.getName().equals("transactions")
                         ? "io.mpreg.api.cdi.client"
                         : "io.mpreg.engine";
-        return MAIN
+        return classes
                 .get(component.getDeclaringRecord())
                 .getMethod(component.getName())
                 .getAccessesToSelf()
@@ -97,7 +100,7 @@ class EveryOptionIsUsedTest {
     @Test
     void eachMemberOfAnAnnotationIsRead() {
         List<JavaMethod> members =
-                MAIN.stream()
+                classes.stream()
                         .filter(JavaClass::isAnnotation)
                         .filter(type -> type.getPackageName().startsWith("io.mpreg.api"))
                         .flatMap(type -> type.getMethods().stream())
