@@ -68,7 +68,7 @@
                   <copy file="${wildfly}/standalone/configuration/standalone.xml" tofile="${made}" overwrite="true"/>
                   <chmod dir="${wildfly}/bin" includes="*.sh" perm="755"/>
                   <exec executable="${wildfly}/bin/jboss-cli.sh" failonerror="true">
-                    <env key="JAVA_OPTS" value="-Xmx256m"/>
+                    <env key="JAVA_OPTS" value="-Xmx256m ${short-lived.argLine}"/>
                     <arg value="--file=${script}"/>
                   </exec>
                   <touch file="${made}"/>

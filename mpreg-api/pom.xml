@@ -117,7 +117,6 @@
               <excludes>
                 <exclude>**/*FuzzTest.java</exclude>
               </excludes>
-              <argLine>${test.argLine} ${short-lived.argLine}</argLine>
               <forkCount>2</forkCount>
             </configuration>
           </execution>

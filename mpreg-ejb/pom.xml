@@ -167,7 +167,8 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
           <argLine>${test.argLine} ${short-lived.argLine} @{coverage.agent}</argLine>
-          <forkCount>2</forkCount>
+          <!-- One more than two cores: many tests wait for the disk or for sockets. -->
+          <forkCount>3</forkCount>
         </configuration>
       </plugin>
       <plugin>

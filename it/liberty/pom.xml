@@ -153,11 +153,10 @@
           <dependenciesToScan>
             <dependency>io.mpreg:mpreg-contract</dependency>
           </dependenciesToScan>
-          <argLine>${test.argLine} ${short-lived.argLine}</argLine>
           <failIfNoTests>true</failIfNoTests>
           <systemPropertyVariables>
             <arquillian.launch>liberty</arquillian.launch>
-            <server.options>${short-lived.argLine} ${coverage.agent}</server.options>
+            <server.options>-Xms512m ${short-lived.argLine} ${coverage.agent}</server.options>
             <liberty.home>${servers}/wlp</liberty.home>
             <liberty.usr>${project.build.directory}/usr</liberty.usr>
             <mpreg.test.port>${test.port}</mpreg.test.port>

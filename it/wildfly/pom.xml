@@ -107,7 +107,7 @@
                   <filterchain><tokenfilter><filetokenizer/><replaceregex pattern="stop-embedded-server.*?embed-server [^\n]*" replace="" flags="gs"/></tokenfilter></filterchain>
                 </concat>
                 <exec executable="${servers}/wildfly-${wildfly.version}/bin/jboss-cli.sh" failonerror="true">
-                  <env key="JAVA_OPTS" value="-Xmx256m -Djboss.server.base.dir=${base} -Dtokens.store=${keys}/tokens.p12"/>
+                  <env key="JAVA_OPTS" value="-Xmx256m ${short-lived.argLine} -Djboss.server.base.dir=${base} -Dtokens.store=${keys}/tokens.p12"/>
                   <arg value="--file=${base}/secured.cli"/>
                 </exec>
                 <!-- Users ann, bob and cleo, whose passwords are NAME-secret; the digests are those of WildFly's add-user script. -->
@@ -135,11 +135,10 @@
           <dependenciesToScan>
             <dependency>io.mpreg:mpreg-contract</dependency>
           </dependenciesToScan>
-          <argLine>${test.argLine} ${short-lived.argLine}</argLine>
           <failIfNoTests>true</failIfNoTests>
           <systemPropertyVariables>
             <arquillian.launch>wildfly</arquillian.launch>
-            <server.options>${short-lived.argLine} ${coverage.agent}</server.options>
+            <server.options>-Xms512m ${short-lived.argLine} ${coverage.agent}</server.options>
             <wildfly.home>${servers}/wildfly-${wildfly.version}</wildfly.home>
             <wildfly.base>${project.build.directory}/base</wildfly.base>
             <wildfly.modules>${project.build.directory}/modules</wildfly.modules>

@@ -100,16 +100,4 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
-
-  <build>
-    <plugins>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-surefire-plugin</artifactId>
-        <configuration>
-          <argLine>${test.argLine} ${short-lived.argLine}</argLine>
-        </configuration>
-      </plugin>
-    </plugins>
-  </build>
 </project>
