@@ -5,6 +5,7 @@ import io.mpreg.bench.report.Run;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * A figure and the latest runs that have it.
@@ -37,7 +38,7 @@ record Figure(FigureSpec spec, List<Run> runs) {
         return !inProcess(spec, first());
     }
 
-    /** Returns the run that the peers' figures come from. */
+    /** Returns the run on Open Liberty, if there is one. */
     Run first() {
         return runs.get(0);
     }
@@ -50,11 +51,13 @@ record Figure(FigureSpec spec, List<Run> runs) {
         return spec.result(run).orElseThrow();
     }
 
-    /** Returns the results of the peers that took part. */
+    /** Returns the results of the peers that took part, each from the first run that has it. */
     List<Line> peers() {
-        return spec.peers().keySet().stream()
-                .flatMap(peer -> spec.line(first(), Line.Kind.RESULT, peer).stream())
-                .toList();
+        return spec.peers().keySet().stream().flatMap(peer -> results(peer).limit(1)).toList();
+    }
+
+    private Stream<Line> results(String peer) {
+        return runs.stream().flatMap(run -> spec.line(run, Line.Kind.RESULT, peer).stream());
     }
 
     String label(Line peer) {

@@ -4,9 +4,11 @@ import static io.mpreg.bench.report.Outputs.besideNats;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.mpreg.bench.report.Lines;
 import io.mpreg.bench.report.Outputs;
 import io.mpreg.bench.report.Run;
 import io.mpreg.bench.report.RunFile;
+import io.mpreg.bench.report.Series;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -15,6 +17,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -83,6 +86,14 @@ class ReportCommandTest {
     }
 
     @Test
+    void aPeerThatRanOnlyOnWildFlyIsShownWithItsRatioThere() throws IOException {
+        report("'on':'liberty'", lines -> lines.result("calls_per_s", Series.of(700), Map.of()));
+        report("'on':'wildfly'", 500);
+        assertThat(text(ReportCommand.PAGE))
+                .contains("| Calls (`rpc`) | 700/s | 500/s | NATS | 1 k/s |  | **0.50** (");
+    }
+
+    @Test
     void barsBeginAtZeroAndShowTheirRange() throws IOException {
         report("'on':'liberty'", 1500, 2000, 3000);
         assertThat(text("docs/images/performance-calls.svg"))
@@ -98,10 +109,11 @@ class ReportCommandTest {
     }
 
     private void report(String header, double... rounds) throws IOException {
-        Path file =
-                Files.writeString(
-                        root.resolve("lines"),
-                        Outputs.run("rpc", header, besideNats("calls_per_s", rounds)));
+        report(header, besideNats("calls_per_s", rounds));
+    }
+
+    private void report(String header, Consumer<Lines> body) throws IOException {
+        Path file = Files.writeString(root.resolve("lines"), Outputs.run("rpc", header, body));
         new ReportCommand(root, SILENT).run(List.of("report", file.toString()));
     }
 
