@@ -12,6 +12,7 @@ import io.mpreg.bench.federation.FederationWorkload;
 import io.mpreg.bench.footprint.FootprintWorkload;
 import io.mpreg.bench.fuzz.FuzzWorkload;
 import io.mpreg.bench.gate.GateWorkload;
+import io.mpreg.bench.jms.JmsWorkload;
 import io.mpreg.bench.kill.KillWorkload;
 import io.mpreg.bench.locks.LocksWorkload;
 import io.mpreg.bench.monitor.MonitorCostWorkload;
@@ -91,6 +92,11 @@ public final class Workloads {
                             .on("wildfly", StartMode.BRIEF)
                             .beside("artemis")
                             .takes("rounds database threads ms bytes port mpreg.*"),
+                    WorkloadSpec.of("jms", JmsWorkload::new)
+                            .on("liberty", StartMode.BRIEF)
+                            .beside("liberty-engine artemis")
+                            .takes("rounds seconds warm-up parts senders concurrency bytes depth")
+                            .takes("database port mpreg.*"),
                     WorkloadSpec.of("overload", OverloadWorkload::new)
                             .takes("on way rounds seconds times bytes depth"),
                     WorkloadSpec.of("rpc", CallWorkload::new)

@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * An application server with MPREG and a database, as the settings {@code on}, {@code database} and
  * {@code port} choose them. Settings that begin with {@code mpreg.} go to the server.
  */
-final class Testbed implements Closeable {
+public final class Testbed implements Closeable {
 
     private static final int PORT = 9680;
     private static final int DATABASE_PORT_OFFSET = 100;
@@ -39,7 +39,7 @@ final class Testbed implements Closeable {
     private final DatabaseServer databaseServer;
     private @Nullable RunningNode node;
 
-    Testbed(
+    public Testbed(
             Path root,
             Options options,
             Product byDefault,
@@ -69,11 +69,11 @@ final class Testbed implements Closeable {
                         databaseName, root, Servers.freePort(port + DATABASE_PORT_OFFSET));
     }
 
-    NodeSpec spec() {
+    public NodeSpec spec() {
         return spec;
     }
 
-    Database database() {
+    public Database database() {
         return databaseServer.database();
     }
 
@@ -81,7 +81,7 @@ final class Testbed implements Closeable {
         servers.install(spec, new ServerSetup(Optional.of(database()), wars, profile));
     }
 
-    void start(List<String> jvmOptions) throws IOException, InterruptedException {
+    public void start(List<String> jvmOptions) throws IOException, InterruptedException {
         node = servers.run(spec, jvmOptions);
     }
 
@@ -102,7 +102,7 @@ final class Testbed implements Closeable {
     }
 
     /** Returns a modifiable description for result lines. */
-    Map<String, Object> settings() {
+    public Map<String, Object> settings() {
         return new TreeMap<>(Map.of("on", spec.product().label(), "database", databaseName));
     }
 
