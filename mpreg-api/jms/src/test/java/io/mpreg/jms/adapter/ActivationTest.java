@@ -1,0 +1,257 @@
+package io.mpreg.jms.adapter;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import io.mpreg.api.queue.QueueStats;
+import io.mpreg.api.spi.NodeRegistry;
+import io.mpreg.jms.MpregConnectionFactory;
+import io.mpreg.jms.RunningNode;
+import io.mpreg.jms.destination.MpregQueue;
+import io.mpreg.jms.destination.MpregTopic;
+import jakarta.jms.Destination;
+import jakarta.jms.JMSContext;
+import jakarta.resource.spi.ActivationSpec;
+import jakarta.resource.spi.BootstrapContext;
+import jakarta.resource.spi.InvalidPropertyException;
+import jakarta.transaction.TransactionSynchronizationRegistry;
+import java.lang.reflect.Proxy;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicInteger;
+import javax.transaction.xa.XAException;
+import javax.transaction.xa.XAResource;
+import javax.transaction.xa.Xid;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The adapter's side of message-driven beans, in cases that a real server rarely makes. */
+@Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+class ActivationTest {
+
+    private final RunningNode node = RunningNode.start();
+    private final MpregResourceAdapter adapter = new MpregResourceAdapter();
+    private final FakeBean bean = new FakeBean();
+    private final MpregActivationSpec spec = new MpregActivationSpec();
+
+    @BeforeEach
+    void start() throws Exception {
+        TransactionSynchronizationRegistry registry =
+                answering(TransactionSynchronizationRegistry.class, null);
+        adapter.start(answering(BootstrapContext.class, registry));
+        NodeRegistry.publish(node.node());
+        spec.setDestination("orders");
+    }
+
+    private static <T> T answering(Class<T> type, Object answer) {
+        return type.cast(
+                Proxy.newProxyInstance(
+                        type.getClassLoader(),
+                        new Class<?>[] {type},
+                        (proxy, method, arguments) -> answer));
+    }
+
+    @AfterEach
+    void stop() {
+        adapter.stop();
+        NodeRegistry.withdraw(node.node());
+        node.close();
+    }
+
+    private void send(Destination to, String... texts) {
+        try (JMSContext context = new MpregConnectionFactory(node.client("test")).createContext()) {
+            for (String text : texts) {
+                context.createProducer().send(to, text);
+            }
+        }
+    }
+
+    private void send(String... texts) {
+        send(new MpregQueue("orders"), texts);
+    }
+
+    private List<String> got(int count) throws InterruptedException {
+        List<String> all = new ArrayList<>();
+        while (all.size() < count) {
+            all.add(bean.got.take());
+        }
+        return all;
+    }
+
+    private void awaitEmpty() {
+        await().pollInterval(Duration.ofMillis(5))
+                .untilAsserted(
+                        () ->
+                                assertThat(
+                                                node.client("test")
+                                                        .queues()
+                                                        .info("orders")
+                                                        .orElseThrow()
+                                                        .stats())
+                                        .returns(0L, QueueStats::depth)
+                                        .returns(0L, QueueStats::inFlight));
+    }
+
+    @Test
+    void aBeanThatComesBeforeTheNodeMissesNoPublicationOfItsServer() throws Exception {
+        NodeRegistry.withdraw(node.node());
+        spec.setDestinationType("javax.jms.Topic");
+        adapter.endpointActivation(bean, spec);
+        NodeRegistry.publish(node.node());
+        adapter.activations().catchUp();
+        send(new MpregTopic("orders"), "first");
+        assertThat(got(1)).containsExactly("first");
+    }
+
+    @Test
+    void aBeanWaitsForAQueueThatItMayNotCreate() throws Exception {
+        adapter.setCreateQueues(" False ");
+        adapter.endpointActivation(bean, spec);
+        assertThat(node.client("test").queues().list()).isEmpty();
+        send("a");
+        assertThat(got(1)).containsExactly("a");
+    }
+
+    @Test
+    void aWrongSelectorFailsTheActivation() {
+        spec.setMessageSelector("level >");
+        assertThatThrownBy(() -> adapter.endpointActivation(bean, spec))
+                .isInstanceOf(InvalidPropertyException.class)
+                .hasCauseInstanceOf(jakarta.jms.InvalidSelectorException.class)
+                .hasMessageContaining("MPREG-1422");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "maxSession, many, maxConcurrency is 'many'",
+        "prefetch, 0, from 1 to 1000",
+        "acknowledgeMode, Client, Auto-acknowledge or Dups-ok-acknowledge",
+        "destinationType, Stream, jakarta.jms.Queue or",
+        "destinationLookup, jms/none, no queue or topic with the JNDI name 'jms/none'",
+        "destination, java:/jms/none, no queue or topic with the JNDI name",
+        "destination, '', names no queue or topic",
+        "connectionFactoryLookup, jms/none, bind a connection factory",
+        "objectFilter, maxdepth=x, jdk.serialFilter",
+        "roles, clerk, set identity too",
+        "url, ftp://127.0.0.1, ftp",
+        "user, ann, cannot check the password of 'ann'"
+    })
+    void aWrongPropertyIsRefusedByName(String property, String value, String message)
+            throws Exception {
+        String setter = "set" + Character.toUpperCase(property.charAt(0)) + property.substring(1);
+        MpregActivationSpec.class.getMethod(setter, String.class).invoke(spec, value);
+        assertThatThrownBy(() -> adapter.endpointActivation(bean, spec))
+                .isInstanceOf(InvalidPropertyException.class)
+                .hasMessageContaining("MPREG-")
+                .hasMessageContaining(message);
+    }
+
+    @Test
+    void aServerThatCannotCallTheBeanCostsNoAttempt() throws Exception {
+        bean.unavailable = true;
+        send("a");
+        adapter.endpointActivation(bean, spec);
+        await().until(() -> bean.refusals.get() > 0);
+        bean.unavailable = false;
+        assertThat(got(1)).containsExactly("a");
+    }
+
+    @Test
+    void aFailedCallIsNotCommittedEvenIfTheServerTries() throws Exception {
+        bean.body =
+                text -> {
+                    if (text.equals("a")) {
+                        throw new IllegalArgumentException("asked to fail");
+                    }
+                };
+        send("a");
+        adapter.endpointActivation(bean, spec);
+        assertThat(got(2)).containsExactly("a", "a*");
+        awaitEmpty();
+    }
+
+    @Test
+    void aSingleBeanKeepsTheOrderAfterTheRollbackOfAPreparedBranch() throws Exception {
+        AtomicInteger calls = new AtomicInteger();
+        bean.ending =
+                (resource, xid) -> {
+                    resource.prepare(xid);
+                    if (calls.incrementAndGet() == 1) {
+                        resource.rollback(xid);
+                    } else {
+                        resource.commit(xid, false);
+                    }
+                };
+        spec.setMaxConcurrency("1");
+        send("a", "b", "c");
+        adapter.endpointActivation(bean, spec);
+        assertThat(got(4)).containsExactly("a", "a*", "b", "c");
+    }
+
+    @Test
+    void aDeactivationWaitsForTheCallsAndLeavesTheOtherMessagesUnseen() throws Exception {
+        Semaphore gate = new Semaphore(0);
+        bean.body = text -> gate.acquireUninterruptibly();
+        spec.setMaxConcurrency("2");
+        send("a", "b", "c");
+        adapter.endpointActivation(bean, spec);
+        assertThat(got(2)).containsExactlyInAnyOrder("a", "b");
+
+        CompletableFuture<Void> ended =
+                CompletableFuture.runAsync(() -> adapter.endpointDeactivation(bean, spec));
+        await().until(
+                        () ->
+                                node.client("test")
+                                                .queues()
+                                                .info("orders")
+                                                .orElseThrow()
+                                                .stats()
+                                                .inFlight()
+                                        == 2);
+        assertThat(ended).isNotDone();
+        gate.release(3);
+        ended.join();
+        assertThat(bean.endpoints).hasValue(0);
+        assertThat(bean.got).isEmpty();
+
+        adapter.endpointActivation(bean, spec);
+        assertThat(got(1)).containsExactly("c");
+        awaitEmpty();
+    }
+
+    @Test
+    void recoveryFailsWithoutTheNodeAndFindsTheBranchWithIt() throws Exception {
+        CompletableFuture<Xid> prepared = new CompletableFuture<>();
+        bean.ending =
+                (resource, xid) -> {
+                    resource.prepare(xid);
+                    prepared.complete(xid);
+                };
+        send("a");
+        adapter.endpointActivation(bean, spec);
+        Xid xid = prepared.join();
+        adapter.endpointDeactivation(bean, spec);
+
+        NodeRegistry.withdraw(node.node());
+        XAResource[] resources = adapter.getXAResources(new ActivationSpec[] {spec, spec});
+        assertThat(resources).hasSize(1);
+        assertThatThrownBy(() -> resources[0].recover(XAResource.TMSTARTRSCAN))
+                .isInstanceOfSatisfying(
+                        XAException.class,
+                        failure -> assertThat(failure.errorCode).isEqualTo(XAException.XAER_RMFAIL))
+                .hasMessageContaining("MPREG-1503");
+
+        NodeRegistry.publish(node.node());
+        assertThat(resources[0].recover(XAResource.TMSTARTRSCAN)).containsExactly(xid);
+        resources[0].commit(xid, false);
+        awaitEmpty();
+    }
+}
