@@ -2,6 +2,7 @@ package io.mpreg.jms.connection;
 
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
+import io.mpreg.jms.error.JmsAction;
 import io.mpreg.jms.error.JmsErrors;
 import io.mpreg.jms.link.ConnectionScope;
 import io.mpreg.jms.link.ExceptionReports;
@@ -179,19 +180,16 @@ public final class OpenSessions {
                 }
                 closed = true;
             }
-            try {
-                for (SessionState session : all()) {
-                    session.close();
-                }
-            } finally {
-                release();
-            }
+            List<JmsAction> steps = new ArrayList<>();
+            all().forEach(session -> steps.add(session::close));
+            steps.add(this::release);
+            Waits.each(steps);
         }
     }
 
     /* The client id goes last, so that its next holder finds the subscriptions free. */
-    private void release() {
-        List<Runnable> steps = new ArrayList<>();
+    private void release() throws JMSException {
+        List<JmsAction> steps = new ArrayList<>();
         synchronized (this) {
             branches.forEach(work -> steps.add(work::abandon));
             if (sources != null) {
@@ -203,7 +201,7 @@ public final class OpenSessions {
         }
         scope.reports().close();
         try {
-            steps.forEach(Waits::despiteInterrupt);
+            Waits.each(steps);
         } finally {
             scope.link().close();
             scope.threads().close();

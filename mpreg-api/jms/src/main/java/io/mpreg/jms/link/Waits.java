@@ -2,8 +2,11 @@ package io.mpreg.jms.link;
 
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
+import io.mpreg.jms.error.JmsAction;
 import io.mpreg.jms.error.JmsErrors;
+import jakarta.jms.JMSException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
@@ -76,6 +79,30 @@ public final class Waits {
             if (interrupted) {
                 Thread.currentThread().interrupt();
             }
+        }
+    }
+
+    /** Runs all steps despite an interrupt, and then throws the first failure, if there is one. */
+    public static void each(List<? extends JmsAction> steps) throws JMSException {
+        JMSException first = null;
+        for (JmsAction step : steps) {
+            boolean interrupted = Thread.interrupted();
+            try {
+                step.run();
+            } catch (JMSException | RuntimeException e) {
+                if (first == null) {
+                    first = JmsErrors.of(e);
+                } else {
+                    first.addSuppressed(e);
+                }
+            } finally {
+                if (interrupted) {
+                    Thread.currentThread().interrupt();
+                }
+            }
+        }
+        if (first != null) {
+            throw first;
         }
     }
 

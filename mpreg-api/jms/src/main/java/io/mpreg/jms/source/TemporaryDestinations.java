@@ -6,6 +6,7 @@ import io.mpreg.api.queue.pull.PullConsumer;
 import io.mpreg.api.queue.temporary.TemporaryQueue;
 import io.mpreg.jms.destination.MpregTemporaryQueue;
 import io.mpreg.jms.destination.MpregTemporaryTopic;
+import io.mpreg.jms.error.JmsAction;
 import io.mpreg.jms.error.JmsErrors;
 import io.mpreg.jms.link.ConnectionScope;
 import io.mpreg.jms.link.Waits;
@@ -124,13 +125,13 @@ public final class TemporaryDestinations {
     }
 
     /** Deletes all of them. */
-    public void close() {
+    public void close() throws JMSException {
         List<Owned> all;
         synchronized (this) {
             all = List.copyOf(owned.values());
             owned.clear();
         }
-        all.forEach(one -> one.end.run());
+        Waits.each(all.stream().<JmsAction>map(one -> one.end::run).toList());
     }
 
     private static final class Owned {

@@ -8,6 +8,7 @@ import io.mpreg.api.transaction.BranchId;
 import io.mpreg.api.transaction.BranchState;
 import io.mpreg.api.transaction.TransactionWork;
 import io.mpreg.jms.link.ConnectionScope;
+import io.mpreg.jms.link.Waits;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
@@ -62,7 +63,8 @@ public final class BranchResource implements XAResource {
         TransactionWork work = pending.work();
         try {
             if (!work.isEmpty()) {
-                PendingWork.transactions(scope).branches().prepare(id, work);
+                Waits.despiteInterrupt(
+                        () -> PendingWork.transactions(scope).branches().prepare(id, work));
             }
         } catch (MpregException e) {
             pending.rollBack("the preparation failed");
@@ -142,6 +144,8 @@ public final class BranchResource implements XAResource {
     }
 
     private <T> T atNode(Function<BranchClient, T> call) throws XAException {
+        // An interrupt that the application has left behind must not delay a decision.
+        boolean interrupted = Thread.interrupted();
         try {
             return call.apply(scope.client().transactions().branches());
         } catch (MpregException e) {
@@ -150,6 +154,10 @@ public final class BranchResource implements XAResource {
                             ? XAException.XAER_PROTO
                             : XAException.XAER_RMFAIL,
                     e);
+        } finally {
+            if (interrupted) {
+                Thread.currentThread().interrupt();
+            }
         }
     }
 

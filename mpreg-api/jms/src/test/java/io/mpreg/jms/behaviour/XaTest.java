@@ -65,6 +65,18 @@ class XaTest extends ProviderCase {
 
     @ParameterizedTest
     @EnumSource(Way.class)
+    void anInterruptThatTheApplicationHasLeftFailsNoPhase(Way way) throws Exception {
+        send(ORDERS, "a");
+        XAResource resource = bill(xaContext(way), XID);
+        Thread.currentThread().interrupt();
+        resource.prepare(XID);
+        resource.commit(XID, false);
+        assertThat(Thread.interrupted()).isTrue();
+        assertThat(drain(INVOICES)).containsExactly("for a");
+    }
+
+    @ParameterizedTest
+    @EnumSource(Way.class)
     void preparedBranchesWaitThroughARestartForTheirOutcome(Way way) throws Exception {
         send(ORDERS, "a", "b");
         try (XAJMSContext context = xaContext(way)) {
