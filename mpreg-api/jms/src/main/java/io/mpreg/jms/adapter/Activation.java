@@ -36,9 +36,6 @@ final class Activation {
     private final ConnectionScope scope;
     private final BeanEndpoint.Bean bean;
 
-    /** Whether the last attempt found no node in this server. */
-    private volatile boolean awaitsNode;
-
     // Guarded by this.
     private @Nullable ListenerPool pool;
     private String failure = "";
@@ -51,7 +48,8 @@ final class Activation {
             SharedClients clients,
             CurrentTransaction transaction)
             throws JMSException, NoSuchMethodException {
-        this.name = endpoints.getActivationName();
+        // WildFly gives all beans of an adapter the same activation name.
+        this.name = endpoints.getEndpointClass().getName();
         this.settings = settings;
         this.kind = BeanSettings.of(settings);
         this.destination = BeanLookups.destination(settings, kind);
@@ -90,7 +88,6 @@ final class Activation {
         if (closed || pool != null) {
             return Optional.empty();
         }
-        boolean noNode = bean.login().isLocal() && NodeRegistry.current().isEmpty();
         try {
             pool =
                     ListenerPool.open(
@@ -105,8 +102,6 @@ final class Activation {
             return Optional.empty();
         } catch (JMSException | RuntimeException e) {
             return Optional.of(JmsErrors.of(e));
-        } finally {
-            awaitsNode = noNode && pool == null;
         }
     }
 
@@ -128,6 +123,7 @@ final class Activation {
     private synchronized void retryLater(JMSException why) {
         if (!String.valueOf(why.getErrorCode()).equals(failure)) {
             failure = String.valueOf(why.getErrorCode());
+            boolean awaitsNode = bean.login().isLocal() && NodeRegistry.current().isEmpty();
             LOG.log(
                     awaitsNode
                             ? System.Logger.Level.INFO
@@ -145,10 +141,15 @@ final class Activation {
         open().ifPresent(this::retryLater);
     }
 
-    /** Makes the next attempt now, if only the node was missing. */
-    void catchUp() {
-        if (awaitsNode) {
+    /** Opens the consumer now, if it is one of the node of this server and is not open. */
+    synchronized void catchUp() {
+        if (!bean.login().isLocal()) {
+            return;
+        }
+        if (pool == null) {
             open();
+        } else {
+            pool.reopen();
         }
     }
 
@@ -157,7 +158,6 @@ final class Activation {
         ListenerPool last;
         synchronized (this) {
             closed = true;
-            awaitsNode = false;
             last = pool;
             pool = null;
         }

@@ -75,7 +75,9 @@ final class BeanEndpoint implements PooledListener {
         } catch (ResourceException | NoSuchMethodException | RuntimeException e) {
             release();
             throw ResourceErrors.refusal(
-                    "the server cannot call the bean " + bean.endpoints.getActivationName(), e);
+                    "the server cannot call the bean "
+                            + bean.endpoints.getEndpointClass().getName(),
+                    e);
         }
         if (!bean.transacted) {
             automatic.handing(received);
@@ -120,7 +122,7 @@ final class BeanEndpoint implements PooledListener {
             LOG.log(
                     failed ? System.Logger.Level.DEBUG : System.Logger.Level.WARNING,
                     "a call of the bean "
-                            + bean.endpoints.getActivationName()
+                            + bean.endpoints.getEndpointClass().getName()
                             + " has not ended well, so its message may come again",
                     e);
         }

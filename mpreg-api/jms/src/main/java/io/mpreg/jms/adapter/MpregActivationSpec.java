@@ -111,7 +111,7 @@ public final class MpregActivationSpec extends AdapterProperties implements Acti
         return own("subscriptionName");
     }
 
-    /** Sets the name of the subscription; by default the server's name of the bean. */
+    /** Sets the name of the subscription; by default that of the bean's class. */
     public final void setSubscriptionName(@Nullable String value) {
         set("subscriptionName", value);
     }

@@ -1,5 +1,6 @@
 package io.mpreg.jms.destination;
 
+import java.util.Objects;
 import javax.naming.Reference;
 import javax.naming.Referenceable;
 import javax.naming.StringRefAddr;
@@ -35,7 +36,7 @@ public abstract sealed class AdministeredDestination extends MpregDestination
     }
 
     @Override
-    public final boolean isJson() {
+    public final boolean sendsJson() {
         return json;
     }
 
@@ -43,8 +44,13 @@ public abstract sealed class AdministeredDestination extends MpregDestination
      * Declares that each text message that is sent here is a JSON document. Pages and native
      * consumers then get the document instead of a string, and other text is refused.
      */
-    public final void setJson(boolean json) {
-        this.json = json;
+    public final void setJson(@Nullable Boolean json) {
+        this.json = Objects.requireNonNullElse(json, false);
+    }
+
+    /** Returns the property of {@link #setJson}. Servers want no primitive types in a JavaBean. */
+    public final Boolean getJson() {
+        return json;
     }
 
     @Override

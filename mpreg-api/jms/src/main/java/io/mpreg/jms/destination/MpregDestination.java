@@ -84,7 +84,7 @@ public abstract sealed class MpregDestination implements Destination, Serializab
     }
 
     /** Returns whether text that is sent here is a JSON document, and not a JSON string. */
-    public boolean isJson() {
+    public boolean sendsJson() {
         return false;
     }
 

@@ -236,6 +236,7 @@ public final class Feed {
         }
         synchronized (this) {
             openTake = take;
+            notifyAll();
         }
         if (!isCurrent(turn)) {
             take.cancel(false);
@@ -246,6 +247,16 @@ public final class Feed {
                             failed(turn, failure);
                             return null;
                         });
+    }
+
+    /**
+     * Begins a take for the listener without the pause after a failure, and waits for its start.
+     */
+    void fillNow() {
+        fill();
+        synchronized (this) {
+            Waits.until(this, () -> !taking || openTake != null);
+        }
     }
 
     private void arrived(long turn, List<Delivery<Payload>> got) {

@@ -147,6 +147,11 @@ public final class ListenerPool {
         feed.start();
     }
 
+    /** Opens the consumer again at once, if it has ended. */
+    public void reopen() {
+        feed.fillNow();
+    }
+
     /** Ends the deliveries, and waits for the calls that have begun. */
     public void close() {
         feed.close();

@@ -62,7 +62,7 @@ public final class OutgoingMessage {
         MpregMessage own =
                 message instanceof MpregMessage given ? given : ForeignMessages.copy(message);
         EncodedBody body =
-                to.isJson() && own instanceof MpregTextMessage text
+                to.sendsJson() && own instanceof MpregTextMessage text
                         ? text.encodeAsDocument()
                         : own.encode();
         Map<String, Object> headers = new HashMap<>();

@@ -112,6 +112,19 @@ class ActivationTest {
     }
 
     @Test
+    void aBeanMissesNoPublicationOfItsServerAfterARedeploymentOfTheNode() throws Exception {
+        spec.setDestinationType("Topic");
+        adapter.endpointActivation(bean, spec);
+        adapter.activations().catchUp();
+        NodeRegistry.withdraw(node.node());
+        node.restart();
+        NodeRegistry.publish(node.node());
+        adapter.activations().catchUp();
+        send(new MpregTopic("orders"), "first");
+        assertThat(got(1)).containsExactly("first");
+    }
+
+    @Test
     void aBeanWaitsForAQueueThatItMayNotCreate() throws Exception {
         adapter.setCreateQueues(" False ");
         adapter.endpointActivation(bean, spec);
