@@ -1,0 +1,238 @@
+package io.mpreg.bench.adapter;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.mpreg.bench.adapter.app.Rules;
+import io.mpreg.bench.server.Application;
+import io.mpreg.bench.server.NodeSpec;
+import io.mpreg.bench.server.Product;
+import io.mpreg.bench.server.RunningNode;
+import io.mpreg.bench.server.ServerSetup;
+import io.mpreg.bench.server.Servers;
+import io.mpreg.bench.server.TestUsers;
+import io.mpreg.client.MpregClients;
+import io.mpreg.client.RemoteMpregClient;
+import io.mpreg.client.RemoteOptions;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipOutputStream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/**
+ * An application of Jakarta Messaging on a secured server of each kind, with the shipped
+ * configuration of the resource adapter and the output of {@code mpreg jms configure}.
+ */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Timeout(300)
+class AdapterIT {
+
+    private static final String PACKAGE = "io/mpreg/bench/adapter/app/";
+
+    private final Servers servers = new Servers(Path.of("../..").toAbsolutePath().normalize());
+    private final Map<Product, RunningNode> nodes = new EnumMap<>(Product.class);
+
+    @BeforeAll
+    @Timeout(400)
+    void start(@TempDir Path folder) throws Exception {
+        Path war = pack(folder.resolve("rules.war"));
+        List<NodeSpec> specs = new ArrayList<>();
+        for (Product product : Product.values()) {
+            String name = "adapter-" + product.label();
+            NodeSpec spec =
+                    new NodeSpec(
+                            product,
+                            name,
+                            name,
+                            Servers.freePort(9770 + 10 * specs.size()),
+                            servers.folder(name),
+                            folder.resolve(name),
+                            Map.of(
+                                    "mpreg.transport.secured",
+                                    "true",
+                                    "mpreg.security.rule.secret",
+                                    "deny send on secret to application:jms"),
+                            Set.of(Application.MPREG));
+            servers.install(
+                    spec,
+                    new ServerSetup(Optional.empty(), List.of(), ServerSetup.Profile.LEAN)
+                            .withJms(List.of(war)));
+            servers.configure(spec, factories(spec, folder));
+            specs.add(spec);
+        }
+        for (RunningNode node :
+                servers.run(
+                        specs, spec -> List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC"))) {
+            nodes.put(node.spec().product(), node);
+        }
+    }
+
+    @AfterAll
+    void stop() throws Exception {
+        for (RunningNode node : nodes.values()) {
+            servers.kill(node);
+            servers.stop(node);
+        }
+    }
+
+    private static Path pack(Path war) throws Exception {
+        Path classes = Path.of(Rules.class.getResource("Rules.class").toURI()).getParent();
+        try (ZipOutputStream zip = new ZipOutputStream(Files.newOutputStream(war));
+                Stream<Path> files = Files.list(classes)) {
+            for (Path file : files.toList()) {
+                zip.putNextEntry(new ZipEntry("WEB-INF/classes/" + PACKAGE + file.getFileName()));
+                Files.copy(file, zip);
+            }
+        }
+        return war;
+    }
+
+    /** Writes two further factories, as the manual shows them. */
+    private static Path factories(NodeSpec spec, Path folder) throws IOException {
+        boolean liberty = spec.product() == Product.LIBERTY;
+        String text =
+                liberty
+                        ? """
+                        <server>
+                          <jmsConnectionFactory jndiName="jms/remote">
+                            <properties.mpreg-jms url="%s" userName="%s" password="%s"/>
+                          </jmsConnectionFactory>
+                          <jmsConnectionFactory jndiName="jms/immediate">
+                            <properties.mpreg-jms transactional="false" localTransactions="true"/>
+                          </jmsConnectionFactory>
+                        </server>
+                        """
+                        : """
+                        embed-server --server-config=standalone-mpreg.xml --std-out=discard
+                        cd /subsystem=resource-adapters/resource-adapter=mpreg-jms
+                        ./connection-definitions=remote:add(class-name=%4$s,jndi-name=java:/jms/remote,recovery-username=%2$s,recovery-password=%3$s)
+                        ./connection-definitions=remote/config-properties=url:add(value="%1$s")
+                        ./connection-definitions=remote/config-properties=userName:add(value=%2$s)
+                        ./connection-definitions=remote/config-properties=password:add(value=%3$s)
+                        ./connection-definitions=immediate:add(class-name=%4$s,jndi-name=java:/jms/immediate,no-recovery=true)
+                        ./connection-definitions=immediate/config-properties=transactional:add(value=false)
+                        ./connection-definitions=immediate/config-properties=localTransactions:add(value=true)
+                        stop-embedded-server
+                        """;
+        return Files.writeString(
+                folder.resolve(liberty ? "factories.xml" : "factories.cli"),
+                text.formatted(
+                        spec.webSocket(),
+                        TestUsers.ADMIN,
+                        TestUsers.PASSWORD,
+                        "io.mpreg.jms.adapter.MpregManagedConnectionFactory"));
+    }
+
+    private String run(Product product, String step) throws IOException {
+        try (InputStream in =
+                URI.create(nodes.get(product).spec().http() + "/rules/steps?name=" + step)
+                        .toURL()
+                        .openStream()) {
+            return new String(in.readAllBytes(), UTF_8);
+        }
+    }
+
+    private RemoteMpregClient connect(Product product) {
+        return MpregClients.connect(
+                RemoteOptions.to(nodes.get(product).spec().webSocket())
+                        .basic(TestUsers.ADMIN, TestUsers.PASSWORD));
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    sendAtTheStart               | [started]
+                    sendsFollowTheTransaction    | false [1, 2, 3]
+                    receiptsFollowTheTransaction | [a] [a] []
+                    sendAfterTheTimeout          | []
+                    sendAfterSuccess             | [within, after success]
+                    factoryWithoutTransactions   | [at once]
+                    localTransaction             | [committed]
+                    requestAndReply              | hello 1
+                    beanRollsBack                | [roll back once 2*]
+                    beanWithTwoBranches          | [two phases 2*, two phases remote]
+                    beanWithoutTransaction       | [attempt 1, attempt 2]
+                    beansRunAtOnce               | [meet 1, meet 1, meet 1, meet 1]
+                    groupKeepsItsOrder           | [a 1, roll back once 2*, b 1, c 1, d 1]
+                    subscriptions                | [high, low, urgent high]
+                    objectOfTheApplication       | [Parcel[weight=7]]
+                    objectThatTheFilterRefuses   | MessageFormatException MPREG-2002
+                    wrongSelector                | InvalidSelectorRuntimeException MPREG-1422
+                    unusualNames                 | [arrives] InvalidDestinationRuntimeException MPREG-1400
+                    deniedQueue                  | JMSSecurityRuntimeException MPREG-1403
+                    logins                       | JMSSecurityException MPREG-1401, JMSSecurityException MPREG-1401
+                    """)
+    void bothServersGiveTheSameResult(String step, String expected) throws IOException {
+        Map<Product, String> results = new EnumMap<>(Product.class);
+        for (Product product : Product.values()) {
+            results.put(product, run(product, step));
+        }
+        assertThat(results).isEqualTo(Map.of(Product.LIBERTY, expected, Product.WILDFLY, expected));
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aContextOfAnEarlierRequestJoinsTheTransaction(Product product) throws IOException {
+        assertThat(run(product, "keepAContext")).isEqualTo("[at once]");
+        assertThat(run(product, "useTheKeptContext")).isEqualTo("[committed]");
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aSubscriptionWithoutANameIsCalledAfterItsBean(Product product) throws Exception {
+        run(product, "subscriptions");
+        try (RemoteMpregClient client = connect(product)) {
+            assertThat(client.queues().list())
+                    .filteredOn(name -> name.startsWith("jms.durable."))
+                    .singleElement()
+                    .asString()
+                    .contains("Archivist");
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aBeanThatKeepsFailingLeavesADeadLetterAndNoOutput(Product product) throws Exception {
+        String replies = run(product, "beanThrows");
+        try (RemoteMpregClient client = connect(product)) {
+            while (client.queues().deadLetters("work", 1).isEmpty()) {
+                TimeUnit.MILLISECONDS.sleep(20);
+            }
+            assertThat(client.queues().info(replies).orElseThrow().stats().sent()).isZero();
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    @Order(Integer.MAX_VALUE)
+    void beansGoOnAfterARedeploymentOfTheNode(Product product) throws Exception {
+        servers.redeploy(nodes.get(product));
+        assertThat(run(product, "beanRollsBack")).isEqualTo("[roll back once 2*]");
+        assertThat(run(product, "subscriptions")).isEqualTo("[high, low, urgent high]");
+    }
+}
