@@ -16,20 +16,39 @@ import javax.naming.NamingException;
  */
 final class BeanLookups {
 
+    private static final String FACTORY = "connectionFactoryLookup";
+
     private BeanLookups() {}
 
     /**
      * Returns the bean's properties, and those of its factory, or else the adapter, for the rest.
      */
     static Settings inherit(Settings bean, Settings adapter) {
-        String property = "connectionFactoryLookup";
-        if (bean.text(property).isEmpty()) {
-            return bean.over(adapter);
+        Settings own = bean.over(adapter);
+        if (bean.text(FACTORY).isEmpty()) {
+            return own;
         }
-        if (find(bean.text(property)).orElse(null) instanceof ServerConnectionFactory factory) {
-            return bean.over(factory.settings());
+        if (!(find(bean.text(FACTORY)).orElse(null) instanceof ServerConnectionFactory factory)) {
+            throw bean.wrong(FACTORY, "bind a connection factory of this adapter to that name");
         }
-        throw bean.wrong(property, "bind a connection factory of this adapter to that name");
+        Settings inherited = bean.over(factory.settings());
+        if (isPrivate(bean.text(FACTORY)) && !Login.of(inherited).equals(Login.of(own))) {
+            throw bean.wrong(
+                    FACTORY,
+                    "recovery cannot look up a name of the application to learn that login; use"
+                            + " a name of the server, or set the login on the bean");
+        }
+        return inherited;
+    }
+
+    /** Returns the bean's login, without the names of its application. */
+    static Login loginForRecovery(Settings bean, Settings adapter) {
+        return Login.of(
+                isPrivate(bean.text(FACTORY)) ? bean.over(adapter) : inherit(bean, adapter));
+    }
+
+    private static boolean isPrivate(String name) {
+        return name.matches("java:(comp|module|app)/.*");
     }
 
     static MpregDestination destination(Settings settings, BeanSettings bean) throws JMSException {

@@ -110,15 +110,14 @@ public final class MpregResourceAdapter extends AdapterProperties implements Res
         Set<XAResource> resources = new LinkedHashSet<>();
         try {
             for (ActivationSpec spec : specs) {
-                Settings bean =
-                        BeanLookups.inherit(((MpregActivationSpec) spec).settings(), settings());
-                resources.add(
+                Settings bean = ((MpregActivationSpec) spec).settings();
+                PooledConnection connection =
                         running()
                                 .recovery
                                 .computeIfAbsent(
-                                        Login.of(bean),
-                                        login -> new PooledConnection(clients(), login))
-                                .getXAResource());
+                                        BeanLookups.loginForRecovery(bean, settings()),
+                                        login -> new PooledConnection(clients(), login));
+                resources.add(connection.getXAResource());
             }
         } catch (MpregException e) {
             throw ResourceErrors.of(e);

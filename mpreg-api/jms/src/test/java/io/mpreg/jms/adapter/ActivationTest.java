@@ -241,6 +241,13 @@ class ActivationTest {
     }
 
     @Test
+    void recoveryNeedsNoNameOfTheApplication() throws Exception {
+        spec.setConnectionFactoryLookup("java:comp/DefaultJMSConnectionFactory");
+        XAResource[] resources = adapter.getXAResources(new ActivationSpec[] {spec});
+        assertThat(resources[0].recover(XAResource.TMSTARTRSCAN)).isEmpty();
+    }
+
+    @Test
     void recoveryFailsWithoutTheNodeAndFindsTheBranchWithIt() throws Exception {
         CompletableFuture<Xid> prepared = new CompletableFuture<>();
         bean.ending =
