@@ -5,6 +5,7 @@ import io.mpreg.api.Payload;
 import io.mpreg.api.queue.Delivery;
 import io.mpreg.api.queue.Refusal;
 import io.mpreg.api.transaction.Acknowledgement;
+import io.mpreg.jms.link.Waits;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -54,6 +55,17 @@ public final class Received {
      */
     public CompletableFuture<Boolean> acknowledge() {
         return settle(delivery::ack).thenApply(done -> done || isDropped());
+    }
+
+    /**
+     * Acknowledges it, and waits for the queue.
+     *
+     * @return false if the delivery had ended before
+     * @throws MpregException if that is not known
+     */
+    public boolean acknowledgeNow() {
+        lease.end();
+        return Waits.result(delivery.ack()) || isDropped();
     }
 
     /** Lets go of a delivery that a transaction has settled. */

@@ -1,6 +1,8 @@
 package io.mpreg.jms.work;
 
+import io.mpreg.api.Attachment;
 import io.mpreg.api.ErrorCode;
+import io.mpreg.api.MpregClient;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.Ulid;
 import io.mpreg.api.transaction.DeferredOperation;
@@ -60,8 +62,12 @@ final class PendingWork {
      * @throws MpregException for which {@link TransactionClient#isRolledBack} tells the outcome
      */
     void commit(ConnectionScope scope) {
-        TransactionWork work = work();
         try {
+            if (isLoneDelivery(scope)) {
+                acknowledge(seen.get(0));
+                return;
+            }
+            TransactionWork work = work();
             if (!work.isEmpty()) {
                 Waits.despiteInterrupt(() -> execute(scope, work));
             }
@@ -70,6 +76,27 @@ final class PendingWork {
             throw e;
         }
         forget();
+    }
+
+    /*
+     * One acknowledgement is atomic by itself. Over a connection it needs a transaction anyway,
+     * because only that can be repeated to learn the outcome after a break.
+     */
+    private boolean isLoneDelivery(ConnectionScope scope) {
+        return operations.isEmpty()
+                && seen.size() == 1
+                && seen.get(0).acknowledgement().isPresent()
+                && client(scope).attachment() == Attachment.SHARED;
+    }
+
+    private static void acknowledge(Received only) {
+        if (!only.acknowledgeNow()) {
+            throw MpregException.of(
+                    ErrorCode.CONFLICT,
+                    "the delivery has timed out, or its consumer or queue has ended or moved;"
+                            + " receive the message again",
+                    Map.of(TransactionClient.ROLLED_BACK, true));
+        }
     }
 
     private static void execute(ConnectionScope scope, TransactionWork work) {
@@ -95,10 +122,14 @@ final class PendingWork {
         }
     }
 
-    /** Returns the client; if there is none, the node has surely seen nothing of the work. */
     static TransactionClient transactions(ConnectionScope scope) {
+        return client(scope).transactions();
+    }
+
+    /** Returns the client; if there is none, the node has surely seen nothing of the work. */
+    private static MpregClient client(ConnectionScope scope) {
         try {
-            return scope.client().transactions();
+            return scope.client();
         } catch (MpregException e) {
             throw MpregException.of(
                     e.code(),
