@@ -45,6 +45,7 @@ import io.mpreg.bench.transactions.CostWorkload;
 import io.mpreg.bench.transactions.OutboxKillWorkload;
 import io.mpreg.bench.transactions.RollbackWorkload;
 import io.mpreg.bench.workflow.WorkflowWorkload;
+import io.mpreg.bench.xa.JmsKillWorkload;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -167,6 +168,9 @@ public final class Workloads {
                     WorkloadSpec.of("transaction-rollback", RollbackWorkload::new)
                             .on("liberty", StartMode.BRIEF)
                             .takes("transactions database port mpreg.*"),
+                    WorkloadSpec.of("jms-kill", JmsKillWorkload::new)
+                            .on("mixed", StartMode.BRIEF)
+                            .takes("rounds nodes ear port mpreg.*"),
                     WorkloadSpec.of("restart", RestartWorkload::new)
                             .on("liberty", StartMode.BRIEF)
                             .takes("rounds seed"),

@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What the beans of this server have done, for the page. It is in memory, and no rollback undoes
- * it.
+ * The steps that the beans of this server have taken, for the page. It is in memory, and no
+ * rollback undoes it.
  */
 @ApplicationScoped
 public class Journal {

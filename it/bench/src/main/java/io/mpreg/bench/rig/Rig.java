@@ -47,7 +47,8 @@ public final class Rig implements Closeable {
 
     private final Servers servers;
     private final RigPlan plan;
-    private final List<Path> wars;
+    private final ServerSetup setup;
+    private final Map<RigNode, List<String>> jvmOptions = new HashMap<>();
     private final ProxyNetwork network = new ProxyNetwork();
     private final List<RigNode> nodes = new ArrayList<>();
     private final List<ProxyNetwork.Proxy> proxies = new ArrayList<>();
@@ -62,7 +63,15 @@ public final class Rig implements Closeable {
 
     /** Installs the servers, each with these applications beside MPREG. */
     public Rig(Path root, RigPlan plan, List<Path> wars) throws IOException {
-        this.wars = List.copyOf(wars);
+        this(
+                root,
+                plan,
+                new ServerSetup(Optional.empty(), List.copyOf(wars), ServerSetup.Profile.LEAN));
+    }
+
+    /** Installs the servers, each with this setup. */
+    public Rig(Path root, RigPlan plan, ServerSetup setup) throws IOException {
+        this.setup = setup;
         this.servers = new Servers(root);
         // An open breaker would keep the load away from a node for a minute after each fault.
         this.plan = plan.withDefault("mpreg.transport.breaker", "false");
@@ -126,7 +135,7 @@ public final class Rig implements Closeable {
     }
 
     private RigNode install(NodeSpec spec) throws IOException {
-        servers.install(spec, new ServerSetup(Optional.empty(), wars, ServerSetup.Profile.LEAN));
+        servers.install(spec, setup);
         if (plan.build().isPresent()) {
             servers.deploy(spec, plan.build().get());
         }
@@ -139,6 +148,11 @@ public final class Rig implements Closeable {
      */
     public void archiveClasses() {
         archiving = true;
+    }
+
+    /** Gives the later starts of a node more options. */
+    public void addJvmOptions(RigNode node, List<String> options) {
+        jvmOptions.computeIfAbsent(node, first -> new ArrayList<>()).addAll(options);
     }
 
     public RigPlan plan() {
@@ -176,11 +190,13 @@ public final class Rig implements Closeable {
                 awaitEnd(node);
             }
             Path archive = servers.archive(node.spec.product());
-            options.put(
-                    node.spec,
-                    archiving && !Files.exists(archive) && isFirstOfItsProduct(node)
-                            ? QuickStart.recording(recording(node))
-                            : QuickStart.using(archive));
+            List<String> own =
+                    new ArrayList<>(
+                            archiving && !Files.exists(archive) && isFirstOfItsProduct(node)
+                                    ? QuickStart.recording(recording(node))
+                                    : QuickStart.using(archive));
+            own.addAll(jvmOptions.getOrDefault(node, List.of()));
+            options.put(node.spec, own);
         }
         List<RunningNode> running =
                 servers.run(

@@ -3,6 +3,7 @@ package io.mpreg.bench.server;
 import io.mpreg.bench.Options;
 import io.mpreg.bench.UsageException;
 import io.mpreg.bench.server.Readiness.StartLog;
+import io.mpreg.bench.server.deploy.Deployment;
 import io.mpreg.bench.server.deploy.DeploymentLog;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -18,6 +19,7 @@ public final class ServerCommand {
 
     private static final int FIRST_PORT = 9080;
     private static final String DEPLOY = "--deploy";
+    private static final String CONFIGURE = "--configure";
 
     private ServerCommand() {}
 
@@ -30,11 +32,11 @@ public final class ServerCommand {
             Options options =
                     Options.parse(
                             args,
-                            Set.of("--on", "--nodes", "--clusters", DEPLOY),
+                            Set.of("--on", "--nodes", "--clusters", DEPLOY, CONFIGURE),
                             Set.of("--secure"));
             Servers servers = new Servers(root);
             switch (String.join(" ", options.words())) {
-                case "start" -> start(servers, options, archives(args));
+                case "start" -> start(servers, options, deployments(args));
                 case "stop" -> stop(servers, options);
                 default -> throw new UsageException("either start or stop is needed");
             }
@@ -43,7 +45,7 @@ public final class ServerCommand {
             System.err.println("server: " + e.getMessage());
             System.err.println(
                     "usage: it/bench/server start [--on liberty|wildfly|mixed] [--nodes n] [--clusters"
-                            + " a,b,c] [--secure] [--deploy APP.war ...] [--set key=value ...]");
+                            + " a,b,c] [--secure] [--deploy APP.war [--configure OPTION ...] ...] [--set key=value ...]");
             System.err.println("       it/bench/server stop");
             return 2;
         } catch (IOException e) {
@@ -52,30 +54,39 @@ public final class ServerCommand {
         }
     }
 
-    /** Returns the value of each {@code --deploy} of a valid command line. */
-    private static List<Path> archives(List<String> args) {
+    /** Returns each {@code --deploy} of a valid command line, with the options that follow it. */
+    private static List<Deployment> deployments(List<String> args) {
         List<Path> files = new ArrayList<>();
+        List<Map.Entry<Integer, String>> options = new ArrayList<>();
         for (int i = 0; i + 1 < args.size(); i++) {
             if (args.get(i).equals(DEPLOY)) {
                 files.add(Path.of(args.get(++i)));
+            } else if (args.get(i).equals(CONFIGURE)) {
+                if (files.isEmpty()) {
+                    throw new UsageException(
+                            CONFIGURE + " must follow the " + DEPLOY + " that it is for");
+                }
+                options.add(Map.entry(files.size() - 1, args.get(++i)));
             }
         }
-        return files;
+        List<Deployment> all = new ArrayList<>(Deployment.of(files));
+        options.forEach(
+                option ->
+                        all.set(option.getKey(), all.get(option.getKey()).with(option.getValue())));
+        return all;
     }
 
     private static void stop(Servers servers, Options options)
             throws IOException, InterruptedException {
-        if (options.value(DEPLOY).isPresent()) {
-            throw new UsageException(DEPLOY + " belongs to start; stop ends whole servers");
+        if (options.value(DEPLOY).or(() -> options.value(CONFIGURE)).isPresent()) {
+            throw new UsageException(
+                    DEPLOY + " and " + CONFIGURE + " belong to start; stop ends whole servers");
         }
         System.err.println("stopped " + servers.stopAll() + " server(s)");
     }
 
-    private static void start(Servers servers, Options options, List<Path> archives)
+    private static void start(Servers servers, Options options, List<Deployment> archives)
             throws IOException, InterruptedException {
-        ServerSetup deployed =
-                new ServerSetup(Optional.empty(), List.of(), ServerSetup.Profile.STANDARD)
-                        .withJms(archives);
         boolean samples = archives.isEmpty();
         List<String> clusters = clusters(options.value("--clusters").orElse("a"));
         int nodes = nodes(options.value("--nodes").orElse("1"));
@@ -134,8 +145,12 @@ public final class ServerCommand {
                         spec ->
                                 samples
                                         ? ServerSetup.standard(spec)
-                                        : deployed.withDefaultDatabase(
-                                                Database.embedded(spec, "default")));
+                                        : new ServerSetup(
+                                                Optional.empty(),
+                                                List.of(),
+                                                ServerSetup.Profile.STANDARD,
+                                                Optional.of(archives),
+                                                Optional.of(Database.embedded(spec, "default"))));
         if (federated && !FederationSpecs.awaitPaths(specs)) {
             System.err.println(
                     "not all clusters reach each other; federation.status has the reasons");

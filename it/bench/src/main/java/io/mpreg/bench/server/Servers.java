@@ -138,28 +138,39 @@ public final class Servers {
     /** Takes the steps of the manual, with the shipped files and the command line. */
     private void installJms(NodeSpec spec, List<Deployment> applications) throws IOException {
         Launcher launcher = Launcher.of(spec.product(), tree);
-        launcher.installAdapter(spec);
+        Path written = Files.createDirectories(spec.folder().resolve("jms"));
+        Path log = spec.folder().resolve("jms-configure.out");
         for (Deployment application : applications) {
             Path archive = launcher.applications(spec).resolve(application.fileName());
             Files.copy(application.file(), archive);
-            Path folder =
-                    Files.createDirectories(
-                            spec.folder().resolve("jms").resolve(application.name()));
-            Path log = folder.resolveSibling(application.fileName() + ".out");
-            Tool.run(
-                    "mpreg jms configure " + application.file(),
-                    new ProcessBuilder(
-                            tree.commandLine().toString(),
-                            "jms",
-                            "configure",
+            List<String> command =
+                    new ArrayList<>(List.of(tree.commandLine().toString(), "jms", "configure"));
+            command.addAll(
+                    List.of(
                             archive.toString(),
                             "--server",
                             spec.product().label(),
                             "--out",
-                            folder.toString()),
-                    log);
-            System.err.print(Files.readString(log));
-            launcher.configureJms(spec, application, folder);
+                            written.toString()));
+            command.addAll(application.options());
+            try {
+                Tool.run(
+                        "mpreg jms configure " + application.file(),
+                        new ProcessBuilder(command),
+                        log);
+            } catch (IOException e) {
+                throw new IOException(
+                        e.getMessage()
+                                + "\n'server start' passes on options such as: --deploy APP.war --configure --queue=JNDI",
+                        e);
+            }
+            Files.readAllLines(log).stream()
+                    .filter(line -> line.startsWith("Note: "))
+                    .forEach(System.err::println);
+        }
+        launcher.installAdapter(spec);
+        for (Deployment application : applications) {
+            launcher.configureJms(spec, application, written);
         }
     }
 

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * An application for a test server, whose archive has been read once.
@@ -19,8 +20,10 @@ import java.util.regex.Pattern;
  * @param name the file's name without its extension
  * @param type {@code war} or {@code ear}
  * @param features the features of Open Liberty that it needs beyond those of MPREG
+ * @param options further options of {@code mpreg jms configure}
  */
-public record Deployment(Path file, String name, String type, Set<String> features) {
+public record Deployment(
+        Path file, String name, String type, Set<String> features, List<String> options) {
 
     private static final Pattern FILE_NAME = Pattern.compile("(?is)(.+)\\.(war|ear)");
 
@@ -76,12 +79,23 @@ public record Deployment(Path file, String name, String type, Set<String> featur
                     file,
                     name.group(1),
                     name.group(2).toLowerCase(Locale.ROOT),
-                    LibertyFeatures.of(file));
+                    LibertyFeatures.of(file),
+                    List.of());
         } catch (IOException | IllegalArgumentException e) {
             throw new UsageException(
                     "%s cannot be read as an archive (%s); build or copy it again"
                             .formatted(file, e.getMessage()));
         }
+    }
+
+    /** Returns it with one more option of {@code mpreg jms configure}. */
+    public Deployment with(String option) {
+        return new Deployment(
+                file,
+                name,
+                type,
+                features,
+                Stream.concat(options.stream(), Stream.of(option)).toList());
     }
 
     /** Returns the name of its file in a server. */

@@ -8,8 +8,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * What the output of either server says about its applications, in one start. Both go on running
- * when an application fails. Only the codes of messages are read, as their text is translated.
+ * The reports of either server on its applications, in one start. Both go on running when an
+ * application fails. Only the codes of messages are read, as their text is translated.
  */
 public final class DeploymentLog {
 

@@ -54,7 +54,7 @@ final class LibertyFeatures {
                             "jakarta/servlet/annotation/ServletSecurity",
                             "<security-constraint"));
 
-    /** What shows that a feature is used: the end of a file's name, or a text in a file. */
+    /** The evidence that a feature is used: the end of a file's name, or a text in a file. */
     private record Sign(String feature, Pattern file, List<String> texts) {}
 
     private final Set<String> found = new TreeSet<>(Set.of("jndi-1.0"));
