@@ -41,18 +41,18 @@ public final class FaultProxy implements AutoCloseable {
     }
 
     /** Returns the number of connections so far. */
-    int made() {
+    public int made() {
         return made.get();
     }
 
     /** Forwards in chunks of the given size, with a pause after each. */
-    void slow(int bytes, long pause) {
+    public void slow(int bytes, long pause) {
         chunk = bytes;
         pauseMs = pause;
     }
 
     /** Starts or stops dropping all traffic, including the close of either end. */
-    void silent(boolean now) {
+    public void silent(boolean now) {
         silent = now;
     }
 
@@ -67,7 +67,7 @@ public final class FaultProxy implements AutoCloseable {
     }
 
     /** Cuts every connection after that many more bytes from the server, usually within a frame. */
-    void cutAfter(int bytes) {
+    public void cutAfter(int bytes) {
         tunnels.forEach(tunnel -> tunnel.allowance.set(bytes));
     }
 

@@ -1,6 +1,5 @@
-package io.mpreg.it.contract;
+package io.mpreg.it.contract.faults;
 
-import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -10,11 +9,14 @@ import io.mpreg.api.queue.ConsumerSpec;
 import io.mpreg.api.queue.Dedupe;
 import io.mpreg.api.queue.QueueMessage;
 import io.mpreg.api.queue.QueueSpec;
-import io.mpreg.api.rpc.FunctionSpec;
 import io.mpreg.client.ConnectionState;
 import io.mpreg.client.MpregClients;
 import io.mpreg.client.RemoteMpregClient;
 import io.mpreg.client.RemoteOptions;
+import io.mpreg.it.contract.Artefacts;
+import io.mpreg.it.contract.FaultProxy;
+import io.mpreg.it.contract.Node;
+import io.mpreg.it.contract.Protocol;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,30 +26,26 @@ import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
-import org.jboss.arquillian.container.test.api.Deployer;
 import org.jboss.arquillian.container.test.api.Deployment;
 import org.jboss.arquillian.junit5.ArquillianExtension;
-import org.jboss.arquillian.test.api.ArquillianResource;
 import org.jboss.shrinkwrap.api.spec.EnterpriseArchive;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** The Java client on a cut, slow or dead connection, and across a restart of its node. */
+/** The Java client on a cut, slow or dead connection. */
 @ExtendWith(ArquillianExtension.class)
 public class FaultIT {
 
-    private static final Duration LIMIT = Duration.ofSeconds(60);
+    static final Duration LIMIT = Duration.ofSeconds(60);
 
     /** A fixed seed: every run cuts at the same places, as far as the network lets it. */
     private static final long SEED = 20260101;
 
-    @ArquillianResource Deployer deployer;
-
     private FaultProxy proxy;
 
-    @Deployment(name = "node", testable = false)
+    @Deployment(testable = false)
     public static EnterpriseArchive node() {
         return Artefacts.configured("mpreg.transport.heartbeat=1s\n");
     }
@@ -67,7 +65,7 @@ public class FaultIT {
                 RemoteOptions.to(proxy.webSocket()).timeout(LIMIT).patience(LIMIT));
     }
 
-    private static RemoteMpregClient direct() {
+    static RemoteMpregClient direct() {
         return MpregClients.connect(
                 RemoteOptions.to(Node.webSocket()).timeout(LIMIT).patience(LIMIT));
     }
@@ -225,27 +223,6 @@ public class FaultIT {
     }
 
     @Test
-    void theNodeGoesAndComes() throws Exception {
-        try (RemoteMpregClient client = behindTheProxy()) {
-            Registered registered = new Registered(client, "restart");
-            try (RemoteMpregClient other = direct()) {
-                registered.assertWorks(other);
-                other.queues().send("restart-kept", QueueMessage.of("kept"));
-            }
-            deployer.undeploy("node");
-            await().atMost(LIMIT).until(() -> client.state() == ConnectionState.CONNECTING);
-            deployer.deploy("node");
-            await().atMost(LIMIT).until(() -> client.state() == ConnectionState.CONNECTED);
-            try (RemoteMpregClient other = direct()) {
-                registered.assertWorks(other);
-                assertThat(other.queues().info("restart-kept").orElseThrow().stats().depth())
-                        .isEqualTo(1);
-                other.queues().delete("restart-kept");
-            }
-        }
-    }
-
-    @Test
     void nothingIsLeftOfClientsThatWereClosed() throws Exception {
         for (int i = 0; i < 5; i++) {
             try (RemoteMpregClient client = behindTheProxy()) {
@@ -277,46 +254,6 @@ public class FaultIT {
                                                                             "topic", "left.topic"))
                                                             .get("matched"))
                                             .isEqualTo(0L));
-        }
-    }
-
-    /** A subscription, a consumer and a function of one client. */
-    private static final class Registered {
-
-        private final String name;
-        private final Set<String> heard = ConcurrentHashMap.newKeySet();
-        private final Set<String> consumed = ConcurrentHashMap.newKeySet();
-        private int round;
-
-        Registered(MpregClient client, String name) {
-            this.name = name;
-            client.topics().subscribe(name + ".topic", String.class, m -> heard.add(m.body()));
-            client.queues().create(QueueSpec.named(name + "-queue"));
-            client.queues()
-                    .consume(
-                            name + "-queue",
-                            String.class,
-                            delivery -> {
-                                consumed.add(delivery.body());
-                                delivery.ack();
-                            });
-            client.rpc()
-                    .register(
-                            FunctionSpec.named(name + ".twice"),
-                            call -> requireNonNull(call.<Integer>arg(0, Integer.class)) * 2);
-        }
-
-        void assertWorks(MpregClient other) {
-            String text = name + ++round;
-            assertThat(other.topics().publish(name + ".topic", text).matched()).isEqualTo(1);
-            other.queues().send(name + "-queue", QueueMessage.of(text));
-            assertThat(other.rpc().call(name + ".twice", 21).as(Integer.class)).isEqualTo(42);
-            await().atMost(LIMIT)
-                    .untilAsserted(
-                            () -> {
-                                assertThat(heard).contains(text);
-                                assertThat(consumed).contains(text);
-                            });
         }
     }
 }
