@@ -31,6 +31,27 @@
       <artifactId>mpreg-history</artifactId>
       <version>${project.version}</version>
     </dependency>
+    <!-- Built before, and started by the integration tests. -->
+    <dependency>
+      <groupId>io.mpreg</groupId>
+      <artifactId>mpreg-ear</artifactId>
+      <version>${project.version}</version>
+      <type>pom</type>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>io.mpreg</groupId>
+      <artifactId>mpreg-liberty-config</artifactId>
+      <version>${project.version}</version>
+      <type>pom</type>
+      <scope>test</scope>
+    </dependency>
     <!-- The databases of the order desk, and the servlet that measures transactions -->
     <dependency>
       <groupId>com.h2database</groupId>
@@ -134,7 +155,6 @@
 
   <build>
     <plugins>
-      <!-- Needs the EAR and the servers, which the whole build makes before this module. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-failsafe-plugin</artifactId>
