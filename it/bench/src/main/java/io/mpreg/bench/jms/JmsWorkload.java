@@ -37,7 +37,7 @@ import java.util.stream.Stream;
  */
 public final class JmsWorkload implements Workload {
 
-    private static final int WARM_UP_ROUNDS = 4;
+    private static final int WARM_UP_ROUNDS = 6;
 
     private final Path root;
 
@@ -116,14 +116,22 @@ public final class JmsWorkload implements Workload {
         lines.progress("warming up");
         int turns = WARM_UP_ROUNDS * plan.parts().size() * probes.size();
         for (int round = 0; round < WARM_UP_ROUNDS; round++) {
+            // Under the full load the JIT compiler gets only a small share of a processor.
+            int senders = round < WARM_UP_ROUNDS / 2 ? 1 : plan.senders();
+            Turn turn = new Turn(senders, plan.bytes(), plan.warmUpMs() / turns);
             for (JmsPart part : plan.parts()) {
-                takeTurns(bed, probes, plan, part, 1, plan.warmUpMs() / turns);
+                takeTurns(bed, probes, part, turn, 1);
             }
         }
         for (JmsPart part : plan.parts()) {
             lines.progress(part.label());
             Map<JmsProvider, Series> rates =
-                    takeTurns(bed, probes, plan, part, plan.rounds(), plan.ms());
+                    takeTurns(
+                            bed,
+                            probes,
+                            part,
+                            new Turn(plan.senders(), plan.bytes(), plan.ms()),
+                            plan.rounds());
             Map<String, Object> settings = bed.settings();
             settings.put("senders", plan.senders());
             settings.put("concurrency", plan.concurrency());
@@ -141,7 +149,7 @@ public final class JmsWorkload implements Workload {
     }
 
     private static Map<JmsProvider, Series> takeTurns(
-            Testbed bed, List<JmsProbe> probes, Plan plan, JmsPart part, int rounds, long ms)
+            Testbed bed, List<JmsProbe> probes, JmsPart part, Turn turn, int rounds)
             throws IOException, InterruptedException, SQLException {
         int receivers = part.beans().size();
         String request =
@@ -150,9 +158,9 @@ public final class JmsWorkload implements Workload {
                                 part.label(),
                                 receivers,
                                 part.isReliable(),
-                                plan.senders(),
-                                plan.bytes(),
-                                ms);
+                                turn.senders(),
+                                turn.bytes(),
+                                turn.ms());
         Map<JmsProvider, Series> rates = new EnumMap<>(JmsProvider.class);
         List<JmsProbe> order = new ArrayList<>(probes);
         for (int round = 0; round < rounds; round++) {
@@ -240,6 +248,9 @@ public final class JmsWorkload implements Workload {
         lines.peer(provider.label(), metric, series, facts.with(settings));
     }
 
+    /** The load that one provider gets at a time. */
+    private record Turn(int senders, int bytes, long ms) {}
+
     /** The settings of a run. */
     private record Plan(
             List<JmsPart> parts,
@@ -264,7 +275,7 @@ public final class JmsWorkload implements Workload {
                     parts.contains("selector"),
                     within("rounds", options.number("rounds", quick ? 3 : 5), 1000),
                     Math.round(1e3 * options.seconds("seconds", quick ? 0.3 : 1.5)),
-                    Math.round(1e3 * options.seconds("warm-up", quick ? 5 : 100)),
+                    Math.round(1e3 * options.seconds("warm-up", quick ? 5 : 96)),
                     within("senders", options.number("senders", 16), pool),
                     within("concurrency", options.number("concurrency", 15), pool),
                     within("bytes", options.number("bytes", 1024), 100_000),
