@@ -122,7 +122,8 @@ class JmsConfigureInputTest extends Archives {
         "--factory a=b, needs JNDI",
         "--queue a --topic java:/a, keep one",
         "--queue a --defined a, leave out --defined",
-        "--listen Nobody=a, [shop/Billing]",
+        "--object-filter a\1b, XML cannot hold",
+"--listen Nobody=a, [shop/Billing]",
         "--object-filter maxdepth=x, jdk.serialFilter"
     })
     void anOptionThatCannotActIsRefused(String options, String words) throws IOException {

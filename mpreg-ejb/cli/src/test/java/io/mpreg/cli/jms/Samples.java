@@ -104,7 +104,10 @@ final class Samples {
         ConnectionFactory standard;
     }
 
-    static class Unresolved {
+    @JMSDestinationDefinition(name = "java:/queue/hello", interfaceName = "jakarta.jms.Queue")
+static class OnlyForWildFly { @JMSConnectionFactory("java:/JmsXA") JMSContext context; }
+
+static class Unresolved {
         @Resource Queue nameless;
 
         @Resource(lookup = "java:global/jms/elsewhere")

@@ -97,7 +97,10 @@ public final class Descriptor {
         return original;
     }
 
-    public XmlElement root() {
+    /** Returns whether this is the {@code web-fragment.xml} of a library. */
+public boolean isFragment() { return name.endsWith("/web-fragment.xml"); }
+
+public XmlElement root() {
         return new XmlElement(this, document.getDocumentElement());
     }
 

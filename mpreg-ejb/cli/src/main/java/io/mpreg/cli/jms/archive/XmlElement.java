@@ -1,5 +1,6 @@
 package io.mpreg.cli.jms.archive;
 
+import io.mpreg.cli.terminal.CommandFailure;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -71,19 +72,26 @@ public record XmlElement(Descriptor file, Element element) {
 
     /** Sets the text of a child; returns this element. */
     public XmlElement with(String tag, String text) {
-        child(tag).element.setTextContent(text);
+        child(tag).element.setTextContent(checked(text));
         file.markChanged();
         return this;
     }
 
     /** Sets an attribute; returns this element. */
     public XmlElement withAttribute(String name, String value) {
-        element.setAttribute(name, value);
+        element.setAttribute(name, checked(value));
         file.markChanged();
         return this;
     }
 
-    public void remove() {
+    private static String checked(String text) {
+if (text.chars().anyMatch(c -> (c < ' ' && "\t\n\r".indexOf(c) < 0) || c >= 0xFFFE)) {
+throw CommandFailure.wrongUse("'" + text + "' has a control character, which XML cannot hold; remove it");
+}
+return text;
+}
+
+public void remove() {
         Node parent = element.getParentNode();
         if (parent != null) {
             parent.removeChild(element);

@@ -34,6 +34,8 @@ public record Bean(
         SPECIFICATION,
         /** Liberty's choice of a destination. */
         DESTINATION_BINDING,
+        /** The name that Liberty makes of a {@code message-destination-link}. */
+        LINK,
         /** A destination that neither server passes on, such as {@code mappedName}. */
         DESTINATION,
         DESTINATION_TYPE

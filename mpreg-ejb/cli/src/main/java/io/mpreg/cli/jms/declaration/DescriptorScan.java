@@ -19,6 +19,9 @@ final class DescriptorScan {
     /** The JNDI names of the {@code message-destination} elements. */
     private final Map<String, String> linked = new HashMap<>();
 
+    /** The same from Liberty's binding files, which are all that it reads for a link. */
+    private final Map<String, String> linkedByLiberty = new HashMap<>();
+
     DescriptorScan(Declarations into, Application application, Server server) {
         this.into = into;
         this.server = server;
@@ -33,7 +36,7 @@ final class DescriptorScan {
     /** Returns the files that count, those that override others first. */
     private List<Descriptor> inOrder(AppModule module) {
         return module.descriptors().stream()
-                .filter(file -> !(module.ignoresAnnotations() && isFragment(file)))
+                .filter(file -> !(module.ignoresAnnotations() && file.isFragment()))
                 .sorted(Comparator.comparingInt(this::rank))
                 .toList();
     }
@@ -45,11 +48,7 @@ final class DescriptorScan {
         if (!server.reads(file)) {
             return 1;
         }
-        return isFragment(file) ? 3 : 2;
-    }
-
-    private static boolean isFragment(Descriptor file) {
-        return file.name().endsWith("web-fragment.xml");
+        return file.isFragment() ? 3 : 2;
     }
 
     private void readLinked(XmlElement element) {
@@ -59,13 +58,14 @@ final class DescriptorScan {
         if (element.tag().equals("message-destination") && !target.isEmpty()) {
             linked.putIfAbsent(
                     element.attribute("name") + element.text("message-destination-name"), target);
+if (Server.LIBERTY.owns(element.file())) { linkedByLiberty.putIfAbsent(element.attribute("name"), target); }
         }
     }
 
     /* A destination that nothing binds is known by its own name. */
-    private String link(XmlElement element) {
+    private static String link(XmlElement element, Map<String, String> names) {
         String name = element.text("message-destination-link").replaceFirst(".*#", "");
-        return linked.getOrDefault(name, name);
+        return names.getOrDefault(name, name);
     }
 
     void read(AppModule module) {
@@ -109,7 +109,8 @@ final class DescriptorScan {
         bean.set(Fact.LISTENER_INTERFACE, element.text("messaging-type"));
         bean.set(Fact.DESTINATION_TYPE, element.text("message-destination-type"));
         bean.set(Fact.DESTINATION, element.text("destination-jndi-name", "mapped-name"));
-        bean.set(Fact.DESTINATION, link(element));
+        bean.set(Fact.DESTINATION, link(element, linked));
+bean.set(Fact.LINK, link(element, linkedByLiberty));
         for (XmlElement property : element.within("activation-config")) {
             String name = property.text("activation-config-property-name");
             if (!name.isEmpty()) {
@@ -150,7 +151,7 @@ final class DescriptorScan {
         } else {
             reference.target(Source.LOOKUP, element.text("lookup-name"));
             reference.target(Source.MAPPED_NAME, element.text("mapped-name"));
-            reference.target(Source.LINK, link(element));
+            reference.target(Source.LINK, link(element, linked));
         }
     }
 

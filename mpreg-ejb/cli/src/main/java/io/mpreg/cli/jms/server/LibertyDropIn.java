@@ -13,6 +13,7 @@ import io.mpreg.cli.jms.declaration.JndiName;
 import io.mpreg.cli.jms.declaration.Reference;
 import io.mpreg.cli.jms.declaration.Reference.Source;
 import io.mpreg.cli.jms.declaration.ResourceKind;
+import io.mpreg.cli.jms.declaration.Server;
 import io.mpreg.cli.jms.wiring.Findings;
 import io.mpreg.cli.jms.wiring.Listener;
 import io.mpreg.cli.jms.wiring.Resource;
@@ -22,13 +23,14 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * Liberty's configuration for an application. Ids follow from JNDI names, so that Liberty merges
  * what the drop-ins of two applications have in common.
  */
 final class LibertyDropIn {
-    private static final String DOLLAR = "mpreg-jms.dollar";
+    
 
     private final Application application;
     private final Declarations declarations;
@@ -59,8 +61,11 @@ final class LibertyDropIn {
                 "description",
                 application.fileName() + " on MPREG, by mpreg jms configure");
         for (Defined defined : wiring.definitions()) {
-            if (defined.definition().name().isOfServer()) {
-                bound.put(defined.definition().name(), defined.resource());
+            Definition definition = defined.definition();
+            if (definition.isOfBrokerFile()) {
+                bound.put(definition.name(), defined.resource());
+            } else if (definition.name().isOfServer()) {
+                refuse(definition.name(), definition.place());
             }
         }
         bound.forEach(this::bind);
@@ -93,19 +98,16 @@ final class LibertyDropIn {
     }
 
     private void bind(JndiName name, Resource resource) {
-        Map<String, String> properties = new TreeMap<>(resource.allProperties());
+        
         String tag =
                 switch (resource.kind()) {
                     case FACTORY -> "jmsConnectionFactory";
                     case TOPIC -> "jmsTopic";
                     default -> "jmsQueue";
                 };
-        if (resource.kind() == ResourceKind.FACTORY) {
-            properties.putIfAbsent("localTransactions", "true");
-        }
         XmlElement element = element(tag, id(name));
         set(element, "jndiName", name.relative());
-        properties(element, properties);
+        properties(element, properties(resource));
     }
 
     private void refer(Reference reference, JndiName target) {
@@ -113,7 +115,10 @@ final class LibertyDropIn {
         String followed = given.getOrDefault(Source.BINDING, given.getOrDefault(Source.LOOKUP, ""));
         JndiName name = reference.name();
         boolean arrives;
-        if (!followed.isEmpty()) {
+        if (name.isOfServer()) {
+            refuse(name, reference.place());
+            return;
+        } else if (!followed.isEmpty()) {
             arrives = followed.equals(spelled(target));
         } else if (target.equals(JndiName.DEFAULT_FACTORY)) {
             arrives = reference.type().equals(ResourceKind.FACTORY.type());
@@ -121,12 +126,17 @@ final class LibertyDropIn {
             // Without a target, Liberty looks for a definition or a name that equals the
             // reference's.
             arrives =
-                    !name.isOfServer()
-                            && (target.equals(name) || name.relative().equals(spelled(target)));
+                    target.equals(name) || name.relative().equals(spelled(target));
         }
         if (!arrives) {
             edits.redirect(reference, spelled(target));
         }
+    }
+
+    private void refuse(JndiName name, String place) {
+        findings.problem(
+                place,
+                "Liberty refuses an application that declares %s; rename it to java:global/%s".formatted(name, name.relative()));
     }
 
     private void check(Declarations.Lookup lookup) {
@@ -139,78 +149,52 @@ final class LibertyDropIn {
         }
     }
 
-    private void activate(Listener listener) {
-        Bean bean = listener.bean();
-        String id = bean.get(Fact.SPECIFICATION);
-        boolean own = id.isEmpty();
-        if (own) {
-            id =
-                    application.ear().map(ear -> ear.name() + "/").orElse("")
-                            + bean.module().name()
-                            + "/"
-                            + bean.name();
-        }
-        XmlElement specification =
-                specifications.computeIfAbsent(id, key -> element("jmsActivationSpec", key));
-        Map<String, String> properties = new TreeMap<>();
-        if (!wiring.objectFilter().isEmpty()) {
-            properties.put("objectFilter", wiring.objectFilter());
-        }
-        // A specification that a binding names may serve several beans.
-        boolean alone =
-                own
-                        || wiring.listeners().stream()
-                                        .filter(
-                                                other ->
-                                                        other.bean()
-                                                                .get(Fact.SPECIFICATION)
-                                                                .equals(
-                                                                        bean.get(
-                                                                                Fact
-                                                                                        .SPECIFICATION)))
-                                        .count()
-                                == 1;
-        listener.additions()
-                .forEach(
-                        (property, value) -> {
-                            if (property.equals("connectionFactoryLookup")) {
-                                String factory = spelled(new JndiName(value));
-                                if (!factory.equals(bean.activation().get(property))) {
-                                    edits.activate(bean, property, factory);
-                                }
-                            } else if (alone) {
-                                properties.put(property, value);
-                            } else {
-                                edits.activate(bean, property, value);
-                            }
-                        });
-        String destination = spelled(listener.destination());
-        String binding = bean.get(Fact.DESTINATION_BINDING);
-        String property =
-                bean.property(
-                        bean.property("destinationLookup").isEmpty()
-                                ? "destination"
-                                : "destinationLookup");
-        if (binding.isEmpty()
-                && property.isEmpty()
-                && alone
-                && bound.containsKey(listener.destination())) {
-            properties.put("destinationRef", id(listener.destination()));
-        } else if (!(property.isEmpty() ? binding : property).equals(destination)
-                || !(binding.isEmpty() || binding.equals(destination))) {
-            edits.activate(bean, "destinationLookup", destination);
-            if (!bean.property("destination").isEmpty()) {
-                // Liberty would wait for an administered object of that name.
-                edits.activate(bean, "destination", destination);
-            }
-            bean.elements().stream()
-                    .filter(element -> !element.attribute("destination-binding-name").isEmpty())
-                    .forEach(
-                            element ->
-                                    element.withAttribute("destination-binding-name", destination));
-        }
-        properties(specification, properties);
-    }
+private void activate(Listener listener) {
+Bean bean = listener.bean();
+String named = bean.get(Fact.SPECIFICATION);
+String id = named.isEmpty() ? application.ear().map(ear -> ear.name() + "/").orElse("") + bean.module().name() + "/" + bean.name() : named;
+// A specification that a binding names may serve several beans.
+boolean alone = named.isEmpty() || wiring.listeners().stream().filter(other -> other.bean().get(Fact.SPECIFICATION).equals(named)).count() == 1;
+Map<String, String> properties = new TreeMap<>();
+if (!wiring.objectFilter().isEmpty()) { properties.put("objectFilter", wiring.objectFilter()); }
+adoptPropertiesForWildFly(bean);
+listener.additions().forEach((property, value) -> {
+if (property.equals("connectionFactoryLookup")) {
+String factory = spelled(new JndiName(value));
+if (!factory.equals(bean.activation().get(property))) { edits.activate(bean, property, factory); }
+} else if (alone) { properties.put(property, value); } else { edits.activate(bean, property, value); }
+});
+List<String> followed = followedDestinations(bean);
+String destination = spelled(listener.destination());
+if (followed.isEmpty() && alone && bound.containsKey(listener.destination())) {
+properties.put("destinationRef", id(listener.destination()));
+} else if (!followed.equals(List.of(destination))) {
+redirect(bean, destination);
+}
+properties(specifications.computeIfAbsent(id, key -> element("jmsActivationSpec", key)), properties);
+}
+
+private void adoptPropertiesForWildFly(Bean bean) {
+bean.elements().stream().filter(element -> !Server.LIBERTY.reads(element.file()))
+.flatMap(element -> element.within("activation-config").stream())
+.filter(property -> property.tag().equals("activation-config-property"))
+.forEach(property -> edits.activate(bean, property.text("activation-config-property-name"), property.text("activation-config-property-value")));
+}
+
+/** Returns the names that Liberty waits for, or passes to the adapter. */
+private static List<String> followedDestinations(Bean bean) {
+String lookup = bean.property("destinationLookup");
+return Stream.of(bean.facts().getOrDefault(Fact.DESTINATION_BINDING, bean.get(Fact.LINK)), lookup.isEmpty() ? bean.property("destination") : lookup).filter(name -> !name.isEmpty()).distinct().toList();
+}
+
+private void redirect(Bean bean, String destination) {
+edits.activate(bean, "destinationLookup", destination);
+if (!bean.property("destination").isEmpty()) { edits.activate(bean, "destination", destination); }
+for (XmlElement element : bean.elements()) {
+element.children("message-destination-link").forEach(XmlElement::remove);
+if (!element.attribute("destination-binding-name").isEmpty()) { element.withAttribute("destination-binding-name", destination); }
+}
+}
 
     private void define(List<Defined> definitions) {
         List<Defined> open = definitions.stream().filter(each -> !isComplete(each)).toList();
@@ -228,9 +212,8 @@ final class LibertyDropIn {
 
     private static boolean isNamed(Defined defined) {
         return defined.resource().kind() != ResourceKind.FACTORY
-                && defined.definition()
-                        .setting("destinationName")
-                        .equals(defined.resource().name());
+                && defined.definition().elements().stream().map(XmlElement::file).allMatch(file -> Server.LIBERTY.reads(file) && !file.isFragment())
+&& defined.definition().setting("destinationName").equals(defined.resource().literalName());
     }
 
     private static boolean isComplete(Defined defined) {
@@ -244,47 +227,17 @@ final class LibertyDropIn {
                 && defined.definition().properties().isEmpty();
     }
 
-    private void redefine(Defined defined) {
-        Definition definition = defined.definition();
-        Resource resource = defined.resource();
-        boolean factory = resource.kind() == ResourceKind.FACTORY;
-        List<XmlElement> elements =
-                definition.elements().stream()
-                        .filter(element -> !element.file().name().contains("/jboss-"))
-                        .toList();
-        if (elements.isEmpty()) {
-            elements =
-                    edits
-                            .environments(definition.scope(), definition.name(), definition.place())
-                            .stream()
-                            .map(
-                                    environment ->
-                                            environment.add(
-                                                    factory
-                                                            ? "jms-connection-factory"
-                                                            : "jms-destination"))
-                            .toList();
-        }
-        Map<String, String> properties = new TreeMap<>(resource.allProperties());
-        if (factory) {
-            properties.putIfAbsent("localTransactions", "true");
-        }
-        for (XmlElement element : elements) {
-            edits.upgrade(element.file());
-            element.with("name", DescriptorEdits.declared(definition.name()))
-                    .with(
-                            "interface-name",
-                            definition.setting("interfaceName").replace("javax.", "jakarta."))
-                    .with("resource-adapter", Resource.ADAPTER);
-            if (!factory) {
-                element.with("destination-name", resource.name());
-            }
-            element.children("property").forEach(XmlElement::remove);
-            properties.forEach(
-                    (name, value) ->
-                            element.add("property").with("name", name).with("value", value));
-        }
-    }
+private void redefine(Defined defined) {
+Resource resource = defined.resource();
+edits.redefine(defined.definition(), resource, properties(resource));
+}
+
+/* Sessions outside JTA may be transacted, as with Liberty's own engine. */
+private static Map<String, String> properties(Resource resource) {
+Map<String, String> properties = new TreeMap<>(resource.allProperties());
+if (resource.kind() == ResourceKind.FACTORY) { properties.putIfAbsent("localTransactions", "true"); }
+return properties;
+}
 
     private XmlElement element(String tag, String id) {
         XmlElement element = file.root().add(tag);
@@ -297,11 +250,12 @@ final class LibertyDropIn {
         properties.forEach((name, value) -> set(element, name, value));
     }
 
-    /* Liberty has no escape for the opening of a variable, but a variable can supply its dollar. */
+    /* Liberty has no escape for the opening of a variable. */
     private void set(XmlElement element, String attribute, String text) {
-        if (text.contains("${") && file.root().children("variable").isEmpty()) {
-            file.root().add("variable").withAttribute("name", DOLLAR).withAttribute("value", "$");
+        if (text.contains("${")) {
+            findings.problem(text, "Liberty would read a variable in this %s; leave out the '${'".formatted(attribute));
+        } else {
+            element.withAttribute(attribute, text);
         }
-        element.withAttribute(attribute, text.replace("${", "${" + DOLLAR + "}{"));
     }
 }

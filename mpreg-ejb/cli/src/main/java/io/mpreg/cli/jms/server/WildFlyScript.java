@@ -64,7 +64,11 @@ final class WildFlyScript {
                         (name, resource) ->
                                 objects.put(name, () -> bind(name, resource, Map.of())));
         for (Wiring.Defined defined : wiring.definitions()) {
-            JndiName name = define(defined.definition(), defined.resource());
+            if (defined.definition().elements().stream().anyMatch(element -> element.file().isFragment())) {
+redefine(defined.definition(), defined.resource());
+continue;
+}
+JndiName name = define(defined.definition(), defined.resource());
             objects.put(
                     name, () -> bind(name, defined.resource(), defined.definition().settings()));
         }
@@ -75,12 +79,18 @@ final class WildFlyScript {
         allowClasses();
         overlay();
         line("stop-embedded-server");
+if (script.toString().lines().filter(line -> !line.startsWith("#")).anyMatch(line -> !line.matches("\\p{ASCII}*"))) {
+findings.note(application.fileName(), "a name is not ASCII; run the script with LC_ALL=C.UTF-8");
+}
         return script.toString();
     }
 
     /** Returns the name under which the server binds what a definition describes. */
     private JndiName define(Definition definition, Resource resource) {
         JndiName name = definition.name();
+if (resource.properties().values().stream().anyMatch(value -> value.matches("(?s).*[\r\n].*"))) {
+findings.problem(definition.place(), "WildFly does not keep the line break in a value of %s; remove it".formatted(name));
+}
         if (definition.isOfBrokerFile()) {
             return name;
         }
@@ -102,15 +112,33 @@ final class WildFlyScript {
                 definition.scope(), name, resource.kind(), target.text(), definition.place());
         if (name.isOfServer()) {
             removeIfPresent(address(name, resource.kind()));
-            findings.note(
-                    definition.place(),
-                    "the application binds %s itself; configure others that use it with --defined %<s"
-                            .formatted(name));
+            
         }
         return target;
     }
 
-    private static String address(JndiName name, ResourceKind kind) {
+    /** Overrides a definition that cannot be removed. */
+private void redefine(Definition definition, Resource resource) {
+Map<String, String> properties = resource.allProperties();
+if (resource.kind() != ResourceKind.FACTORY) {
+edits.redefine(definition, resource, properties).forEach(element -> element.with("class-name", className(resource)));
+return;
+}
+if (!wiring.objectFilter().isEmpty()) { properties.putIfAbsent("objectFilter", wiring.objectFilter()); }
+
+edits.redefine(definition, resource, properties);
+findings.note(definition.place(), "%s does not get the adapter's properties, as it is in a fragment; move it to web.xml".formatted(definition.name()));
+}
+
+private static String className(Resource resource) {
+return "io.mpreg.jms." + switch (resource.kind()) {
+case FACTORY -> "adapter.MpregManagedConnectionFactory";
+case TOPIC -> "destination.MpregTopic";
+default -> "destination.MpregQueue";
+};
+}
+
+private static String address(JndiName name, ResourceKind kind) {
         return ADAPTER
                 + (kind == ResourceKind.FACTORY ? "/connection-definitions=" : "/admin-objects=")
                 + Resource.word(name.text().substring("java:".length()));
@@ -118,19 +146,17 @@ final class WildFlyScript {
 
     private void bind(JndiName name, Resource resource, Map<String, String> settings) {
         String address = address(name, resource.kind());
-        String attributes =
-                switch (resource.kind()) {
-                    case FACTORY ->
-                            "class-name=io.mpreg.jms.adapter.MpregManagedConnectionFactory"
-                                    + pool("min", settings, 0)
-                                    + pool("max", settings, 200)
-                                    + ",recovery-username=none,recovery-password=none";
-                    case TOPIC -> "class-name=io.mpreg.jms.destination.MpregTopic";
-                    default -> "class-name=io.mpreg.jms.destination.MpregQueue";
-                };
+String attributes = "class-name=" + className(resource);
+if (resource.kind() == ResourceKind.FACTORY) {
+attributes += pool("min", settings, 0) + pool("max", settings, 200) + recovery(resource.properties());
+}
         line("");
-        removeIfPresent(address);
-        line("%s:add(jndi-name=%s,%s)".formatted(address, quoted(name.text()), attributes));
+if (resource.name().matches("[\\w./-]+")) {
+line("if (outcome == success && result != \"%s\") of %s/config-properties=%sName:read-attribute(name=value)".formatted(resource.name(), address, resource.kind().word()));
+line("  echo CHANGED: a JNDI name now means the %s, for other applications too.".formatted(resource));
+line("end-if");
+}
+removeIfPresent(address); line("%s:add(jndi-name=%s,%s)".formatted(address, quoted(name.text()), attributes));
         resource.allProperties()
                 .forEach(
                         (property, value) ->
@@ -139,7 +165,12 @@ final class WildFlyScript {
                                                 .formatted(address, property, quoted(value))));
     }
 
-    private static String pool(String bound, Map<String, String> settings, int otherwise) {
+    /* WildFly recovers only with credentials. Without a url the adapter ignores them. */
+private static String recovery(Map<String, String> properties) {
+return ",recovery-username=%s,recovery-password=%s".formatted(quoted(properties.getOrDefault("userName", "none")), quoted(properties.getOrDefault("password", "none")));
+}
+
+private static String pool(String bound, Map<String, String> settings, int otherwise) {
         String size = settings.getOrDefault(bound + "PoolSize", "");
         return ",%s-pool-size=%s"
                 .formatted(bound, size.matches("[1-9]\\d{0,8}") ? size : otherwise);
@@ -208,21 +239,24 @@ final class WildFlyScript {
             return;
         }
         String address = ADAPTER + "/config-properties=objectFilter";
-        String value = quoted(filter);
-        line("");
-        line("if (outcome != success) of " + address + ":read-resource");
-        line("  " + address + ":add(value=" + value + ")");
-        line("end-if");
-        line("set present=`" + address + ":read-attribute(name=value)`");
-        line(
-                "if (result ~= \"(.*;)?%s(;.*)?\") of %s:read-attribute(name=value)"
-                        .formatted(filter.replaceAll("[^A-Za-z0-9;_]", "."), address));
-        line("  echo The adapter allows these classes already.");
-        line("else");
-        line("  " + address + ":remove");
-        line("  " + address + ":add(value=\"$present;" + value.substring(1) + ")");
-        line("end-if");
-    }
+String read = address + ":read-attribute(name=value)";
+String lacks = "(?!(.*;)?%s(?![A-Za-z0-9_.*]))".formatted(filter.replaceAll("[^\\w;.*]", "?").replaceAll("[.*]", "[$0]").replace('?', '.'));
+line("");
+line("if (outcome != success) of " + address + ":read-resource");
+line("  " + address + ":add(value=" + quoted(filter) + ")");
+line("end-if");
+// A variable is replaced only outside quotes, where a limit such as maxdepth=9 is no text.
+if (filter.matches("[\\p{L}\\p{N}_.*!;]+")) {
+line("set present=`" + read + "`");
+line("if (result ~= \"" + lacks + "[^=,]*\") of " + read);
+line("  " + address + ":remove");
+line("  " + address + ":add(value=$present;" + filter + ")");
+line("end-if");
+}
+line("if (result ~= \"" + lacks + ".*\") of " + read);
+line("  echo NOT DONE: add the objectFilter of this script to that of the adapter by hand.");
+line("end-if");
+}
 
     private void overlay() {
         String address =
@@ -263,7 +297,7 @@ final class WildFlyScript {
         line("end-if");
     }
 
-    /** Returns a text that neither the command line nor the server expands. */
+    /** Returns a text as one argument, in which the command line finds no expression. */
     private static String quoted(String text) {
         return '"'
                 + text.replace("\\", "\\\\")

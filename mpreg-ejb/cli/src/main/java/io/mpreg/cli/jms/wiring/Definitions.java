@@ -47,7 +47,10 @@ final class Definitions {
                                                     + ", or leave out the option"));
             return Optional.empty();
         }
-        if (kind == ResourceKind.FACTORY) {
+        if (definition.name().isOfServer()) {
+findings.note(definition.place(), "this application defines %s; configure others that use it with --defined %<s".formatted(definition.name()));
+}
+if (kind == ResourceKind.FACTORY) {
             return Optional.of(factory(definition));
         }
         Map<String, String> properties =
@@ -88,16 +91,10 @@ final class Definitions {
             properties.remove("password");
             properties.put("ignoreLogins", "true");
         }
-        properties.forEach(
-                (property, value) -> {
-                    if (NameResolver.hasVariable(value)) {
-                        findings.note(
-                                definition.place(),
-                                "the variable in %s of %s is written as text; put its value in the output"
-                                        .formatted(property, definition.name()));
-                    }
-                });
-        return new Resource(ResourceKind.FACTORY, "", properties);
+        if (properties.values().stream().anyMatch(NameResolver::hasVariable)) {
+findings.note(definition.place(), "the server replaces the variables in the values of " + definition.name());
+}
+return new Resource(ResourceKind.FACTORY, "", properties);
     }
 
     static String ignoredLogin(String owner) {

@@ -5,7 +5,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.mpreg.cli.jms.declaration.JndiName;
 import io.mpreg.cli.jms.declaration.ResourceKind;
 import java.util.Collections;
+import java.util.HexFormat;
 import java.util.Map;
+import java.util.regex.Pattern;
 import java.util.TreeMap;
 
 /**
@@ -18,7 +20,9 @@ public record Resource(ResourceKind kind, String name, Map<String, String> prope
     /** The id of the adapter on both servers. */
     public static final String ADAPTER = "mpreg-jms";
 
-    public Resource {
+    private static final Pattern FRAGILE = Pattern.compile("\\$(?=\\{)|\\p{Cntrl}|^ | $");
+
+public Resource {
         properties = Collections.unmodifiableMap(new TreeMap<>(properties));
     }
 
@@ -38,11 +42,18 @@ public record Resource(ResourceKind kind, String name, Map<String, String> prope
         return word.toString();
     }
 
-    /** Returns the properties with the name. */
+    /**
+ * Returns the name in a form that neither server changes. Neither has an escape for a variable, so MPREG's own escape hides the characters, and gives the same queue or topic.
+ */
+public String literalName() {
+return FRAGILE.matcher(name).replaceAll(found -> HexFormat.of().withPrefix("%").withUpperCase().formatHex(found.group().getBytes(UTF_8)));
+}
+
+/** Returns the properties with the name. */
     public Map<String, String> allProperties() {
         Map<String, String> all = new TreeMap<>(properties);
         if (kind != ResourceKind.FACTORY) {
-            all.put(kind.word() + "Name", name);
+            all.put(kind.word() + "Name", literalName());
         }
         return all;
     }
