@@ -123,7 +123,7 @@ class JmsConfigureInputTest extends Archives {
         "--queue a --topic java:/a, keep one",
         "--queue a --defined a, leave out --defined",
         "--object-filter a\1b, XML cannot hold",
-"--listen Nobody=a, [shop/Billing]",
+        "--listen Nobody=a, [shop/Billing]",
         "--object-filter maxdepth=x, jdk.serialFilter"
     })
     void anOptionThatCannotActIsRefused(String options, String words) throws IOException {

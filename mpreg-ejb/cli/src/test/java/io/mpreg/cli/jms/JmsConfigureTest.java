@@ -219,17 +219,17 @@ class JmsConfigureTest extends Archives {
                         ">java:app/jms/in<",
                         "<lookup-name>java:/mpreg-jms/topic/outbox<",
                         "<res-ref-name>java:app/jms/factory<");
-        assertThat(run.err()).contains("connectors has no effect", "replaces the variables", "line break");
+        assertThat(run.err())
+                .contains("connectors has no effect", "replaces the variables", "line break");
     }
 
     @Test
     void aNameStaysTextOnBothServers() throws IOException {
-Run script = wildfly(war(), "--queue", "jms/a=é\"${user.home} ");
-assertThat(script.file()).contains("queueName:add(value=\"é\\\"%24{user.home}%20\")");
-assertThat(script.err()).contains("LC_ALL=C.UTF-8");
+        Run script = wildfly(war(), "--queue", "jms/a=é\"${user.home} ");
+        assertThat(script.file()).contains("queueName:add(value=\"é\\\"%24{user.home}%20\")");
+        assertThat(script.err()).contains("LC_ALL=C.UTF-8");
         assertThat(liberty(war(), "--queue", "jms/a=<\"${user.home}&").file())
-                .contains(
-                        "queueName=\"&lt;&quot;%24{user.home}&amp;\"");
+                .contains("queueName=\"&lt;&quot;%24{user.home}&amp;\"");
     }
 
     @Test
@@ -339,49 +339,61 @@ assertThat(script.err()).contains("LC_ALL=C.UTF-8");
     }
 
     @Test
-void aDefinitionInAFragmentIsOverriddenInWebXml() throws IOException {
-String fragment = "<web-fragment><jms-destination><name>java:app/a</name><interface-name>jakarta.jms.Queue</interface-name></jms-destination></web-fragment>";
-Packed war = war().with("WEB-INF/lib/part.jar", jar().with("META-INF/web-fragment.xml", fragment));
+    void aDefinitionInAFragmentIsOverriddenInWebXml() throws IOException {
+        String fragment =
+                "<web-fragment><jms-destination><name>java:app/a</name><interface-name>jakarta.jms.Queue</interface-name></jms-destination></web-fragment>";
+        Packed war =
+                war().with(
+                                "WEB-INF/lib/part.jar",
+                                jar().with("META-INF/web-fragment.xml", fragment));
 
-Run run = wildfly(war);
-assertThat(run.overlay("WEB-INF/web.xml")).contains("<name>queueName</name><value>a<", "MpregQueue</class-name>");
-assertThat(run.file()).doesNotContain("part.jar");
-liberty(war);
-assertThat(copied("shop.war", "WEB-INF/web.xml")).contains("<destination-name>a<");
-}
+        Run run = wildfly(war);
+        assertThat(run.overlay("WEB-INF/web.xml"))
+                .contains("<name>queueName</name><value>a<", "MpregQueue</class-name>");
+        assertThat(run.file()).doesNotContain("part.jar");
+        liberty(war);
+        assertThat(copied("shop.war", "WEB-INF/web.xml")).contains("<destination-name>a<");
+    }
 
-@Test
-void aLinkThatLibertyWouldWaitForIsReplaced() throws IOException {
-String beans = """
+    @Test
+    void aLinkThatLibertyWouldWaitForIsReplaced() throws IOException {
+        String beans =
+                """
     <ejb-jar><enterprise-beans><message-driven><ejb-name>Bare</ejb-name>
       <message-destination-link>In</message-destination-link></message-driven></enterprise-beans>
       <assembly-descriptor><message-destination><message-destination-name>In</message-destination-name>
         <lookup-name>jms/queue/in</lookup-name></message-destination></assembly-descriptor></ejb-jar>""";
 
-liberty(war(Base.class, Bare.class).with("WEB-INF/ejb-jar.xml", beans));
+        liberty(war(Base.class, Bare.class).with("WEB-INF/ejb-jar.xml", beans));
 
-assertThat(copied("shop.war", "WEB-INF/ejb-jar.xml")).contains(activation("destinationLookup", "jms/queue/in")).doesNotContain("message-destination-link");
-}
+        assertThat(copied("shop.war", "WEB-INF/ejb-jar.xml"))
+                .contains(activation("destinationLookup", "jms/queue/in"))
+                .doesNotContain("message-destination-link");
+    }
 
-@Test
-void libertyCannotRunCodeThatDeclaresOrLooksUpANameOfWildFly() throws IOException {
-Run run = liberty(war(Samples.OnlyForWildFly.class));
+    @Test
+    void libertyCannotRunCodeThatDeclaresOrLooksUpANameOfWildFly() throws IOException {
+        Run run = liberty(war(Samples.OnlyForWildFly.class));
 
-assertThat(run.exit()).isEqualTo(1);
-assertThat(run.err()).contains("rename it to java:global/queue/hello", "change it to JmsXA");
-assertThat(wildfly(war(Samples.OnlyForWildFly.class)).exit()).isZero();
-}
+        assertThat(run.exit()).isEqualTo(1);
+        assertThat(run.err())
+                .contains("rename it to java:global/queue/hello", "change it to JmsXA");
+        assertThat(wildfly(war(Samples.OnlyForWildFly.class)).exit()).isZero();
+    }
 
-@Test
-void libertyGetsTheActivationPropertiesOfWildFlysDescriptor() throws IOException {
-String beans = "<ejb-jar><enterprise-beans><message-driven><ejb-name>Billing</ejb-name><activation-config><activation-config-property>%s</activation-config-property></activation-config></message-driven></enterprise-beans></ejb-jar>".formatted(activation("messageSelector", "a &lt; 1"));
+    @Test
+    void libertyGetsTheActivationPropertiesOfWildFlysDescriptor() throws IOException {
+        String beans =
+                "<ejb-jar><enterprise-beans><message-driven><ejb-name>Billing</ejb-name><activation-config><activation-config-property>%s</activation-config-property></activation-config></message-driven></enterprise-beans></ejb-jar>"
+                        .formatted(activation("messageSelector", "a &lt; 1"));
 
-liberty(war(Base.class, Billing.class).with("WEB-INF/jboss-ejb3.xml", beans));
+        liberty(war(Base.class, Billing.class).with("WEB-INF/jboss-ejb3.xml", beans));
 
-assertThat(copied("shop.war", "WEB-INF/ejb-jar.xml")).contains(activation("messageSelector", "a &lt; 1"));
-}
+        assertThat(copied("shop.war", "WEB-INF/ejb-jar.xml"))
+                .contains(activation("messageSelector", "a &lt; 1"));
+    }
 
-@Test
+    @Test
     void aCompleteDescriptorHidesAnnotations() throws IOException {
         Run run =
                 liberty(
@@ -406,7 +418,9 @@ assertThat(copied("shop.war", "WEB-INF/ejb-jar.xml")).contains(activation("messa
                         "Billing\"><properties.mpreg-jms objectFilter=\"io.mpreg.cli.jms.*\"",
                         "<resourceAdapter id=\"mpreg-jms\"><properties.mpreg-jms objectFilter=");
         assertThat(wildfly(war, "--object-filter", "a.b.**").file())
-                .contains("objectFilter:add(value=\"a.b.**\")", "objectFilter:add(value=$present;a.b.**)");
+                .contains(
+                        "objectFilter:add(value=\"a.b.**\")",
+                        "objectFilter:add(value=$present;a.b.**)");
         assertThat(liberty(war(TextReceiver.class, Order.class)).file())
                 .doesNotContain("objectFilter");
     }

@@ -105,9 +105,12 @@ final class Samples {
     }
 
     @JMSDestinationDefinition(name = "java:/queue/hello", interfaceName = "jakarta.jms.Queue")
-static class OnlyForWildFly { @JMSConnectionFactory("java:/JmsXA") JMSContext context; }
+    static class OnlyForWildFly {
+        @JMSConnectionFactory("java:/JmsXA")
+        JMSContext context;
+    }
 
-static class Unresolved {
+    static class Unresolved {
         @Resource Queue nameless;
 
         @Resource(lookup = "java:global/jms/elsewhere")

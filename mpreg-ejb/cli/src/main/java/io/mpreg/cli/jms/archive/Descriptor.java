@@ -98,9 +98,11 @@ public final class Descriptor {
     }
 
     /** Returns whether this is the {@code web-fragment.xml} of a library. */
-public boolean isFragment() { return name.endsWith("/web-fragment.xml"); }
+    public boolean isFragment() {
+        return name.endsWith("/web-fragment.xml");
+    }
 
-public XmlElement root() {
+    public XmlElement root() {
         return new XmlElement(this, document.getDocumentElement());
     }
 

@@ -85,13 +85,14 @@ public record XmlElement(Descriptor file, Element element) {
     }
 
     private static String checked(String text) {
-if (text.chars().anyMatch(c -> (c < ' ' && "\t\n\r".indexOf(c) < 0) || c >= 0xFFFE)) {
-throw CommandFailure.wrongUse("'" + text + "' has a control character, which XML cannot hold; remove it");
-}
-return text;
-}
+        if (text.chars().anyMatch(c -> (c < ' ' && "\t\n\r".indexOf(c) < 0) || c >= 0xFFFE)) {
+            throw CommandFailure.wrongUse(
+                    "'" + text + "' has a control character, which XML cannot hold; remove it");
+        }
+        return text;
+    }
 
-public void remove() {
+    public void remove() {
         Node parent = element.getParentNode();
         if (parent != null) {
             parent.removeChild(element);

@@ -58,7 +58,9 @@ final class DescriptorScan {
         if (element.tag().equals("message-destination") && !target.isEmpty()) {
             linked.putIfAbsent(
                     element.attribute("name") + element.text("message-destination-name"), target);
-if (Server.LIBERTY.owns(element.file())) { linkedByLiberty.putIfAbsent(element.attribute("name"), target); }
+            if (Server.LIBERTY.owns(element.file())) {
+                linkedByLiberty.putIfAbsent(element.attribute("name"), target);
+            }
         }
     }
 
@@ -110,7 +112,7 @@ if (Server.LIBERTY.owns(element.file())) { linkedByLiberty.putIfAbsent(element.a
         bean.set(Fact.DESTINATION_TYPE, element.text("message-destination-type"));
         bean.set(Fact.DESTINATION, element.text("destination-jndi-name", "mapped-name"));
         bean.set(Fact.DESTINATION, link(element, linked));
-bean.set(Fact.LINK, link(element, linkedByLiberty));
+        bean.set(Fact.LINK, link(element, linkedByLiberty));
         for (XmlElement property : element.within("activation-config")) {
             String name = property.text("activation-config-property-name");
             if (!name.isEmpty()) {

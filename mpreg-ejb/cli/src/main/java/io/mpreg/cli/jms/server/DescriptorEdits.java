@@ -6,6 +6,7 @@ import io.mpreg.cli.jms.archive.XmlElement;
 import io.mpreg.cli.jms.declaration.Bean;
 import io.mpreg.cli.jms.declaration.Bean.Fact;
 import io.mpreg.cli.jms.declaration.Declarations;
+import io.mpreg.cli.jms.declaration.Definition;
 import io.mpreg.cli.jms.declaration.JndiName;
 import io.mpreg.cli.jms.declaration.Reference;
 import io.mpreg.cli.jms.declaration.ResourceKind;
@@ -15,7 +16,6 @@ import io.mpreg.cli.jms.wiring.Findings;
 import io.mpreg.cli.jms.wiring.Resource;
 import java.util.List;
 import java.util.Map;
-import io.mpreg.cli.jms.declaration.Definition;
 
 /**
  * Amends the descriptors of an application, which override its annotations. Additions go into the
@@ -98,28 +98,53 @@ final class DescriptorEdits {
     }
 
     /** Makes a definition one of MPREG's adapter; returns its elements. */
-List<XmlElement> redefine(Definition definition, Resource resource, Map<String, String> properties) {
-boolean factory = resource.kind() == ResourceKind.FACTORY;
-// Liberty ignores the definitions of a fragment, and no overlay of WildFly reaches one.
-List<XmlElement> elements = definition.elements().stream().filter(element -> server.reads(element.file()) && !element.file().isFragment()).toList();
-if (elements.isEmpty()) {
-AppModule module = definition.scope().module();
-List<XmlElement> parents = module.type() == AppModule.Type.WEB ? List.of(standardWeb(module)) : environments(definition.scope(), definition.name(), definition.place());
-elements = parents.stream().map(parent -> parent.add(factory ? "jms-connection-factory" : "jms-destination")).toList();
-}
-for (XmlElement element : elements) {
-upgrade(element.file());
-element.with("name", declared(definition.name()))
- .with("interface-name", definition.setting("interfaceName").replace("javax.", "jakarta."))
- .with("resource-adapter", Resource.ADAPTER);
-if (!factory) { element.with("destination-name", resource.literalName()); }
-element.children("property").forEach(XmlElement::remove);
-properties.forEach((name, value) -> element.add("property").with("name", name).with("value", value));
-}
-return elements;
-}
+    List<XmlElement> redefine(
+            Definition definition, Resource resource, Map<String, String> properties) {
+        boolean factory = resource.kind() == ResourceKind.FACTORY;
+        // Liberty ignores the definitions of a fragment, and no overlay of WildFly reaches one.
+        List<XmlElement> elements =
+                definition.elements().stream()
+                        .filter(
+                                element ->
+                                        server.reads(element.file())
+                                                && !element.file().isFragment())
+                        .toList();
+        if (elements.isEmpty()) {
+            AppModule module = definition.scope().module();
+            List<XmlElement> parents =
+                    module.type() == AppModule.Type.WEB
+                            ? List.of(standardWeb(module))
+                            : environments(
+                                    definition.scope(), definition.name(), definition.place());
+            elements =
+                    parents.stream()
+                            .map(
+                                    parent ->
+                                            parent.add(
+                                                    factory
+                                                            ? "jms-connection-factory"
+                                                            : "jms-destination"))
+                            .toList();
+        }
+        for (XmlElement element : elements) {
+            upgrade(element.file());
+            element.with("name", declared(definition.name()))
+                    .with(
+                            "interface-name",
+                            definition.setting("interfaceName").replace("javax.", "jakarta."))
+                    .with("resource-adapter", Resource.ADAPTER);
+            if (!factory) {
+                element.with("destination-name", resource.literalName());
+            }
+            element.children("property").forEach(XmlElement::remove);
+            properties.forEach(
+                    (name, value) ->
+                            element.add("property").with("name", name).with("value", value));
+        }
+        return elements;
+    }
 
-private static String declared(JndiName name) {
+    private static String declared(JndiName name) {
         return name.isOfComponent() ? name.relative() : name.text();
     }
 
@@ -158,9 +183,12 @@ private static String declared(JndiName name) {
     private XmlElement web(AppModule module) {
         return server == Server.WILDFLY
                 ? module.descriptor("jboss-web.xml", "<jboss-web/>").root()
-                : standardWeb(module); }
+                : standardWeb(module);
+    }
 
-private XmlElement standardWeb(AppModule module) { return upgrade(module.descriptor("web.xml", standard("web-app", "6.0"))).root(); }
+    private XmlElement standardWeb(AppModule module) {
+        return upgrade(module.descriptor("web.xml", standard("web-app", "6.0"))).root();
+    }
 
     private XmlElement beans(AppModule module) {
         return server == Server.WILDFLY

@@ -30,7 +30,6 @@ import java.util.stream.Stream;
  * what the drop-ins of two applications have in common.
  */
 final class LibertyDropIn {
-    
 
     private final Application application;
     private final Declarations declarations;
@@ -98,7 +97,7 @@ final class LibertyDropIn {
     }
 
     private void bind(JndiName name, Resource resource) {
-        
+
         String tag =
                 switch (resource.kind()) {
                     case FACTORY -> "jmsConnectionFactory";
@@ -125,8 +124,7 @@ final class LibertyDropIn {
         } else {
             // Without a target, Liberty looks for a definition or a name that equals the
             // reference's.
-            arrives =
-                    target.equals(name) || name.relative().equals(spelled(target));
+            arrives = target.equals(name) || name.relative().equals(spelled(target));
         }
         if (!arrives) {
             edits.redirect(reference, spelled(target));
@@ -136,7 +134,8 @@ final class LibertyDropIn {
     private void refuse(JndiName name, String place) {
         findings.problem(
                 place,
-                "Liberty refuses an application that declares %s; rename it to java:global/%s".formatted(name, name.relative()));
+                "Liberty refuses an application that declares %s; rename it to java:global/%s"
+                        .formatted(name, name.relative()));
     }
 
     private void check(Declarations.Lookup lookup) {
@@ -149,52 +148,94 @@ final class LibertyDropIn {
         }
     }
 
-private void activate(Listener listener) {
-Bean bean = listener.bean();
-String named = bean.get(Fact.SPECIFICATION);
-String id = named.isEmpty() ? application.ear().map(ear -> ear.name() + "/").orElse("") + bean.module().name() + "/" + bean.name() : named;
-// A specification that a binding names may serve several beans.
-boolean alone = named.isEmpty() || wiring.listeners().stream().filter(other -> other.bean().get(Fact.SPECIFICATION).equals(named)).count() == 1;
-Map<String, String> properties = new TreeMap<>();
-if (!wiring.objectFilter().isEmpty()) { properties.put("objectFilter", wiring.objectFilter()); }
-adoptPropertiesForWildFly(bean);
-listener.additions().forEach((property, value) -> {
-if (property.equals("connectionFactoryLookup")) {
-String factory = spelled(new JndiName(value));
-if (!factory.equals(bean.activation().get(property))) { edits.activate(bean, property, factory); }
-} else if (alone) { properties.put(property, value); } else { edits.activate(bean, property, value); }
-});
-List<String> followed = followedDestinations(bean);
-String destination = spelled(listener.destination());
-if (followed.isEmpty() && alone && bound.containsKey(listener.destination())) {
-properties.put("destinationRef", id(listener.destination()));
-} else if (!followed.equals(List.of(destination))) {
-redirect(bean, destination);
-}
-properties(specifications.computeIfAbsent(id, key -> element("jmsActivationSpec", key)), properties);
-}
+    private void activate(Listener listener) {
+        Bean bean = listener.bean();
+        String named = bean.get(Fact.SPECIFICATION);
+        String id =
+                named.isEmpty()
+                        ? application.ear().map(ear -> ear.name() + "/").orElse("")
+                                + bean.module().name()
+                                + "/"
+                                + bean.name()
+                        : named;
+        // A specification that a binding names may serve several beans.
+        boolean alone =
+                named.isEmpty()
+                        || wiring.listeners().stream()
+                                        .filter(
+                                                other ->
+                                                        other.bean()
+                                                                .get(Fact.SPECIFICATION)
+                                                                .equals(named))
+                                        .count()
+                                == 1;
+        Map<String, String> properties = new TreeMap<>();
+        if (!wiring.objectFilter().isEmpty()) {
+            properties.put("objectFilter", wiring.objectFilter());
+        }
+        adoptPropertiesForWildFly(bean);
+        listener.additions()
+                .forEach(
+                        (property, value) -> {
+                            if (property.equals("connectionFactoryLookup")) {
+                                String factory = spelled(new JndiName(value));
+                                if (!factory.equals(bean.activation().get(property))) {
+                                    edits.activate(bean, property, factory);
+                                }
+                            } else if (alone) {
+                                properties.put(property, value);
+                            } else {
+                                edits.activate(bean, property, value);
+                            }
+                        });
+        List<String> followed = followedDestinations(bean);
+        String destination = spelled(listener.destination());
+        if (followed.isEmpty() && alone && bound.containsKey(listener.destination())) {
+            properties.put("destinationRef", id(listener.destination()));
+        } else if (!followed.equals(List.of(destination))) {
+            redirect(bean, destination);
+        }
+        properties(
+                specifications.computeIfAbsent(id, key -> element("jmsActivationSpec", key)),
+                properties);
+    }
 
-private void adoptPropertiesForWildFly(Bean bean) {
-bean.elements().stream().filter(element -> !Server.LIBERTY.reads(element.file()))
-.flatMap(element -> element.within("activation-config").stream())
-.filter(property -> property.tag().equals("activation-config-property"))
-.forEach(property -> edits.activate(bean, property.text("activation-config-property-name"), property.text("activation-config-property-value")));
-}
+    private void adoptPropertiesForWildFly(Bean bean) {
+        bean.elements().stream()
+                .filter(element -> !Server.LIBERTY.reads(element.file()))
+                .flatMap(element -> element.within("activation-config").stream())
+                .filter(property -> property.tag().equals("activation-config-property"))
+                .forEach(
+                        property ->
+                                edits.activate(
+                                        bean,
+                                        property.text("activation-config-property-name"),
+                                        property.text("activation-config-property-value")));
+    }
 
-/** Returns the names that Liberty waits for, or passes to the adapter. */
-private static List<String> followedDestinations(Bean bean) {
-String lookup = bean.property("destinationLookup");
-return Stream.of(bean.facts().getOrDefault(Fact.DESTINATION_BINDING, bean.get(Fact.LINK)), lookup.isEmpty() ? bean.property("destination") : lookup).filter(name -> !name.isEmpty()).distinct().toList();
-}
+    /** Returns the names that Liberty waits for, or passes to the adapter. */
+    private static List<String> followedDestinations(Bean bean) {
+        String lookup = bean.property("destinationLookup");
+        return Stream.of(
+                        bean.facts().getOrDefault(Fact.DESTINATION_BINDING, bean.get(Fact.LINK)),
+                        lookup.isEmpty() ? bean.property("destination") : lookup)
+                .filter(name -> !name.isEmpty())
+                .distinct()
+                .toList();
+    }
 
-private void redirect(Bean bean, String destination) {
-edits.activate(bean, "destinationLookup", destination);
-if (!bean.property("destination").isEmpty()) { edits.activate(bean, "destination", destination); }
-for (XmlElement element : bean.elements()) {
-element.children("message-destination-link").forEach(XmlElement::remove);
-if (!element.attribute("destination-binding-name").isEmpty()) { element.withAttribute("destination-binding-name", destination); }
-}
-}
+    private void redirect(Bean bean, String destination) {
+        edits.activate(bean, "destinationLookup", destination);
+        if (!bean.property("destination").isEmpty()) {
+            edits.activate(bean, "destination", destination);
+        }
+        for (XmlElement element : bean.elements()) {
+            element.children("message-destination-link").forEach(XmlElement::remove);
+            if (!element.attribute("destination-binding-name").isEmpty()) {
+                element.withAttribute("destination-binding-name", destination);
+            }
+        }
+    }
 
     private void define(List<Defined> definitions) {
         List<Defined> open = definitions.stream().filter(each -> !isComplete(each)).toList();
@@ -212,8 +253,12 @@ if (!element.attribute("destination-binding-name").isEmpty()) { element.withAttr
 
     private static boolean isNamed(Defined defined) {
         return defined.resource().kind() != ResourceKind.FACTORY
-                && defined.definition().elements().stream().map(XmlElement::file).allMatch(file -> Server.LIBERTY.reads(file) && !file.isFragment())
-&& defined.definition().setting("destinationName").equals(defined.resource().literalName());
+                && defined.definition().elements().stream()
+                        .map(XmlElement::file)
+                        .allMatch(file -> Server.LIBERTY.reads(file) && !file.isFragment())
+                && defined.definition()
+                        .setting("destinationName")
+                        .equals(defined.resource().literalName());
     }
 
     private static boolean isComplete(Defined defined) {
@@ -227,17 +272,19 @@ if (!element.attribute("destination-binding-name").isEmpty()) { element.withAttr
                 && defined.definition().properties().isEmpty();
     }
 
-private void redefine(Defined defined) {
-Resource resource = defined.resource();
-edits.redefine(defined.definition(), resource, properties(resource));
-}
+    private void redefine(Defined defined) {
+        Resource resource = defined.resource();
+        edits.redefine(defined.definition(), resource, properties(resource));
+    }
 
-/* Sessions outside JTA may be transacted, as with Liberty's own engine. */
-private static Map<String, String> properties(Resource resource) {
-Map<String, String> properties = new TreeMap<>(resource.allProperties());
-if (resource.kind() == ResourceKind.FACTORY) { properties.putIfAbsent("localTransactions", "true"); }
-return properties;
-}
+    /* Sessions outside JTA may be transacted, as with Liberty's own engine. */
+    private static Map<String, String> properties(Resource resource) {
+        Map<String, String> properties = new TreeMap<>(resource.allProperties());
+        if (resource.kind() == ResourceKind.FACTORY) {
+            properties.putIfAbsent("localTransactions", "true");
+        }
+        return properties;
+    }
 
     private XmlElement element(String tag, String id) {
         XmlElement element = file.root().add(tag);
@@ -253,7 +300,10 @@ return properties;
     /* Liberty has no escape for the opening of a variable. */
     private void set(XmlElement element, String attribute, String text) {
         if (text.contains("${")) {
-            findings.problem(text, "Liberty would read a variable in this %s; leave out the '${'".formatted(attribute));
+            findings.problem(
+                    text,
+                    "Liberty would read a variable in this %s; leave out the '${'"
+                            .formatted(attribute));
         } else {
             element.withAttribute(attribute, text);
         }

@@ -64,11 +64,12 @@ final class WildFlyScript {
                         (name, resource) ->
                                 objects.put(name, () -> bind(name, resource, Map.of())));
         for (Wiring.Defined defined : wiring.definitions()) {
-            if (defined.definition().elements().stream().anyMatch(element -> element.file().isFragment())) {
-redefine(defined.definition(), defined.resource());
-continue;
-}
-JndiName name = define(defined.definition(), defined.resource());
+            if (defined.definition().elements().stream()
+                    .anyMatch(element -> element.file().isFragment())) {
+                redefine(defined.definition(), defined.resource());
+                continue;
+            }
+            JndiName name = define(defined.definition(), defined.resource());
             objects.put(
                     name, () -> bind(name, defined.resource(), defined.definition().settings()));
         }
@@ -79,18 +80,27 @@ JndiName name = define(defined.definition(), defined.resource());
         allowClasses();
         overlay();
         line("stop-embedded-server");
-if (script.toString().lines().filter(line -> !line.startsWith("#")).anyMatch(line -> !line.matches("\\p{ASCII}*"))) {
-findings.note(application.fileName(), "a name is not ASCII; run the script with LC_ALL=C.UTF-8");
-}
+        if (script.toString()
+                .lines()
+                .filter(line -> !line.startsWith("#"))
+                .anyMatch(line -> !line.matches("\\p{ASCII}*"))) {
+            findings.note(
+                    application.fileName(),
+                    "a name is not ASCII; run the script with LC_ALL=C.UTF-8");
+        }
         return script.toString();
     }
 
     /** Returns the name under which the server binds what a definition describes. */
     private JndiName define(Definition definition, Resource resource) {
         JndiName name = definition.name();
-if (resource.properties().values().stream().anyMatch(value -> value.matches("(?s).*[\r\n].*"))) {
-findings.problem(definition.place(), "WildFly does not keep the line break in a value of %s; remove it".formatted(name));
-}
+        if (resource.properties().values().stream()
+                .anyMatch(value -> value.matches("(?s).*[\r\n].*"))) {
+            findings.problem(
+                    definition.place(),
+                    "WildFly does not keep the line break in a value of %s; remove it"
+                            .formatted(name));
+        }
         if (definition.isOfBrokerFile()) {
             return name;
         }
@@ -112,33 +122,39 @@ findings.problem(definition.place(), "WildFly does not keep the line break in a 
                 definition.scope(), name, resource.kind(), target.text(), definition.place());
         if (name.isOfServer()) {
             removeIfPresent(address(name, resource.kind()));
-            
         }
         return target;
     }
 
     /** Overrides a definition that cannot be removed. */
-private void redefine(Definition definition, Resource resource) {
-Map<String, String> properties = resource.allProperties();
-if (resource.kind() != ResourceKind.FACTORY) {
-edits.redefine(definition, resource, properties).forEach(element -> element.with("class-name", className(resource)));
-return;
-}
-if (!wiring.objectFilter().isEmpty()) { properties.putIfAbsent("objectFilter", wiring.objectFilter()); }
+    private void redefine(Definition definition, Resource resource) {
+        Map<String, String> properties = resource.allProperties();
+        if (resource.kind() != ResourceKind.FACTORY) {
+            edits.redefine(definition, resource, properties)
+                    .forEach(element -> element.with("class-name", className(resource)));
+            return;
+        }
+        if (!wiring.objectFilter().isEmpty()) {
+            properties.putIfAbsent("objectFilter", wiring.objectFilter());
+        }
 
-edits.redefine(definition, resource, properties);
-findings.note(definition.place(), "%s does not get the adapter's properties, as it is in a fragment; move it to web.xml".formatted(definition.name()));
-}
+        edits.redefine(definition, resource, properties);
+        findings.note(
+                definition.place(),
+                "%s does not get the adapter's properties, as it is in a fragment; move it to web.xml"
+                        .formatted(definition.name()));
+    }
 
-private static String className(Resource resource) {
-return "io.mpreg.jms." + switch (resource.kind()) {
-case FACTORY -> "adapter.MpregManagedConnectionFactory";
-case TOPIC -> "destination.MpregTopic";
-default -> "destination.MpregQueue";
-};
-}
+    private static String className(Resource resource) {
+        return "io.mpreg.jms."
+                + switch (resource.kind()) {
+                    case FACTORY -> "adapter.MpregManagedConnectionFactory";
+                    case TOPIC -> "destination.MpregTopic";
+                    default -> "destination.MpregQueue";
+                };
+    }
 
-private static String address(JndiName name, ResourceKind kind) {
+    private static String address(JndiName name, ResourceKind kind) {
         return ADAPTER
                 + (kind == ResourceKind.FACTORY ? "/connection-definitions=" : "/admin-objects=")
                 + Resource.word(name.text().substring("java:".length()));
@@ -146,17 +162,25 @@ private static String address(JndiName name, ResourceKind kind) {
 
     private void bind(JndiName name, Resource resource, Map<String, String> settings) {
         String address = address(name, resource.kind());
-String attributes = "class-name=" + className(resource);
-if (resource.kind() == ResourceKind.FACTORY) {
-attributes += pool("min", settings, 0) + pool("max", settings, 200) + recovery(resource.properties());
-}
+        String attributes = "class-name=" + className(resource);
+        if (resource.kind() == ResourceKind.FACTORY) {
+            attributes +=
+                    pool("min", settings, 0)
+                            + pool("max", settings, 200)
+                            + recovery(resource.properties());
+        }
         line("");
-if (resource.name().matches("[\\w./-]+")) {
-line("if (outcome == success && result != \"%s\") of %s/config-properties=%sName:read-attribute(name=value)".formatted(resource.name(), address, resource.kind().word()));
-line("  echo CHANGED: a JNDI name now means the %s, for other applications too.".formatted(resource));
-line("end-if");
-}
-removeIfPresent(address); line("%s:add(jndi-name=%s,%s)".formatted(address, quoted(name.text()), attributes));
+        if (resource.name().matches("[\\w./-]+")) {
+            line(
+                    "if (outcome == success && result != \"%s\") of %s/config-properties=%sName:read-attribute(name=value)"
+                            .formatted(resource.name(), address, resource.kind().word()));
+            line(
+                    "  echo CHANGED: a JNDI name now means the %s, for other applications too."
+                            .formatted(resource));
+            line("end-if");
+        }
+        removeIfPresent(address);
+        line("%s:add(jndi-name=%s,%s)".formatted(address, quoted(name.text()), attributes));
         resource.allProperties()
                 .forEach(
                         (property, value) ->
@@ -166,11 +190,14 @@ removeIfPresent(address); line("%s:add(jndi-name=%s,%s)".formatted(address, quot
     }
 
     /* WildFly recovers only with credentials. Without a url the adapter ignores them. */
-private static String recovery(Map<String, String> properties) {
-return ",recovery-username=%s,recovery-password=%s".formatted(quoted(properties.getOrDefault("userName", "none")), quoted(properties.getOrDefault("password", "none")));
-}
+    private static String recovery(Map<String, String> properties) {
+        return ",recovery-username=%s,recovery-password=%s"
+                .formatted(
+                        quoted(properties.getOrDefault("userName", "none")),
+                        quoted(properties.getOrDefault("password", "none")));
+    }
 
-private static String pool(String bound, Map<String, String> settings, int otherwise) {
+    private static String pool(String bound, Map<String, String> settings, int otherwise) {
         String size = settings.getOrDefault(bound + "PoolSize", "");
         return ",%s-pool-size=%s"
                 .formatted(bound, size.matches("[1-9]\\d{0,8}") ? size : otherwise);
@@ -239,24 +266,30 @@ private static String pool(String bound, Map<String, String> settings, int other
             return;
         }
         String address = ADAPTER + "/config-properties=objectFilter";
-String read = address + ":read-attribute(name=value)";
-String lacks = "(?!(.*;)?%s(?![A-Za-z0-9_.*]))".formatted(filter.replaceAll("[^\\w;.*]", "?").replaceAll("[.*]", "[$0]").replace('?', '.'));
-line("");
-line("if (outcome != success) of " + address + ":read-resource");
-line("  " + address + ":add(value=" + quoted(filter) + ")");
-line("end-if");
-// A variable is replaced only outside quotes, where a limit such as maxdepth=9 is no text.
-if (filter.matches("[\\p{L}\\p{N}_.*!;]+")) {
-line("set present=`" + read + "`");
-line("if (result ~= \"" + lacks + "[^=,]*\") of " + read);
-line("  " + address + ":remove");
-line("  " + address + ":add(value=$present;" + filter + ")");
-line("end-if");
-}
-line("if (result ~= \"" + lacks + ".*\") of " + read);
-line("  echo NOT DONE: add the objectFilter of this script to that of the adapter by hand.");
-line("end-if");
-}
+        String read = address + ":read-attribute(name=value)";
+        String lacks =
+                "(?!(.*;)?%s(?![A-Za-z0-9_.*]))"
+                        .formatted(
+                                filter.replaceAll("[^\\w;.*]", "?")
+                                        .replaceAll("[.*]", "[$0]")
+                                        .replace('?', '.'));
+        line("");
+        line("if (outcome != success) of " + address + ":read-resource");
+        line("  " + address + ":add(value=" + quoted(filter) + ")");
+        line("end-if");
+        // A variable is replaced only outside quotes, where a limit such as maxdepth=9 is no text.
+        if (filter.matches("[\\p{L}\\p{N}_.*!;]+")) {
+            line("set present=`" + read + "`");
+            line("if (result ~= \"" + lacks + "[^=,]*\") of " + read);
+            line("  " + address + ":remove");
+            line("  " + address + ":add(value=$present;" + filter + ")");
+            line("end-if");
+        }
+        line("if (result ~= \"" + lacks + ".*\") of " + read);
+        line(
+                "  echo NOT DONE: add the objectFilter of this script to that of the adapter by hand.");
+        line("end-if");
+    }
 
     private void overlay() {
         String address =

@@ -48,9 +48,12 @@ final class Definitions {
             return Optional.empty();
         }
         if (definition.name().isOfServer()) {
-findings.note(definition.place(), "this application defines %s; configure others that use it with --defined %<s".formatted(definition.name()));
-}
-if (kind == ResourceKind.FACTORY) {
+            findings.note(
+                    definition.place(),
+                    "this application defines %s; configure others that use it with --defined %<s"
+                            .formatted(definition.name()));
+        }
+        if (kind == ResourceKind.FACTORY) {
             return Optional.of(factory(definition));
         }
         Map<String, String> properties =
@@ -92,9 +95,11 @@ if (kind == ResourceKind.FACTORY) {
             properties.put("ignoreLogins", "true");
         }
         if (properties.values().stream().anyMatch(NameResolver::hasVariable)) {
-findings.note(definition.place(), "the server replaces the variables in the values of " + definition.name());
-}
-return new Resource(ResourceKind.FACTORY, "", properties);
+            findings.note(
+                    definition.place(),
+                    "the server replaces the variables in the values of " + definition.name());
+        }
+        return new Resource(ResourceKind.FACTORY, "", properties);
     }
 
     static String ignoredLogin(String owner) {

@@ -7,8 +7,8 @@ import io.mpreg.cli.jms.declaration.ResourceKind;
 import java.util.Collections;
 import java.util.HexFormat;
 import java.util.Map;
-import java.util.regex.Pattern;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 
 /**
  * A queue, a topic or a connection factory of the adapter.
@@ -22,7 +22,7 @@ public record Resource(ResourceKind kind, String name, Map<String, String> prope
 
     private static final Pattern FRAGILE = Pattern.compile("\\$(?=\\{)|\\p{Cntrl}|^ | $");
 
-public Resource {
+    public Resource {
         properties = Collections.unmodifiableMap(new TreeMap<>(properties));
     }
 
@@ -43,13 +43,20 @@ public Resource {
     }
 
     /**
- * Returns the name in a form that neither server changes. Neither has an escape for a variable, so MPREG's own escape hides the characters, and gives the same queue or topic.
- */
-public String literalName() {
-return FRAGILE.matcher(name).replaceAll(found -> HexFormat.of().withPrefix("%").withUpperCase().formatHex(found.group().getBytes(UTF_8)));
-}
+     * Returns the name in a form that neither server changes. Neither has an escape for a variable,
+     * so MPREG's own escape hides the characters, and gives the same queue or topic.
+     */
+    public String literalName() {
+        return FRAGILE.matcher(name)
+                .replaceAll(
+                        found ->
+                                HexFormat.of()
+                                        .withPrefix("%")
+                                        .withUpperCase()
+                                        .formatHex(found.group().getBytes(UTF_8)));
+    }
 
-/** Returns the properties with the name. */
+    /** Returns the properties with the name. */
     public Map<String, String> allProperties() {
         Map<String, String> all = new TreeMap<>(properties);
         if (kind != ResourceKind.FACTORY) {
