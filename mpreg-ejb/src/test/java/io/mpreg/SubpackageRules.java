@@ -36,7 +36,7 @@ class SubpackageRules {
                             "cluster cluster.protocol publish persistent durable deliver buffer event backlog store spi"),
                     Map.entry(
                             "queue",
-                            "consumer cluster cluster.move cluster.consume cluster.send cluster.directory cluster.protocol hold host replica definition live record stream state dispatch counters cursor retry dedupe capacity store spi.client spi spi.hold spi.subscription"),
+                            "consumer cluster cluster.move cluster.consume cluster.send cluster.directory cluster.protocol hold host replica definition live binding pin record stream state timeout dispatch counters cursor retry dedupe capacity store spi.client spi spi.hold spi.subscription"),
                     Map.entry("registry", "member voter copy state spi"),
                     Map.entry(
                             "rpc",

@@ -119,7 +119,7 @@ final class DeadLetterAdmin {
      * comes before or after it.
      */
     long purge(Function<QueueState, Long> removal) {
-        if (!queue.beginJob()) {
+        if (!queue.pins().beginJob()) {
             throw queue.moving();
         }
         try {
@@ -130,7 +130,7 @@ final class DeadLetterAdmin {
             placement.await(stored);
             return purged;
         } finally {
-            queue.endJob();
+            queue.pins().endJob();
         }
     }
 

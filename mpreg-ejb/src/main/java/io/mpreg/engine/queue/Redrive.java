@@ -141,7 +141,7 @@ final class Redrive implements Runnable, DeadLetterJob {
                 return;
             }
             // A dead letter that is under way is in no queue, so a move has to wait for it.
-            if (!queue.beginJob()) {
+            if (!queue.pins().beginJob()) {
                 shared.workers.after(Scheduler.POLL, this);
                 return;
             }
@@ -153,13 +153,13 @@ final class Redrive implements Runnable, DeadLetterJob {
                 stored.whenComplete(
                         (ok, failed) -> {
                             moving.forEach(this::finish);
-                            queue.endJob();
+                            queue.pins().endJob();
                             shared.workers.execute(this);
                         });
                 return;
             }
             moving.forEach(this::finish);
-            queue.endJob();
+            queue.pins().endJob();
         }
         end(failure);
     }
@@ -244,7 +244,7 @@ final class Redrive implements Runnable, DeadLetterJob {
                 own.unpin();
                 throw e;
             }
-            var unused = own.unpinAfter(resend::sent);
+            var unused = own.pins().unpinAfter(resend::sent);
             return resend;
         }
         Copy copy = dead.copy();

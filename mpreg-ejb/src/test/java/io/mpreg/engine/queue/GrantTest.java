@@ -211,7 +211,7 @@ class GrantTest {
         world.client.pause("q");
         assertThat(takeNow(consumer, 1)).isCompletedWithValue(0);
 
-        queue().beginLeaving();
+        queue().pins().beginLeaving();
         assertThat(takeNow(consumer, 1)).isCompletedExceptionally();
     }
 

@@ -40,12 +40,12 @@ public record OwnQueueEditor(OwnQueues queues, LiveQueue queue) implements Queue
 
     @Override
     public QueueSettings configure(QueueSpec spec) {
-        return queue.configure(spec);
+        return queue.changes().configure(spec);
     }
 
     @Override
     public void resubscribe(UnaryOperator<QueueSubscription> change) {
-        queue.resubscribe(change);
+        queue.changes().resubscribe(change);
     }
 
     @Override

@@ -109,11 +109,11 @@ public final class UnusedQueues {
                         ? before
                         : new Lull(queue, mark.getAsLong(), shared.now());
         lulls.put(name, lull);
-        if (shared.now() >= Deadlines.after(lull.since, timeout.get()) && queue.beginJob()) {
+        if (shared.now() >= Deadlines.after(lull.since, timeout.get()) && queue.pins().beginJob()) {
             try {
                 delete(lull, timeout.get());
             } finally {
-                queue.endJob();
+                queue.pins().endJob();
             }
         }
     }

@@ -4,15 +4,15 @@ import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.MpregRequestException;
 import io.mpreg.api.queue.ConsumerSpec;
-import io.mpreg.api.queue.QueueBinding;
 import io.mpreg.api.queue.QueueSettings;
-import io.mpreg.api.queue.QueueSpec;
 import io.mpreg.api.stream.StreamPosition;
 import io.mpreg.api.stream.StreamStart;
 import io.mpreg.engine.monitor.Activity;
+import io.mpreg.engine.queue.binding.QueueBindings;
 import io.mpreg.engine.queue.capacity.QueueCapacity;
 import io.mpreg.engine.queue.dedupe.Deduplication;
 import io.mpreg.engine.queue.dispatch.DispatchOptions;
+import io.mpreg.engine.queue.pin.QueuePins;
 import io.mpreg.engine.queue.record.RecordHost;
 import io.mpreg.engine.queue.record.RecordTable;
 import io.mpreg.engine.queue.spi.MessageContent;
@@ -21,9 +21,7 @@ import io.mpreg.engine.queue.spi.QueueStore;
 import io.mpreg.engine.queue.spi.StoredMessage;
 import io.mpreg.engine.queue.spi.StoredQueue;
 import io.mpreg.engine.queue.spi.StreamStore;
-import io.mpreg.engine.queue.spi.client.ConsumerEnd;
 import io.mpreg.engine.queue.spi.client.DeliverySink;
-import io.mpreg.engine.queue.spi.subscription.QueueSubscription;
 import io.mpreg.engine.queue.state.ConsumerState;
 import io.mpreg.engine.queue.state.Copy;
 import io.mpreg.engine.queue.state.DeliveryState;
@@ -44,13 +42,9 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.Supplier;
-import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -87,10 +81,8 @@ public final class LiveQueue implements StreamHost, RecordHost {
     private final Settlements settlements;
     private final Optional<LiveSubscription> subscription;
     private final Optional<RecordTable> records;
-    private final AtomicInteger pins = new AtomicInteger();
-    private final AtomicInteger jobs = new AtomicInteger();
+    private final QueuePins pins;
     private volatile @Nullable LiveStream stream;
-    private volatile boolean leaving;
 
     private volatile boolean closed;
 
@@ -102,6 +94,7 @@ public final class LiveQueue implements StreamHost, RecordHost {
         this.number = stored.number();
         this.name = stored.name();
         this.owner = stored.owner();
+        this.pins = new QueuePins(shared.store::mayDeliver);
         this.definition = new DefinitionWriter(this, stored);
         this.settings = stored.settings();
         this.topics = new QueueTopics(name, shared.router);
@@ -129,7 +122,7 @@ public final class LiveQueue implements StreamHost, RecordHost {
         }
     }
 
-    private LiveStream beginStream(StreamStore log) {
+    LiveStream beginStream(StreamStore log) {
         LiveStream begun =
                 new LiveStream(
                         new StreamContext(
@@ -189,59 +182,23 @@ public final class LiveQueue implements StreamHost, RecordHost {
         return stream;
     }
 
-    /**
-     * Keeps the queue on this node until {@link #unpin}; returns false if it has begun to leave.
-     */
+    public QueuePins pins() {
+        return pins;
+    }
+
     @Override
     public boolean pin() {
-        pins.incrementAndGet();
-        if (leaving) {
-            unpin();
-            return false;
-        }
-        return true;
+        return pins.pin();
     }
 
     @Override
     public void unpin() {
-        pins.decrementAndGet();
-    }
-
-    /** Starts work on a pinned queue, and unpins it when the work has ended. */
-    public <T> CompletableFuture<T> unpinAfter(Supplier<CompletableFuture<T>> work) {
-        CompletableFuture<T> result;
-        try {
-            result = work.get();
-        } catch (RuntimeException e) {
-            unpin();
-            throw e;
-        }
-        result.whenComplete((value, failure) -> unpin());
-        return result;
-    }
-
-    /**
-     * Pins the queue for work of several writes, until {@link #endJob}. An orderly change of the
-     * leader waits for it too. Returns false if the queue has begun to leave, or this node has no
-     * lease.
-     */
-    public boolean beginJob() {
-        jobs.incrementAndGet();
-        boolean begun = shared.store.mayDeliver() && pin();
-        if (!begun) {
-            jobs.decrementAndGet();
-        }
-        return begun;
-    }
-
-    public void endJob() {
-        unpin();
-        jobs.decrementAndGet();
+        pins.unpin();
     }
 
     /** Returns whether a job, a delivery or a stream's write is unfinished. */
     public boolean isAtWork() {
-        return jobs.get() > 0
+        return pins.hasJob()
                 || stream().filter(LiveStream::isAtWork).isPresent()
                 || call(s -> s.deliveries().unsettled()) > 0;
     }
@@ -254,18 +211,9 @@ public final class LiveQueue implements StreamHost, RecordHost {
                 Map.of("uncertain", false));
     }
 
-    public boolean isPinned() {
-        return pins.get() > 0;
-    }
-
-    /** Refuses further pins, because the queue moves to another node. */
-    public void beginLeaving() {
-        leaving = true;
-    }
-
     @Override
     public boolean isLeaving() {
-        return leaving;
+        return pins.isLeaving();
     }
 
     /** Stops the deliveries of a leaving queue. Its definition does not change any more. */
@@ -274,10 +222,10 @@ public final class LiveQueue implements StreamHost, RecordHost {
         run(s -> s.groups().pause(true));
     }
 
-    /** Takes back {@link #beginLeaving} and {@link #freeze}. */
+    /** Takes back {@link QueuePins#beginLeaving} and {@link #freeze}. */
     public void stay() {
         definition.thaw(() -> run(s -> s.groups().pause(closed || definition.last().paused())));
-        leaving = false;
+        pins.stay();
         shared.definitionChanged(name);
         save();
     }
@@ -559,75 +507,14 @@ public final class LiveQueue implements StreamHost, RecordHost {
         shared.platform.timers().schedule(RETRY, () -> run(s -> s.groups().retry(consumer)));
     }
 
-    /**
-     * Changes the settings that a specification names, and returns all settings once they are
-     * stored.
-     */
-    public QueueSettings configure(QueueSpec spec) {
-        return definition.inTurn(
-                () -> {
-                    checkOpen();
-                    QueueSettings changed = QueueArguments.changed(spec, settings);
-                    if (!changed.equals(settings)) {
-                        change(changed, () -> {});
-                    }
-                    return changed;
-                });
+    public SettingsChanges changes() {
+        return new SettingsChanges(this, definition);
     }
 
-    /** Takes the settings and bindings that the cluster has agreed on, and stores them. */
-    public void conform(QueueSettings agreed, List<QueueBinding> bound) {
-        definition.inTurn(
-                () -> {
-                    checkOpen();
-                    change(
-                            QueueArguments.changed(agreed, settings),
-                            () -> {
-                                bindings.clear();
-                                bound.forEach(bindings::bind);
-                            });
-                    return true;
-                });
-    }
-
-    /** Changes the durable name that a subscription queue collects for, and stores it. */
-    public void resubscribe(UnaryOperator<QueueSubscription> change) {
-        LiveSubscription live = subscription.orElseThrow();
-        definition.inTurn(
-                () -> {
-                    checkOpen();
-                    QueueSubscription next = change.apply(live.terms());
-                    change(next.settings(settings.replicas()), () -> live.configure(next));
-                    return true;
-                });
-    }
-
-    /* A stream takes no write before its definition is saved. Sends until then are ordinary ones. */
-    private void change(QueueSettings changed, Runnable beforeSave) {
-        StreamStore log =
-                changed.isStream() && stream == null
-                        ? shared.store.stream(definition.last().withSettings(changed))
-                        : null;
-        if (!changed.equals(settings)) {
-            settings = changed;
-            run(s -> s.configure(changed, shared.settings.maxBackoff()));
-        }
-        beforeSave.run();
-        save();
-        if (log != null) {
-            call(s -> becomeStream(s, log))
-                    .forEach(ended -> local(ended).reportEnd(QueueArguments.noSelector(name)));
-        }
-        stream().ifPresent(LiveStream::watch);
-    }
-
-    /** Returns the consumers that have ended, because a stream serves no selector. */
-    private List<ConsumerState> becomeStream(QueueState s, StreamStore log) {
-        List<ConsumerState> selecting = s.groups().selecting();
-        selecting.forEach(consumer -> s.detach(consumer, ConsumerEnd.CLOSED));
-        beginStream(log);
-        s.streamGroups().beginAtZero();
-        return selecting;
+    /** Applies other settings, which are not stored yet. */
+    void settings(QueueSettings changed) {
+        settings = changed;
+        run(s -> s.configure(changed, shared.settings.maxBackoff()));
     }
 
     public void pause(boolean paused) {

@@ -1,24 +1,15 @@
 package io.mpreg.engine.queue.live;
 
-import io.mpreg.api.Correlation;
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
-import io.mpreg.api.Payload;
 import io.mpreg.api.queue.ConsumerSpec;
-import io.mpreg.api.queue.Refusal;
-import io.mpreg.api.spi.TraceScope;
 import io.mpreg.api.stream.StreamStart;
-import io.mpreg.concurrent.CooperativeTask;
 import io.mpreg.engine.gate.Action;
 import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.gate.ClientContext;
-import io.mpreg.engine.queue.dispatch.Candidate;
-import io.mpreg.engine.queue.dispatch.Candidate.Verdict;
 import io.mpreg.engine.queue.dispatch.DispatchOptions;
-import io.mpreg.engine.queue.dispatch.ScanReader;
 import io.mpreg.engine.queue.spi.ConsumerIdKind;
 import io.mpreg.engine.queue.spi.ConsumerName;
-import io.mpreg.engine.queue.spi.MessageContent;
 import io.mpreg.engine.queue.spi.QueueEngineSettings;
 import io.mpreg.engine.queue.spi.StoredMessage;
 import io.mpreg.engine.queue.spi.client.ConsumerEnd;
@@ -28,14 +19,8 @@ import io.mpreg.engine.queue.spi.client.PullGrant;
 import io.mpreg.engine.queue.state.ConsumerState;
 import io.mpreg.engine.queue.state.ConsumerState.Seat;
 import io.mpreg.engine.queue.state.Copy;
-import io.mpreg.engine.queue.state.Dispatcher;
 import io.mpreg.engine.queue.state.QueueState;
-import io.mpreg.engine.route.TrafficClass;
-import io.mpreg.engine.time.Deadlines;
-import io.mpreg.wire.text.LogText;
-import java.lang.System.Logger;
 import java.lang.reflect.Type;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -44,46 +29,20 @@ import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A consumer on this node. It takes batches of deliveries on its executor and passes them to the
- * listener one by one.
- *
- * <p>The consumer takes nothing until it has a thread, so a refused task loses no message.
+ * A consumer on this node, from its start to its end. Its {@link DeliveryTask} calls the listener.
  */
-public final class LocalConsumer extends ConsumerState implements NodeConsumer, CooperativeTask {
-
-    private static final Logger LOG = System.getLogger(LocalConsumer.class.getName());
-    private static final int BATCH = 32;
-    private static final int DELIVERIES_PER_TURN = 1024;
-    private static final int SAMPLED = 15;
-    private static final long POSTPONE_MS = 5_000;
+public final class LocalConsumer extends ConsumerState implements NodeConsumer {
 
     public final LiveQueue live;
     final Map<String, String> details;
     private final String id;
 
-    private final ConsumerSpec spec;
     private final Optional<StreamStart> start;
     private final ClientContext context;
     private final Completions completions;
     private final Optional<String> otherNode;
-    private final Type type;
-    private final DeliverySink<? super LocalDelivery> listener;
+    private final DeliveryTask task;
     private final CompletableFuture<Void> ended = new CompletableFuture<>();
-
-    // Used only by the delivering task.
-    private final LocalDelivery[] batch = new LocalDelivery[BATCH];
-    private final ReadAhead ahead;
-    private int handed;
-
-    /** True once a message that the selector could not read may be delivered. */
-    private boolean verifies;
-
-    private final Object quiet = new Object();
-
-    @SuppressWarnings("UnnecessaryLambda") // Saves an allocation per wake-up.
-    private final Runnable waking = () -> resume(this);
-
-    private @Nullable Thread runner;
 
     /** The limit of a grant's bytes. */
     private final long maxBytes;
@@ -105,14 +64,11 @@ public final class LocalConsumer extends ConsumerState implements NodeConsumer, 
         this.maxBytes = request.client.maxUnsettledBytes();
         this.bytesLeft = maxBytes;
         this.id = request.id;
-        this.spec = request.spec;
         this.start = start;
         this.context = request.client.context();
         this.completions = request.client.completions();
         this.otherNode = request.client.otherNode();
-        this.type = request.type;
-        this.listener = request.listener;
-        this.ahead = new ReadAhead(live, BATCH);
+        this.task = new DeliveryTask(this, request);
         this.details = Map.of("queue", live.name(), "consumer", id);
     }
 
@@ -222,14 +178,14 @@ public final class LocalConsumer extends ConsumerState implements NodeConsumer, 
     @Override
     public void end(ConsumerEnd how) {
         live.run(s -> s.detach(this, how));
-        awaitListener();
+        task.awaitListener();
         ended.complete(null);
     }
 
     /** Ends the consumer because its queue was deleted. */
     public void deleted() {
         live.run(s -> s.detach(this, ConsumerEnd.DELETED));
-        awaitListener();
+        task.awaitListener();
         MpregException why =
                 MpregException.of(
                         ErrorCode.NOT_FOUND,
@@ -313,170 +269,17 @@ public final class LocalConsumer extends ConsumerState implements NodeConsumer, 
 
     @Override
     protected void wake() {
-        live.shared().batches.wake(waking);
+        task.wake();
     }
 
-    @Override
-    public boolean resume(Runnable turn) {
-        try {
-            context.callbacks().execute(turn);
-            return true;
-        } catch (RuntimeException e) {
-            // Servers refuse tasks with different exceptions.
-            live.refused(this);
-            return false;
-        }
+    /** Counts deliveries for the open grant. Only the delivering task calls it. */
+    void granted(int count) {
+        Objects.requireNonNull(open).given += count;
     }
 
-    @Override
-    public boolean step() {
-        for (int left = DELIVERIES_PER_TURN; left > 0; ) {
-            int count = live.take(this, batch);
-            if (count == 0) {
-                return false;
-            }
-            if (count == Dispatcher.GRANT_ENDED) {
-                Objects.requireNonNull(open).end();
-                return false;
-            }
-            if (count == Dispatcher.LOAD) {
-                live.stream().orElseThrow().load(this);
-                left -= BATCH;
-                continue;
-            }
-            if (count == Dispatcher.SCAN) {
-                left -= Math.max(1, scan());
-                continue;
-            }
-            if (options().pulls()) {
-                Objects.requireNonNull(open).given += count;
-            }
-            setRunner(Thread.currentThread());
-            try {
-                ahead.read(batch, count);
-                for (int i = 0; i < count; i++) {
-                    LocalDelivery delivery = batch[i];
-                    if (!delivery.isSettled() && !isGone()) {
-                        deliver(delivery, i == 0);
-                    }
-                }
-            } finally {
-                ahead.done();
-                setRunner(null);
-            }
-            left -= count;
-            markAvailable(live.shared().now());
-        }
-        return true;
-    }
-
-    /** Shows the selector the next messages, and returns their number. */
-    private int scan() {
-        List<Candidate> batch = live.call(s -> s.dispatcher().beginScan(this));
-        List<Verdict> verdicts =
-                new ScanReader(live.shared().store, live.shared().readAhead)
-                        .examine(batch, options().selector());
-        verifies |= !live.call(s -> s.dispatcher().endScan(this, batch, verdicts));
-        return batch.size();
-    }
-
-    private boolean isSelected(LocalDelivery delivery, MessageContent content) {
-        Copy copy = delivery.copy();
-        return options()
-                .selector()
-                .matches(copy.id(), copy.sentAt(), copy.terms().priority(), content.headers());
-    }
-
-    private void setRunner(@Nullable Thread thread) {
-        synchronized (quiet) {
-            runner = thread;
-            if (isGone() && thread == null) {
-                quiet.notifyAll();
-            }
-        }
-    }
-
-    /*
-     * Only the first delivery of a batch measures latency; the others wait for the listener.
-     */
-    private void deliver(LocalDelivery delivery, boolean first) {
-        MessageContent content;
-        try {
-            content = delivery.content();
-        } catch (MpregException e) {
-            if (delivery.isLost(e)) {
-                live.run(s -> s.streamFeeds().lost(delivery));
-                return;
-            }
-            LOG.log(
-                    Logger.Level.WARNING,
-                    "message " + delivery.messageId() + " is unreadable",
-                    LogText.of(e));
-            if (e.code() == ErrorCode.STORAGE_CORRUPT) {
-                live.settlements().unreadable(delivery, reason(e));
-            } else {
-                live.run(s -> s.deliveries().postpone(delivery, POSTPONE_MS));
-            }
-            return;
-        }
-        if (verifies && delivery.hasCopy() && !isSelected(delivery, content)) {
-            live.run(s -> s.deliveries().release(delivery));
-            return;
-        }
-        delivery.handed(live.shared().platform.clock().nanos());
-        if (isGone() || !live.shared().store.mayDeliver()) {
-            // The thread that ended the consumer may have assumed that the listener has this
-            // delivery.
-            live.run(s -> s.deliveries().release(delivery));
-            return;
-        }
-        long waited =
-                first
-                        ? delivery.waited(
-                                delivery.handedAt() / QueueContext.NANOS_PER_MILLI,
-                                availableSince())
-                        : -1;
-        live.shared().events.delivered(live.topics(), delivery, content, waited);
-        // Sample the latency for the router.
-        if ((handed++ & SAMPLED) == 0 && waited >= 0) {
-            live.shared().router.measured(TrafficClass.QUEUE, (double) waited);
-        }
-        try {
-            delivery.body(body(content.payload()));
-        } catch (RuntimeException e) {
-            live.settlements().unreadable(delivery, undecodable(e));
-            return;
-        }
-        Object before =
-                Correlation.enter(
-                        TraceScope.ofMessage(
-                                QueueEvents.correlation(content, delivery.messageId()),
-                                content.headers()));
-        try {
-            listener.onDelivery(delivery);
-            if (spec.autoAck()) {
-                live.settlements().acknowledge(delivery);
-            }
-        } catch (Throwable e) {
-            if (e instanceof InterruptedException) {
-                Thread.currentThread().interrupt();
-            }
-            LOG.log(
-                    Logger.Level.DEBUG,
-                    "consumer '" + LogText.of(id) + "' rejected a message",
-                    LogText.of(e));
-            if (live.shared().stopping.get()) {
-                live.run(s -> s.deliveries().postpone(delivery, POSTPONE_MS));
-            } else {
-                live.settlements().reject(delivery, Refusal.requeue(reason(e)));
-            }
-        } finally {
-            Correlation.leave(before);
-        }
-    }
-
-    private @Nullable Object body(Payload payload) {
-        return type == Payload.class ? payload : context.codec().decode(payload, type);
+    /** Ends the open grant. Only the delivering task calls it. */
+    void endGrant() {
+        Objects.requireNonNull(open).end();
     }
 
     /** Returns the text by which a failure of the listener rejects a delivery. */
@@ -489,31 +292,6 @@ public final class LocalConsumer extends ConsumerState implements NodeConsumer, 
     public static String undecodable(RuntimeException e) {
         ErrorCode code = e instanceof MpregException known ? known.code() : ErrorCode.CONVERSION;
         return code.id() + ": " + reason(e);
-    }
-
-    private void awaitListener() {
-        long end = Deadlines.after(live.shared().now(), live.shared().settings.quietTime());
-        boolean interrupted = false;
-        synchronized (quiet) {
-            while (runner != null && runner != Thread.currentThread()) {
-                long left = end - live.shared().now();
-                if (left <= 0) {
-                    LOG.log(
-                            Logger.Level.WARNING,
-                            "the listener of consumer ''{0}'' is still running after the consumer ended",
-                            LogText.of(id));
-                    break;
-                }
-                try {
-                    quiet.wait(left);
-                } catch (InterruptedException e) {
-                    interrupted = true;
-                }
-            }
-        }
-        if (interrupted) {
-            Thread.currentThread().interrupt();
-        }
     }
 
     private final class OpenGrant implements PullGrant {

@@ -5,6 +5,7 @@ import io.mpreg.api.MpregException;
 import io.mpreg.api.MpregLimitException;
 import io.mpreg.api.queue.QueueType;
 import io.mpreg.engine.queue.cursor.GroupFeed;
+import io.mpreg.engine.queue.dispatch.ConsumerRanks;
 import io.mpreg.engine.queue.spi.StoredQueue;
 import io.mpreg.engine.queue.state.ConsumerState.Seat;
 import io.mpreg.engine.time.Deadlines;
@@ -19,10 +20,6 @@ import org.jspecify.annotations.Nullable;
 /**
  * The consumer groups of a queue, at least one, and the rules for waking their consumers. Guarded
  * by the queue's lock, except for {@link #mask()}, {@link #selecting()} and {@link #isPulled()}.
- *
- * <p>A <i>roll call</i> lasts from the moment a node takes a queue over until the consumers of the
- * former owner have returned. Meanwhile the attached consumers are not all, so nothing is concluded
- * from them: new consumers wait, nobody becomes the single active one, and no message fans out.
  */
 public final class ConsumerGroups {
 
@@ -31,6 +28,7 @@ public final class ConsumerGroups {
     private final String queue;
     private final QueueStep step;
     final boolean byPriority;
+    final ConsumerRanks ranks;
     private final boolean singleActive;
     private final boolean ordersByKey;
     private final @Nullable ConsumerGroup[] byBit = new @Nullable ConsumerGroup[MAX_GROUPS];
@@ -40,19 +38,11 @@ public final class ConsumerGroups {
     private volatile boolean pulled;
     private boolean paused;
     private boolean stream;
-    private long highestRank;
-
-    /** The number of open roll calls, which may overlap. */
-    private int rollCalls;
-
-    private long calledAt;
-
-    /** The highest rank before the roll call. Returning consumers stay behind the present ones. */
-    private long seatedBefore;
 
     ConsumerGroups(StoredQueue queue, QueueStep step, long now) {
         this.queue = queue.name();
         this.step = step;
+        this.ranks = new ConsumerRanks(queue.name());
         this.byPriority = queue.settings().type() == QueueType.PRIORITY;
         this.singleActive = queue.settings().singleActive();
         this.ordersByKey = queue.subscription().isEmpty();
@@ -373,20 +363,10 @@ public final class ConsumerGroups {
 
     /** Ranks a consumer, or throws if it is new and has to wait for the roll call. */
     void seat(ConsumerState consumer, Seat seat) {
-        if (!isCallingRoll()) {
-            consumer.rank = highestRank + 1;
-            consumer.since = step.now();
-        } else if (seat.rank() > 0) {
-            consumer.rank = seatedBefore + seat.rank();
-            consumer.since = Math.min(calledAt, step.now() - seat.heldMillis());
-            consumer.provisional = true;
-        } else {
-            throw MpregException.of(
-                    ErrorCode.UNAVAILABLE,
-                    "queue '" + queue + "' has moved and waits for its consumers; try again",
-                    Map.of("queue", queue));
-        }
-        highestRank = Math.max(highestRank, consumer.rank);
+        ConsumerRanks.Place place = ranks.next(seat.rank(), seat.heldMillis(), step.now());
+        consumer.rank = place.rank();
+        consumer.since = place.since();
+        consumer.provisional = place.provisional();
     }
 
     /** Adds a consumer that has its rank. */
@@ -412,24 +392,9 @@ public final class ConsumerGroups {
         }
     }
 
-    long highestRank() {
-        return highestRank;
-    }
-
-    boolean isCallingRoll() {
-        return rollCalls > 0;
-    }
-
-    void beginRollCall() {
-        if (rollCalls++ == 0) {
-            calledAt = step.now();
-            seatedBefore = highestRank;
-        }
-    }
-
     /** Ends a roll call. After the last one the ranks are final, and the result is true. */
     boolean endRollCall() {
-        if (--rollCalls > 0) {
+        if (!ranks.endRollCall()) {
             return false;
         }
         for (ConsumerState consumer : consumers()) {

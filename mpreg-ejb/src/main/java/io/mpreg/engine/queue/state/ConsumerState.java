@@ -182,11 +182,11 @@ public abstract class ConsumerState {
     /**
      * Returns the monotonic time since which the consumer could take a message; for metrics only.
      */
-    protected final long availableSince() {
+    public final long availableSince() {
         return availableSince;
     }
 
-    protected final void markAvailable(long now) {
+    public final void markAvailable(long now) {
         availableSince = now;
     }
 

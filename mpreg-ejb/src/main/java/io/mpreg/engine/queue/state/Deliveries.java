@@ -8,7 +8,7 @@ import io.mpreg.engine.queue.spi.DeadLetterCause;
 import io.mpreg.engine.queue.spi.StoredMessage;
 import io.mpreg.engine.queue.spi.subscription.DroppedMessage;
 import io.mpreg.engine.queue.state.Copy.Event;
-import io.mpreg.engine.queue.state.DeliveryState.AckTimeouts;
+import io.mpreg.engine.queue.timeout.AckTimeouts;
 import io.mpreg.engine.time.Deadlines;
 import java.time.Duration;
 import java.util.Comparator;
@@ -27,7 +27,7 @@ public final class Deliveries {
     /** The pause that stands for the queue's own backoff. */
     public static final long DEFAULT_PAUSE = -1;
 
-    final AckTimeouts inFlight = new AckTimeouts();
+    final AckTimeouts<DeliveryState> inFlight = new AckTimeouts<>();
 
     /** Null unless the deliveries have limits. */
     @Nullable Throttle throttle;
@@ -65,7 +65,7 @@ public final class Deliveries {
     void configure(QueueSettings changed, Duration maxBackoff) {
         if (changed.ackTimeout().compareTo(redelivery.ackTimeout()) < 0) {
             // Later deliveries will be due before these, so these must be sorted.
-            inFlight.select(any -> true).forEach(d -> inFlight.extend(d, d.deadline));
+            inFlight.select(any -> true).forEach(d -> inFlight.extend(d, d.deadline()));
         }
         redelivery = new RedeliveryPolicy(changed, maxBackoff);
     }
@@ -107,9 +107,8 @@ public final class Deliveries {
         consumer.bytesLeft -= copy.size;
         counters.delivered(step.now());
         DeliveryState delivery = consumer.newDelivery(copy, nextNumber++);
-        delivery.deadline = Deadlines.after(step.now(), redelivery.ackTimeoutMs);
-        inFlight.add(delivery);
-        step.tickBy(delivery.deadline);
+        inFlight.add(delivery, Deadlines.after(step.now(), redelivery.ackTimeoutMs));
+        step.tickBy(delivery.deadline());
         return delivery;
     }
 
@@ -246,7 +245,7 @@ public final class Deliveries {
             return false;
         }
         inFlight.extend(delivery, Deadlines.after(step.now(), time));
-        step.tickBy(delivery.deadline);
+        step.tickBy(delivery.deadline());
         return true;
     }
 
@@ -323,7 +322,7 @@ public final class Deliveries {
         long handed = delivery.handedAt();
         long start = handed < 0 ? step.now() : handed / QueueStep.NANOS_PER_MILLI;
         long end = Deadlines.after(start, redelivery.ackTimeoutMs);
-        if (!delivery.extended && end > step.now()) {
+        if (!delivery.isExtended() && end > step.now()) {
             inFlight.extend(delivery, end);
         } else if (delivery.aliveUntil > step.now()) {
             inFlight.extend(delivery, delivery.aliveUntil);

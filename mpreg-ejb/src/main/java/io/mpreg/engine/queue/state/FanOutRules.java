@@ -95,7 +95,7 @@ final class FanOutRules {
      * away.
      */
     void fanOut(Copy original) {
-        if (groups.isCallingRoll()) {
+        if (groups.ranks.isCallingRoll()) {
             copies.fire(original, Event.NO_CONSUMER);
         } else {
             fanOut(original, groups.consumers());
@@ -156,7 +156,7 @@ final class FanOutRules {
             handOver(copy, consumer);
             copies.fire(copy, Event.DISCARD);
         }
-        if (groups.isCallingRoll()) {
+        if (groups.ranks.isCallingRoll()) {
             return;
         }
         for (Copy original : List.copyOf(copies.unclaimed)) {

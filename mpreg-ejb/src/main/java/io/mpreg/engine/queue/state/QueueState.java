@@ -238,7 +238,7 @@ public final class QueueState {
     public OptionalLong pastConsumers() {
         return takenOver || !groups.consumers().isEmpty()
                 ? OptionalLong.empty()
-                : OptionalLong.of(groups.highestRank());
+                : OptionalLong.of(groups.ranks.highest());
     }
 
     /**
@@ -247,11 +247,11 @@ public final class QueueState {
      */
     public OptionalLong unusedMark() {
         boolean used =
-                groups.isCallingRoll()
+                groups.ranks.isCallingRoll()
                         || !groups.consumers().isEmpty()
                         || deliveries.unsettled() > 0
                         || holds.size() > 0;
-        return used ? OptionalLong.empty() : OptionalLong.of(groups.highestRank());
+        return used ? OptionalLong.empty() : OptionalLong.of(groups.ranks.highest());
     }
 
     /** Refuses consumers from now on if the {@link #unusedMark} is the same, and says so. */
@@ -265,9 +265,9 @@ public final class QueueState {
         ending = false;
     }
 
-    /** Begins to wait for the consumers of a former owner; see {@link ConsumerGroups}. */
+    /** Begins to wait for the consumers of a former owner. */
     public void beginRollCall() {
-        groups.beginRollCall();
+        groups.ranks.beginRollCall(step.now());
     }
 
     /** Ends the wait that {@link #beginRollCall} has begun. */

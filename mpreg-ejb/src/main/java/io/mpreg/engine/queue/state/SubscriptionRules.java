@@ -341,7 +341,7 @@ public final class SubscriptionRules {
         return new SubscriptionGauges(
                 messages(),
                 bytes(),
-                hasConsumer() || state.groups.isCallingRoll()
+                hasConsumer() || state.groups.ranks.isCallingRoll()
                         ? OptionalLong.empty()
                         : OptionalLong.of(state.now() - group().emptySince));
     }

@@ -229,7 +229,7 @@ final class RandomHistory {
     }
 
     private void rollCall() {
-        if (state.groups.isCallingRoll()) {
+        if (state.groups.ranks.isCallingRoll()) {
             state.endRollCall();
         } else if (random.nextInt(3) == 0) {
             state.beginRollCall();

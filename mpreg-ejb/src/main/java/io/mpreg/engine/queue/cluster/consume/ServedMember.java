@@ -108,13 +108,15 @@ final class ServedMember {
         if (queue == null) {
             return NO;
         }
-        return queue.unpinAfter(
-                () -> {
-                    ServedConsumer served = new ServedConsumer(channel, attachment, dropped);
-                    served.attach(queue, request, client);
-                    consumers.put(attachment, served);
-                    return YES;
-                });
+        return queue.pins()
+                .unpinAfter(
+                        () -> {
+                            ServedConsumer served =
+                                    new ServedConsumer(channel, attachment, dropped);
+                            served.attach(queue, request, client);
+                            consumers.put(attachment, served);
+                            return YES;
+                        });
     }
 
     private static CompletionStage<Boolean> apply(

@@ -25,7 +25,8 @@ record GroupInheritance(OwnerContext context, LiveQueue queue) {
         if (!queue.definition().groupNames().contains(group)) {
             // The sends that are being stored do not have the group, and no further one begins
             // until the queue has it.
-            context.awaitDone(context.workers().until(() -> !queue.isPinned(), WRITES), WRITES);
+            context.awaitDone(
+                    context.workers().until(() -> !queue.pins().isPinned(), WRITES), WRITES);
         }
         queue.stream()
                 .ifPresent(

@@ -349,8 +349,10 @@ public final class QueueKeeper {
             if (!wanted.without(abandoned, List.of()).isMetBy(queue.definition())) {
                 wanted.subscription()
                         .ifPresentOrElse(
-                                agreed -> queue.resubscribe(any -> agreed),
-                                () -> queue.conform(wanted.settings(), wanted.bindings()));
+                                agreed -> queue.changes().resubscribe(any -> agreed),
+                                () ->
+                                        queue.changes()
+                                                .conform(wanted.settings(), wanted.bindings()));
             }
             directory.conformed(queue, known);
         }

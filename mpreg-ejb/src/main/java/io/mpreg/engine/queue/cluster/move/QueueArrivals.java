@@ -196,7 +196,8 @@ final class QueueArrivals {
         if (queue == null) {
             return refuse(context);
         }
-        return queue.unpinAfter(() -> storeOnce(from, queue, batch))
+        return queue.pins()
+                .unpinAfter(() -> storeOnce(from, queue, batch))
                 .thenCompose(
                         stored ->
                                 batch.last() && batch.handOver()
@@ -217,7 +218,7 @@ final class QueueArrivals {
         LiveQueue queue = context.host().own().find(name);
         CompletableFuture<Void> stored =
                 queue != null && queue.pin()
-                        ? queue.unpinAfter(() -> storeWithCursors(from, queue, batch))
+                        ? queue.pins().unpinAfter(() -> storeWithCursors(from, queue, batch))
                         : refuse(context);
         return stored.thenCompose(
                         done ->

@@ -101,14 +101,14 @@ final class QueueDeparture {
     }
 
     private CompletableFuture<Integer> leave() {
-        queue.beginLeaving();
+        queue.pins().beginLeaving();
         context.shared().definitionChanged(queue.name());
         CompletableFuture.completedFuture(true)
                 .thenComposeAsync(
                         begun ->
                                 context.workers()
                                         .until(
-                                                () -> !queue.isPinned(),
+                                                () -> !queue.pins().isPinned(),
                                                 ChronoUnit.FOREVER.getDuration()),
                         context.workers())
                 .thenCompose(

@@ -83,7 +83,7 @@ public final class ForwardedSends {
         LiveQueue own =
                 lines.containsKey(queue) || parking.isAhead(queue) ? null : directory.pinOwn(queue);
         if (own != null) {
-            return own.unpinAfter(() -> send.writeTo(own, SendOrigin.HERE, drive));
+            return own.pins().unpinAfter(() -> send.writeTo(own, SendOrigin.HERE, drive));
         }
         OpenSend open = new OpenSend(send, options, context.now());
         admit(queue, open.bytes);

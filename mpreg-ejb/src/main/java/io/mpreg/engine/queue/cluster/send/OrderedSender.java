@@ -134,7 +134,7 @@ public final class OrderedSender implements OrderedSends {
     }
 
     private static CompletableFuture<SendReceipt> write(LiveQueue pinned, Send send) {
-        return pinned.unpinAfter(() -> plain(send).writeTo(pinned, SendOrigin.HERE, false));
+        return pinned.pins().unpinAfter(() -> plain(send).writeTo(pinned, SendOrigin.HERE, false));
     }
 
     private static QueueSend plain(Send send) {

@@ -168,7 +168,7 @@ final class ParkedMessages {
     /** Stores a parked send, and unpins the queue. */
     CompletableFuture<SendReceipt> add(QueueSend wrapped) {
         CompletableFuture<SendReceipt> stored =
-                queue.unpinAfter(() -> wrapped.writeTo(queue, SendOrigin.HERE, false));
+                queue.pins().unpinAfter(() -> wrapped.writeTo(queue, SendOrigin.HERE, false));
         storing.incrementAndGet();
         return stored.whenComplete(
                 (receipt, failure) -> {
@@ -210,7 +210,7 @@ final class ParkedMessages {
 
     boolean isUnused() {
         return (context.now() - usedAt >= UNUSED_MILLIS || hasTargetEnded())
-                && !queue.isPinned()
+                && !queue.pins().isPinned()
                 && queue.load() == 0;
     }
 

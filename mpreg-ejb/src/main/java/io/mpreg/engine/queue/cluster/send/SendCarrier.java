@@ -89,10 +89,12 @@ final class SendCarrier {
         if (queue == null) {
             return CompletableFuture.completedFuture(batch.all(SendOutcome.NOT_TAKEN));
         }
-        return queue.unpinAfter(
-                () ->
-                        intakes.computeIfAbsent(queue, key -> new ConcurrentHashMap<>())
-                                .computeIfAbsent(from.node(), node -> new SendIntake(queue, node))
-                                .write(batch));
+        return queue.pins()
+                .unpinAfter(
+                        () ->
+                                intakes.computeIfAbsent(queue, key -> new ConcurrentHashMap<>())
+                                        .computeIfAbsent(
+                                                from.node(), node -> new SendIntake(queue, node))
+                                        .write(batch));
     }
 }

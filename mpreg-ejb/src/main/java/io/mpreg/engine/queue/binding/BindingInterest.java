@@ -1,4 +1,4 @@
-package io.mpreg.engine.queue.live;
+package io.mpreg.engine.queue.binding;
 
 import io.mpreg.api.Guarantee;
 import io.mpreg.api.queue.QueueBinding;

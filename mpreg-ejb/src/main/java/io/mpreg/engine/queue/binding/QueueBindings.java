@@ -1,4 +1,4 @@
-package io.mpreg.engine.queue.live;
+package io.mpreg.engine.queue.binding;
 
 import io.mpreg.api.MpregLimitException;
 import io.mpreg.api.MpregRequestException;
@@ -31,7 +31,7 @@ public final class QueueBindings {
     private final String queue;
     private final Map<TopicPattern, BindingInterest> byPattern = new LinkedHashMap<>();
 
-    QueueBindings(@Nullable Router router, String queue) {
+    public QueueBindings(@Nullable Router router, String queue) {
         this.router = router;
         this.queue = queue;
     }
@@ -64,7 +64,10 @@ public final class QueueBindings {
         if (binding.patterns().isEmpty()) {
             throw MpregRequestException.field("patterns", "there must be at least one");
         }
-        QueueArguments.atLeastOne("weight", binding.weight());
+        if (binding.weight() < 1) {
+            throw MpregRequestException.field(
+                    "weight", "it must be at least 1, was " + binding.weight());
+        }
         List<TopicPattern> patterns = binding.patterns().stream().map(TopicPattern::of).toList();
         List<BindingInterest> interests = BindingInterest.of(binding, Reach.LOCAL);
         long more = patterns.stream().distinct().filter(p -> !byPattern.containsKey(p)).count();
@@ -137,7 +140,7 @@ public final class QueueBindings {
         return removed;
     }
 
-    void clear() {
+    public void clear() {
         unbind(List.of());
     }
 

@@ -1,0 +1,262 @@
+package io.mpreg.engine.queue.live;
+
+import io.mpreg.api.Correlation;
+import io.mpreg.api.ErrorCode;
+import io.mpreg.api.MpregException;
+import io.mpreg.api.Payload;
+import io.mpreg.api.queue.Refusal;
+import io.mpreg.api.spi.TraceScope;
+import io.mpreg.concurrent.CooperativeTask;
+import io.mpreg.engine.gate.ClientContext;
+import io.mpreg.engine.queue.dispatch.Candidate;
+import io.mpreg.engine.queue.dispatch.Candidate.Verdict;
+import io.mpreg.engine.queue.dispatch.ScanReader;
+import io.mpreg.engine.queue.spi.MessageContent;
+import io.mpreg.engine.queue.spi.client.DeliverySink;
+import io.mpreg.engine.queue.state.Copy;
+import io.mpreg.engine.queue.state.Dispatcher;
+import io.mpreg.engine.route.TrafficClass;
+import io.mpreg.engine.time.Deadlines;
+import io.mpreg.wire.text.LogText;
+import java.lang.System.Logger;
+import java.lang.reflect.Type;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The task that takes batches of a consumer's deliveries on its executor, and passes them to the
+ * listener one by one. It takes nothing until it has a thread, so a refused task loses no message.
+ */
+final class DeliveryTask implements CooperativeTask {
+
+    private static final Logger LOG = System.getLogger(LocalConsumer.class.getName());
+    private static final int BATCH = 32;
+    private static final int DELIVERIES_PER_TURN = 1024;
+    private static final int SAMPLED = 15;
+    private static final long POSTPONE_MS = 5_000;
+
+    private final LocalConsumer consumer;
+    private final LiveQueue live;
+    private final ClientContext context;
+    private final Type type;
+    private final DeliverySink<? super LocalDelivery> listener;
+    private final boolean autoAck;
+
+    // Used only within a turn.
+    private final LocalDelivery[] batch = new LocalDelivery[BATCH];
+    private final ReadAhead ahead;
+    private int handed;
+
+    /** True once a message that the selector could not read may be delivered. */
+    private boolean verifies;
+
+    private final Object quiet = new Object();
+
+    @SuppressWarnings("UnnecessaryLambda") // Saves an allocation per wake-up.
+    private final Runnable waking = () -> resume(this);
+
+    private @Nullable Thread runner;
+
+    DeliveryTask(LocalConsumer consumer, LocalConsumer.Request request) {
+        this.consumer = consumer;
+        this.live = consumer.live;
+        this.context = request.client().context();
+        this.type = request.type();
+        this.listener = request.listener();
+        this.autoAck = request.spec().autoAck();
+        this.ahead = new ReadAhead(live, BATCH);
+    }
+
+    void wake() {
+        live.shared().batches.wake(waking);
+    }
+
+    @Override
+    public boolean resume(Runnable turn) {
+        try {
+            context.callbacks().execute(turn);
+            return true;
+        } catch (RuntimeException e) {
+            // Servers refuse tasks with different exceptions.
+            live.refused(consumer);
+            return false;
+        }
+    }
+
+    @Override
+    public boolean step() {
+        for (int left = DELIVERIES_PER_TURN; left > 0; ) {
+            int count = live.take(consumer, batch);
+            if (count == 0) {
+                return false;
+            }
+            if (count == Dispatcher.GRANT_ENDED) {
+                consumer.endGrant();
+                return false;
+            }
+            if (count == Dispatcher.LOAD) {
+                live.stream().orElseThrow().load(consumer);
+                left -= BATCH;
+                continue;
+            }
+            if (count == Dispatcher.SCAN) {
+                left -= Math.max(1, scan());
+                continue;
+            }
+            if (consumer.options().pulls()) {
+                consumer.granted(count);
+            }
+            setRunner(Thread.currentThread());
+            try {
+                ahead.read(batch, count);
+                for (int i = 0; i < count; i++) {
+                    LocalDelivery delivery = batch[i];
+                    if (!delivery.isSettled() && !consumer.isGone()) {
+                        deliver(delivery, i == 0);
+                    }
+                }
+            } finally {
+                ahead.done();
+                setRunner(null);
+            }
+            left -= count;
+            consumer.markAvailable(live.shared().now());
+        }
+        return true;
+    }
+
+    /** Shows the selector the next messages, and returns their number. */
+    private int scan() {
+        List<Candidate> batch = live.call(s -> s.dispatcher().beginScan(consumer));
+        List<Verdict> verdicts =
+                new ScanReader(live.shared().store, live.shared().readAhead)
+                        .examine(batch, consumer.options().selector());
+        verifies |= !live.call(s -> s.dispatcher().endScan(consumer, batch, verdicts));
+        return batch.size();
+    }
+
+    private boolean isSelected(LocalDelivery delivery, MessageContent content) {
+        Copy copy = delivery.copy();
+        return consumer.options()
+                .selector()
+                .matches(copy.id(), copy.sentAt(), copy.terms().priority(), content.headers());
+    }
+
+    private void setRunner(@Nullable Thread thread) {
+        synchronized (quiet) {
+            runner = thread;
+            if (consumer.isGone() && thread == null) {
+                quiet.notifyAll();
+            }
+        }
+    }
+
+    /*
+     * Only the first delivery of a batch measures latency; the others wait for the listener.
+     */
+    private void deliver(LocalDelivery delivery, boolean first) {
+        MessageContent content;
+        try {
+            content = delivery.content();
+        } catch (MpregException e) {
+            if (delivery.isLost(e)) {
+                live.run(s -> s.streamFeeds().lost(delivery));
+                return;
+            }
+            LOG.log(
+                    Logger.Level.WARNING,
+                    "message " + delivery.messageId() + " is unreadable",
+                    LogText.of(e));
+            if (e.code() == ErrorCode.STORAGE_CORRUPT) {
+                live.settlements().unreadable(delivery, LocalConsumer.reason(e));
+            } else {
+                live.run(s -> s.deliveries().postpone(delivery, POSTPONE_MS));
+            }
+            return;
+        }
+        if (verifies && delivery.hasCopy() && !isSelected(delivery, content)) {
+            live.run(s -> s.deliveries().release(delivery));
+            return;
+        }
+        delivery.handed(live.shared().platform.clock().nanos());
+        if (consumer.isGone() || !live.shared().store.mayDeliver()) {
+            // The thread that ended the consumer may have assumed that the listener has this
+            // delivery.
+            live.run(s -> s.deliveries().release(delivery));
+            return;
+        }
+        long waited =
+                first
+                        ? delivery.waited(
+                                delivery.handedAt() / QueueContext.NANOS_PER_MILLI,
+                                consumer.availableSince())
+                        : -1;
+        live.shared().events.delivered(live.topics(), delivery, content, waited);
+        // Sample the latency for the router.
+        if ((handed++ & SAMPLED) == 0 && waited >= 0) {
+            live.shared().router.measured(TrafficClass.QUEUE, (double) waited);
+        }
+        try {
+            delivery.body(body(content.payload()));
+        } catch (RuntimeException e) {
+            live.settlements().unreadable(delivery, LocalConsumer.undecodable(e));
+            return;
+        }
+        Object before =
+                Correlation.enter(
+                        TraceScope.ofMessage(
+                                QueueEvents.correlation(content, delivery.messageId()),
+                                content.headers()));
+        try {
+            listener.onDelivery(delivery);
+            if (autoAck) {
+                live.settlements().acknowledge(delivery);
+            }
+        } catch (Throwable e) {
+            if (e instanceof InterruptedException) {
+                Thread.currentThread().interrupt();
+            }
+            LOG.log(
+                    Logger.Level.DEBUG,
+                    "consumer '" + LogText.of(consumer.id()) + "' rejected a message",
+                    LogText.of(e));
+            if (live.shared().stopping.get()) {
+                live.run(s -> s.deliveries().postpone(delivery, POSTPONE_MS));
+            } else {
+                live.settlements().reject(delivery, Refusal.requeue(LocalConsumer.reason(e)));
+            }
+        } finally {
+            Correlation.leave(before);
+        }
+    }
+
+    private @Nullable Object body(Payload payload) {
+        return type == Payload.class ? payload : context.codec().decode(payload, type);
+    }
+
+    /** Waits a bounded time for the listener of a consumer that has ended. */
+    void awaitListener() {
+        long end = Deadlines.after(live.shared().now(), live.shared().settings.quietTime());
+        boolean interrupted = false;
+        synchronized (quiet) {
+            while (runner != null && runner != Thread.currentThread()) {
+                long left = end - live.shared().now();
+                if (left <= 0) {
+                    LOG.log(
+                            Logger.Level.WARNING,
+                            "the listener of consumer ''{0}'' is still running after the consumer ended",
+                            LogText.of(consumer.id()));
+                    break;
+                }
+                try {
+                    quiet.wait(left);
+                } catch (InterruptedException e) {
+                    interrupted = true;
+                }
+            }
+        }
+        if (interrupted) {
+            Thread.currentThread().interrupt();
+        }
+    }
+}
