@@ -32,6 +32,10 @@ class QueueRecordTest {
         for (QueueSettings settings :
                 List.of(
                         PLAIN,
+                        PLAIN.withUnusedTimeout(week),
+                        PLAIN.withUnusedTimeout(week)
+                                .withRetention(week, OptionalLong.of(1))
+                                .withThrottle(OptionalDouble.of(2), OptionalInt.of(3)),
                         PLAIN.withRetention(week, OptionalLong.empty()),
                         PLAIN.withThrottle(OptionalDouble.of(0.1), OptionalInt.empty()),
                         PLAIN.withRetention(week, OptionalLong.empty())
