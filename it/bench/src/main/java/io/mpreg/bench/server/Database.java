@@ -33,6 +33,14 @@ public record Database(String url) {
                         + ";WRITE_DELAY=0;DB_CLOSE_ON_EXIT=FALSE");
     }
 
+    /** Returns the embedded database for the applications of others. */
+    static Database embeddedDefault(NodeSpec spec) {
+        // Open Liberty's EclipseLink writes identity columns as the first version of H2 took them.
+        return new Database(
+                embedded(spec, "default").url
+                        + (spec.product() == Product.LIBERTY ? ";MODE=LEGACY" : ""));
+    }
+
     /** Opens a connection from this process. */
     public Connection connect() throws SQLException {
         return DriverManager.getConnection(url, USER, TestUsers.PASSWORD);

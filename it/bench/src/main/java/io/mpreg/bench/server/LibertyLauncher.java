@@ -179,6 +179,14 @@ final class LibertyLauncher implements Launcher {
         lines.add(
                 "  <iiopEndpoint id=\"defaultIiopEndpoint\" host=\"127.0.0.1\" iiopPort=\"%s\"/>"
                         .formatted(spec.port() + IIOP_OFFSET));
+        if (applications.stream()
+                .anyMatch(any -> any.features().contains("enterpriseBeansRemote-4.0"))) {
+            // With security the ORB waits for a registry and keys, which would also open HTTPS.
+            lines.add("  <basicRegistry id=\"basic\" realm=\"mpreg\"/>");
+            lines.add(
+                    "  <keyStore id=\"defaultKeyStore\" password=\"" + TestUsers.PASSWORD + "\"/>");
+            lines.add("  <httpEndpoint id=\"defaultHttpEndpoint\" httpsPort=\"-1\"/>");
+        }
         for (Deployment application : applications) {
             lines.add(
                     "  <%sApplication location=\"%s\"/>"

@@ -150,7 +150,7 @@ public final class ServerCommand {
                                                 List.of(),
                                                 ServerSetup.Profile.STANDARD,
                                                 Optional.of(archives),
-                                                Optional.of(Database.embedded(spec, "default"))));
+                                                Optional.of(Database.embeddedDefault(spec))));
         if (federated && !FederationSpecs.awaitPaths(specs)) {
             System.err.println(
                     "not all clusters reach each other; federation.status has the reasons");
