@@ -5,7 +5,6 @@ import com.sun.jdi.Bootstrap;
 import com.sun.jdi.ByteValue;
 import com.sun.jdi.ClassType;
 import com.sun.jdi.IncompatibleThreadStateException;
-import com.sun.jdi.IntegerValue;
 import com.sun.jdi.Method;
 import com.sun.jdi.ObjectReference;
 import com.sun.jdi.ReferenceType;
@@ -20,11 +19,11 @@ import com.sun.jdi.event.BreakpointEvent;
 import com.sun.jdi.event.ClassPrepareEvent;
 import com.sun.jdi.event.Event;
 import com.sun.jdi.event.EventSet;
-import com.sun.jdi.event.MethodExitEvent;
+import com.sun.jdi.event.StepEvent;
 import com.sun.jdi.request.ClassPrepareRequest;
 import com.sun.jdi.request.EventRequest;
 import com.sun.jdi.request.EventRequestManager;
-import com.sun.jdi.request.MethodExitRequest;
+import com.sun.jdi.request.StepRequest;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -35,7 +34,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import javax.transaction.xa.XAResource;
 
 /**
  * A debugger that stops transactions of a server for good, one for each queue at each {@link
@@ -69,10 +67,17 @@ final class CommitTrap {
     /** The delivery that a thread is working on. */
     private static final class Progress {
         final String queue;
+
+        /**
+         * Whether it began after others had committed; the first may have a third, empty branch.
+         */
+        final boolean isWarm;
+
         int prepares;
         int commits;
 
-        Progress(String queue) {
+        Progress(String queue, boolean isWarm) {
+            this.isWarm = isWarm;
             this.queue = queue;
         }
     }
@@ -81,6 +86,12 @@ final class CommitTrap {
     private final EventRequestManager requests;
     private final Set<ReferenceType> watched = new HashSet<>();
     private final Map<ThreadReference, Progress> threads = new HashMap<>();
+
+    /**
+     * The queues with a thread that steps out of its last prepare. That is slow, so one does it.
+     */
+    private final Set<String> stepping = new HashSet<>();
+
     private final List<Caught> caught = new ArrayList<>();
 
     /** Attaches to a server that was started with {@link #jvmOption}. */
@@ -150,55 +161,51 @@ final class CommitTrap {
     private boolean stops(Event event) throws Exception {
         if (event instanceof ClassPrepareEvent loaded) {
             watch(loaded.referenceType());
-        } else if (event instanceof MethodExitEvent exit
-                && exit.method().name().equals("prepare")) {
-            requests.deleteEventRequest(exit.request());
-            return stopsAfterVote(exit.thread(), ((IntegerValue) exit.returnValue()).value());
+        } else if (event instanceof StepEvent returned) {
+            requests.deleteEventRequest(returned.request());
+            return caught.add((Caught) returned.request().getProperty(Caught.class));
         } else if (event instanceof BreakpointEvent call) {
-            return stopsBefore(call.thread(), call.location().method());
+            return stopsBefore(call.thread(), call.location().method().name());
         }
         return false;
     }
 
-    /* A resource without work votes read-only, and takes no further part. */
-    private boolean stopsAfterVote(ThreadReference thread, int vote) throws Exception {
-        Progress progress = threads.get(thread);
-        return progress != null
-                && vote == XAResource.XA_OK
-                && ++progress.prepares == 2
-                && stopsAt(CommitPoint.UNDECIDED, thread, progress.queue);
-    }
-
-    private boolean stopsBefore(ThreadReference thread, Method method) throws Exception {
-        if (method.name().equals("forward")) {
-            threads.put(thread, new Progress(((StringReference) firstArgument(thread)).value()));
+    private boolean stopsBefore(ThreadReference thread, String method) throws Exception {
+        if (method.equals("forward")) {
+            String queue = ((StringReference) firstArgument(thread)).value();
+            threads.put(thread, new Progress(queue, has(queue, CommitPoint.HALF_COMMITTED)));
             return false;
         }
         Progress progress = threads.get(thread);
         if (progress == null) {
             return false; // recovery, or a delivery that began before the trap was set
         }
-        if (method.name().equals("prepare")) {
-            MethodExitRequest exit = requests.createMethodExitRequest();
-            exit.addThreadFilter(thread);
-            exit.addClassFilter(method.declaringType());
-            enable(exit);
+        if (method.equals("prepare")) {
+            if (++progress.prepares == 2 && progress.isWarm && stepping.add(progress.queue)) {
+                StepRequest step =
+                        requests.createStepRequest(
+                                thread, StepRequest.STEP_MIN, StepRequest.STEP_OUT);
+                step.putProperty(
+                        Caught.class,
+                        new Caught(progress.queue, CommitPoint.UNDECIDED, globalId(thread)));
+                enable(step);
+            }
             return false;
         }
-        if (progress.prepares != 2) {
+        if (progress.prepares < 2) {
             return false;
         }
-        if (++progress.commits == 1) {
-            return stopsAt(CommitPoint.DECIDED, thread, progress.queue);
+        CommitPoint point =
+                ++progress.commits == 1 ? CommitPoint.DECIDED : CommitPoint.HALF_COMMITTED;
+        if (point == CommitPoint.HALF_COMMITTED) {
+            threads.remove(thread);
         }
-        threads.remove(thread);
-        return stopsAt(CommitPoint.HALF_COMMITTED, thread, progress.queue);
+        return !has(progress.queue, point)
+                && caught.add(new Caught(progress.queue, point, globalId(thread)));
     }
 
-    private boolean stopsAt(CommitPoint point, ThreadReference thread, String queue)
-            throws Exception {
-        return caught.stream().noneMatch(one -> one.queue.equals(queue) && one.point == point)
-                && caught.add(new Caught(queue, point, globalId(thread)));
+    private boolean has(String queue, CommitPoint point) {
+        return caught.stream().anyMatch(one -> one.queue.equals(queue) && one.point == point);
     }
 
     private static Value firstArgument(ThreadReference thread)
