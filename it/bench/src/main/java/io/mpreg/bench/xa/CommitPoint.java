@@ -9,7 +9,7 @@ enum CommitPoint {
     /** The first {@code commit} has returned, and the second is about to be called. */
     HALF_COMMITTED(1);
 
-    /** How many of the two resources have a prepared branch here. */
+    /** The number of resources that have a prepared branch here. */
     final int prepared;
 
     CommitPoint(int prepared) {
