@@ -16,11 +16,14 @@ import jakarta.resource.spi.endpoint.MessageEndpointFactory;
 import java.lang.reflect.Method;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The deliveries to one message-driven bean, from its activation until its deactivation. The node
- * may come later than the bean, so the consumer is opened again and again until that succeeds.
+ * may come later than the bean, so the consumer is opened again and again until that succeeds. No
+ * thread of the server does that: a node may wait for its cluster, which WildFly lets in only after
+ * its start.
  *
  * <p><b>Threads.</b> Thread-safe.
  */
@@ -38,7 +41,10 @@ final class Activation {
 
     // Guarded by this.
     private @Nullable ListenerPool pool;
+    private CompletableFuture<Optional<JMSException>> attempt =
+            CompletableFuture.completedFuture(Optional.empty());
     private String failure = "";
+    private boolean retrying;
     private boolean closed;
 
     /** Resolves the bean's properties, on the thread of the activation. */
@@ -56,6 +62,13 @@ final class Activation {
         Method onMessage = MessageListener.class.getMethod("onMessage", Message.class);
         boolean transacted = endpoints.isDeliveryTransacted(onMessage);
         Login login = Login.of(settings);
+        if (login.isLocal() && !settings.text("messageSelector").isEmpty()) {
+            NodeRegistry.current()
+                    .ifPresent(
+                            node ->
+                                    node.checkSelector(
+                                            "messageSelector", settings.text("messageSelector")));
+        }
         // Several calls run at a time, so the queue must keep the order within a group.
         this.scope =
                 clients.open(login, settings.options().keepGroups(false), SharedClients.User.BEAN);
@@ -65,44 +78,70 @@ final class Activation {
     }
 
     /**
-     * Makes the first attempt.
-     *
-     * @throws JMSException if the node refuses the selector or the destination for good
+     * Returns whether it would miss the publications of this server while its consumer is not open.
      */
-    void start() throws JMSException {
-        Optional<JMSException> failed = open();
-        if (failed.isPresent() && isFinal(failed.get())) {
-            close();
-            throw failed.get();
-        }
-        failed.ifPresent(this::retryLater);
+    boolean subscribesHere() {
+        return destination.isTopic() && bean.login().isLocal();
     }
 
-    /* A queue that is missing, or a permission, may be there later. */
-    private static boolean isFinal(JMSException failure) {
+    /**
+     * Returns whether a failure would be the same later. A queue or a permission may still come.
+     */
+    static boolean isFinal(JMSException failure) {
         return failure instanceof InvalidSelectorException
                 || ErrorCode.BAD_REQUEST.id().equals(failure.getErrorCode());
     }
 
-    private synchronized Optional<JMSException> open() {
-        if (closed || pool != null) {
-            return Optional.empty();
+    /**
+     * Begins to open the consumer, unless that is under way.
+     *
+     * @return completes with the failure, if there is one; further attempts follow it
+     */
+    synchronized CompletableFuture<Optional<JMSException>> open() {
+        if (attempt.isDone() && !closed) {
+            CompletableFuture<Optional<JMSException>> next = new CompletableFuture<>();
+            ListenerPool known = pool;
+            attempt = next;
+            scope.threads()
+                    .execute(
+                            () -> next.complete(tryToOpen(known)),
+                            () -> next.complete(Optional.empty()));
         }
+        return attempt;
+    }
+
+    private Optional<JMSException> tryToOpen(@Nullable ListenerPool known) {
         try {
-            pool =
+            if (known != null) {
+                known.reopen();
+                return Optional.empty();
+            }
+            ListenerPool made =
                     ListenerPool.open(
                             scope,
                             source(),
                             destination,
                             kind.concurrency(),
                             () -> new BeanEndpoint(bean));
-            if (!failure.isEmpty()) {
-                LOG.log(System.Logger.Level.INFO, "the bean {0} now gets its messages", name);
+            if (!keep(made)) {
+                made.close();
             }
             return Optional.empty();
         } catch (JMSException | RuntimeException e) {
-            return Optional.of(JmsErrors.of(e));
+            JMSException why = JmsErrors.of(e);
+            retryLater(why);
+            return Optional.of(why);
         }
+    }
+
+    private synchronized boolean keep(ListenerPool made) {
+        if (!closed) {
+            pool = made;
+            if (!failure.isEmpty()) {
+                LOG.log(System.Logger.Level.INFO, "the bean {0} now gets its messages", name);
+            }
+        }
+        return !closed;
     }
 
     /* The beans of a cluster are one bean: they share a durable subscription, whatever its kind. */
@@ -121,6 +160,9 @@ final class Activation {
     }
 
     private synchronized void retryLater(JMSException why) {
+        if (closed) {
+            return;
+        }
         if (!String.valueOf(why.getErrorCode()).equals(failure)) {
             failure = String.valueOf(why.getErrorCode());
             boolean awaitsNode = bean.login().isLocal() && NodeRegistry.current().isEmpty();
@@ -134,22 +176,17 @@ final class Activation {
                     name,
                     why.getMessage());
         }
-        scope.threads().after(RETRY, () -> scope.threads().execute(this::retry));
-    }
-
-    private void retry() {
-        open().ifPresent(this::retryLater);
-    }
-
-    /** Opens the consumer now, if it is one of the node of this server and is not open. */
-    synchronized void catchUp() {
-        if (!bean.login().isLocal()) {
-            return;
+        if (!retrying) {
+            retrying = true;
+            scope.threads().after(RETRY, this::retry);
         }
+    }
+
+    private synchronized void retry() {
+        retrying = false;
         if (pool == null) {
-            open();
-        } else {
-            pool.reopen();
+            // An attempt that is under way may have failed already, and left its retry to this one.
+            attempt.thenRun(this::open);
         }
     }
 

@@ -2,13 +2,20 @@ package io.mpreg.jms.adapter;
 
 import io.mpreg.api.spi.MpregNode;
 import io.mpreg.api.spi.NodeRegistry;
+import io.mpreg.jms.link.LocalLink;
 import jakarta.jms.JMSException;
 import jakarta.resource.spi.ActivationSpec;
 import jakarta.resource.spi.endpoint.MessageEndpointFactory;
 import java.lang.ref.WeakReference;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 
 /**
  * The active message-driven beans of an adapter.
@@ -17,18 +24,51 @@ import java.util.concurrent.ConcurrentHashMap;
  */
 final class Activations {
 
+    /** The time for which a deployment waits for a consumer, so that it usually finds it open. */
+    private static final Duration DEPLOYMENT = Duration.ofSeconds(2);
+
     private final Map<Key, Activation> active = new ConcurrentHashMap<>();
 
     /** The node that all beans have tried; weak, so that a stopped one can be unloaded. */
     private volatile WeakReference<MpregNode> tried = new WeakReference<>(null);
 
+    /** The last attempt that has taken longer than that. Until it ends, no deployment waits. */
+    private volatile CompletableFuture<?> stalled = CompletableFuture.completedFuture(true);
+
+    /**
+     * Begins the deliveries to a bean.
+     *
+     * @throws JMSException if the node at once refuses its selector or its destination
+     */
     void add(MessageEndpointFactory endpoints, ActivationSpec spec, Activation activation)
             throws JMSException {
-        activation.start();
-        Activation former = active.put(new Key(endpoints, spec), activation);
+        remove(endpoints, spec);
+        active.put(new Key(endpoints, spec), activation);
         tried = new WeakReference<>(null);
-        if (former != null) {
-            former.close();
+        CompletableFuture<Optional<JMSException>> attempt = activation.open();
+        if (!stalled.isDone()) {
+            return;
+        }
+        if (!endsWithin(DEPLOYMENT, attempt)) {
+            stalled = attempt;
+            return;
+        }
+        Optional<JMSException> refusal = attempt.join().filter(Activation::isFinal);
+        if (refusal.isPresent()) {
+            remove(endpoints, spec);
+            throw refusal.get();
+        }
+    }
+
+    private static boolean endsWithin(Duration time, CompletableFuture<?> attempt) {
+        try {
+            attempt.get(time.toMillis(), TimeUnit.MILLISECONDS);
+            return true;
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return false;
+        } catch (ExecutionException | TimeoutException e) {
+            return false;
         }
     }
 
@@ -40,13 +80,18 @@ final class Activations {
     }
 
     /**
-     * Opens the consumers of the beans that have waited for a node. An application calls this
+     * Opens the subscriptions of the beans that have waited for a node. An application calls this
      * before it sends, so that its beans do not miss its first publications.
      */
     void catchUp() {
         MpregNode node = NodeRegistry.current().orElse(null);
         if (node != null && node != tried.get()) {
-            active.values().forEach(Activation::catchUp);
+            CompletableFuture<?>[] attempts =
+                    active.values().stream()
+                            .filter(Activation::subscribesHere)
+                            .map(Activation::open)
+                            .toArray(CompletableFuture<?>[]::new);
+            endsWithin(LocalLink.PATIENCE, CompletableFuture.allOf(attempts));
             tried = new WeakReference<>(node);
         }
     }

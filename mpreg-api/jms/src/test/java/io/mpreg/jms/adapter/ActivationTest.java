@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.mpreg.api.queue.QueueStats;
+import io.mpreg.api.spi.MpregNode;
 import io.mpreg.api.spi.NodeRegistry;
 import io.mpreg.jms.MpregConnectionFactory;
 import io.mpreg.jms.RunningNode;
@@ -21,6 +22,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
 import javax.transaction.xa.XAException;
@@ -122,6 +124,29 @@ class ActivationTest {
         adapter.activations().catchUp();
         send(new MpregTopic("orders"), "first");
         assertThat(got(1)).containsExactly("first");
+    }
+
+    @Test
+    void aNodeThatWaitsForItsClusterHoldsUpNoDeployment() throws Exception {
+        CountDownLatch current = new CountDownLatch(1);
+        MpregNode waiting =
+                (MpregNode)
+                        Proxy.newProxyInstance(
+                                getClass().getClassLoader(),
+                                new Class<?>[] {MpregNode.class},
+                                (proxy, method, arguments) -> {
+                                    current.await();
+                                    return method.invoke(node.node(), arguments);
+                                });
+        NodeRegistry.publish(waiting);
+        try {
+            adapter.endpointActivation(bean, spec);
+            current.countDown();
+            send("a");
+            assertThat(got(1)).containsExactly("a");
+        } finally {
+            NodeRegistry.withdraw(waiting);
+        }
     }
 
     @Test
