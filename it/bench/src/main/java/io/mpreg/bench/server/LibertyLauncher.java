@@ -186,6 +186,9 @@ final class LibertyLauncher implements Launcher {
             lines.add(
                     "  <keyStore id=\"defaultKeyStore\" password=\"" + TestUsers.PASSWORD + "\"/>");
             lines.add("  <httpEndpoint id=\"defaultHttpEndpoint\" httpsPort=\"-1\"/>");
+            lines.add(
+                    "  <iiopEndpoint id=\"defaultIiopEndpoint\"><iiopsOptions iiopsPort=\"%s\" sslRef=\"defaultSSLConfig\"/></iiopEndpoint>"
+                            .formatted(spec.port() + 2 * IIOP_OFFSET));
         }
         for (Deployment application : applications) {
             lines.add(
