@@ -8,6 +8,7 @@ import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
+import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import javax.management.JMException;
@@ -106,11 +107,28 @@ public final class EndpointWatch implements AutoCloseable {
 
     private static boolean isPaused(MBeanServer beans, ObjectName endpoints) {
         try {
-            return Boolean.TRUE.equals(beans.getAttribute(endpoints, "Paused"));
+            return Boolean.TRUE.equals(beans.getAttribute(endpoints, "Paused"))
+                    || onlyBeansAreLeft(beans, endpoints);
         } catch (JMException | RuntimeException e) {
             LOG.log(Level.DEBUG, "cannot read whether the endpoints are paused", e);
             return false;
         }
+    }
+
+    /*
+     * Message-driven beans are endpoints too, named application#module#bean. At a shutdown they
+     * do not count as paused until the wait for the connections is over.
+     */
+    private static boolean onlyBeansAreLeft(MBeanServer beans, ObjectName endpoints)
+            throws JMException {
+        List<?> all = (List<?>) beans.invoke(endpoints, "listEndpoints", null, null);
+        List<String> ports =
+                all.stream().map(String::valueOf).filter(name -> !name.contains("#")).toList();
+        Object[] targets = {String.join(",", ports)};
+        String[] signature = {String.class.getName()};
+        return !ports.isEmpty()
+                && ports.size() < all.size()
+                && Boolean.TRUE.equals(beans.invoke(endpoints, "isPaused", targets, signature));
     }
 
     private void schedule() {

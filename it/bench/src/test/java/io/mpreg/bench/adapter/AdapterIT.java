@@ -33,6 +33,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.Timeout;
@@ -229,10 +230,24 @@ class AdapterIT {
 
     @ParameterizedTest
     @EnumSource
-    @Order(Integer.MAX_VALUE)
+    @Order(Integer.MAX_VALUE - 1)
     void beansGoOnAfterARedeploymentOfTheNode(Product product) throws Exception {
         servers.redeploy(nodes.get(product));
         assertThat(run(product, "beanRollsBack")).isEqualTo("[roll back once 2*]");
         assertThat(run(product, "subscriptions")).isEqualTo("[high, low, urgent high]");
+    }
+
+    @Test
+    @Order(Integer.MAX_VALUE)
+    void beansDoNotKeepTheNodeFromNoticingThatLibertyStops() throws Exception {
+        RunningNode node = nodes.get(Product.LIBERTY);
+        try (RemoteMpregClient client = connect(Product.LIBERTY)) {
+            assertThat(client.queues().list()).contains("work");
+            node.stop();
+        }
+        // Liberty reports that it has given up waiting for the connections.
+        assertThat(Files.readString(node.spec().log()))
+                .contains("CWWKE0036I")
+                .doesNotContain("CWWKE1102W");
     }
 }
