@@ -12,6 +12,9 @@
     <classloader commonLibraryRef="mpreg"/>
   </resourceAdapter>
 
+  <!-- Otherwise recovery waits for the first transaction, and the messages of prepared ones stay held until then. -->
+  <transaction recoverOnStartup="true"/>
+
   <!-- This id makes it the default. Sessions outside JTA may be transacted, as with Liberty's own engine. -->
   <jmsConnectionFactory id="DefaultJMSConnectionFactory" jndiName="jms/mpreg">
     <properties.mpreg-jms localTransactions="true"/>

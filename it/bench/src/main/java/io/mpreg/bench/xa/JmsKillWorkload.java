@@ -45,7 +45,7 @@ public final class JmsKillWorkload implements Workload {
     private static final String LIBERTY_DROP_IN =
             """
             <server>
-              <transaction recoverOnStartup="true" heuristicRetryInterval="2s"/>
+              <transaction heuristicRetryInterval="2s"/>
               <executor coreThreads="30"/>
             </server>
             """;

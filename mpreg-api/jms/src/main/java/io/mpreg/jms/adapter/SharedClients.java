@@ -36,6 +36,11 @@ final class SharedClients {
     private final Map<Login, Shared> clients = new HashMap<>();
     private boolean closed;
 
+    SharedClients() {
+        // The timer's thread would keep the class loader of the application that first needs it.
+        threads.after(Duration.ZERO, () -> {});
+    }
+
     /** The users of a client, by how long they wait for the node of this server. */
     enum User {
         /** Waits through a redeployment, and longer while the server starts. */
