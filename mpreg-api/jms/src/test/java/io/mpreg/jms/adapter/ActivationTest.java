@@ -4,9 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.mpreg.api.codec.Codecs;
+import io.mpreg.api.queue.QueueMessage;
 import io.mpreg.api.queue.QueueStats;
 import io.mpreg.api.spi.MpregNode;
 import io.mpreg.api.spi.NodeRegistry;
+import io.mpreg.api.transaction.DeferredOperations;
 import io.mpreg.jms.MpregConnectionFactory;
 import io.mpreg.jms.RunningNode;
 import io.mpreg.jms.destination.MpregQueue;
@@ -16,8 +19,10 @@ import jakarta.jms.JMSContext;
 import jakarta.resource.spi.ActivationSpec;
 import jakarta.resource.spi.BootstrapContext;
 import jakarta.resource.spi.InvalidPropertyException;
+import jakarta.resource.spi.ManagedConnection;
 import jakarta.transaction.TransactionSynchronizationRegistry;
 import java.lang.reflect.Proxy;
+import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -263,6 +268,59 @@ class ActivationTest {
         adapter.endpointActivation(bean, spec);
         assertThat(got(1)).containsExactly("c");
         awaitEmpty();
+    }
+
+    @Test
+    void beansShareASubscriptionIfTheyAskForIt() throws Exception {
+        for (MpregActivationSpec each : List.of(spec, new MpregActivationSpec())) {
+            each.setDestination("news");
+            each.setDestinationType("Topic");
+            each.setShareSubscriptions("true");
+            adapter.endpointActivation(bean, each);
+        }
+        adapter.activations().catchUp();
+        send(new MpregTopic("news"), "a");
+        assertThat(got(1)).containsExactly("a");
+        assertThat(node.client("test").queues().list())
+                .singleElement()
+                .asString()
+                .startsWith("jms.shared.");
+    }
+
+    @Test
+    void aLocalTransactionOfTheServerSendsAsTheIdentityWithItsCommit() throws Exception {
+        MpregManagedConnectionFactory factory = new MpregManagedConnectionFactory();
+        factory.setResourceAdapter(adapter);
+        adapter.setIdentity("ann");
+        adapter.setRoles("mpreg-client, clerk");
+        factory.setUserName("guest");
+        factory.setIgnoreLogins("true");
+        ManagedConnection connection = factory.createManagedConnection(null, null);
+        DeferredOperations operations = new DeferredOperations(Codecs.plain(), Clock.systemUTC());
+        for (String text : List.of("rolled back", "committed")) {
+            connection.getLocalTransaction().begin();
+            try (PooledConnection.Handle handle =
+                    (PooledConnection.Handle) connection.getConnection(null, null)) {
+                handle.use()
+                        .branch()
+                        .orElseThrow()
+                        .add(operations.send("orders", QueueMessage.of(text)));
+            }
+            if (text.equals("committed")) {
+                connection.getLocalTransaction().commit();
+            } else {
+                connection.getLocalTransaction().rollback();
+            }
+        }
+        connection.destroy();
+        assertThat(node.client("test").queues().browse("orders", 10))
+                .singleElement()
+                .satisfies(
+                        sent -> {
+                            assertThat(sent.payload().text()).contains("committed");
+                            assertThat(sent.headers().principal()).contains("ann");
+                            assertThat(sent.headers().roles()).contains("clerk");
+                        });
     }
 
     @Test
