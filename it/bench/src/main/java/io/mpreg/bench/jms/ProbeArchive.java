@@ -1,16 +1,11 @@
 package io.mpreg.bench.jms;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
+import io.mpreg.bench.WebArchive;
 import io.mpreg.bench.server.Product;
 import java.io.IOException;
-import java.nio.file.DirectoryStream;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.zip.ZipEntry;
-import java.util.zip.ZipOutputStream;
 
 /**
  * The WAR of the application for one provider. The copies have the same classes, and their
@@ -21,30 +16,16 @@ import java.util.zip.ZipOutputStream;
 record ProbeArchive(JmsProvider provider, Product product, int concurrency) {
 
     // By name: this process lacks the Jakarta APIs to load the classes.
-    private static final String PACKAGE = ProbeArchive.class.getPackageName() + ".probe.";
+    private static final String PACKAGE = ProbeArchive.class.getPackageName() + ".probe";
 
     /** Writes the application into a folder, and returns its file. */
     Path pack(Path root, Path folder) throws IOException {
-        Path war = folder.resolve(provider.application() + ".war");
-        String classes = PACKAGE.replace('.', '/');
-        try (ZipOutputStream zip = new ZipOutputStream(Files.newOutputStream(war));
-                DirectoryStream<Path> files =
-                        Files.newDirectoryStream(
-                                root.resolve("it/bench/target/classes").resolve(classes))) {
-            for (Path file : files) {
-                zip.putNextEntry(new ZipEntry("WEB-INF/classes/" + classes + file.getFileName()));
-                Files.copy(file, zip);
-            }
-            add(zip, "web.xml", web());
-            add(zip, "ejb-jar.xml", beans());
-            add(zip, "jboss-ejb3.xml", adapterOnWildFly());
-        }
-        return war;
-    }
-
-    private static void add(ZipOutputStream zip, String name, String text) throws IOException {
-        zip.putNextEntry(new ZipEntry("WEB-INF/" + name));
-        zip.write(text.getBytes(UTF_8));
+        return new WebArchive()
+                .typesOf(root, PACKAGE)
+                .text("web.xml", web())
+                .text("ejb-jar.xml", beans())
+                .text("jboss-ejb3.xml", adapterOnWildFly())
+                .writeTo(folder.resolve(provider.application() + ".war"));
     }
 
     private String web() {
@@ -78,7 +59,10 @@ record ProbeArchive(JmsProvider provider, Product product, int concurrency) {
                         """
                                 .formatted(
                                         bean,
-                                        PACKAGE + (part == JmsPart.XA ? "RowBean" : "CountingBean"),
+                                        PACKAGE
+                                                + (part == JmsPart.XA
+                                                        ? ".RowBean"
+                                                        : ".CountingBean"),
                                         activation(part, bean)));
                 transactions.append(
                         """

@@ -3,6 +3,7 @@ package io.mpreg.bench.saga;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.mpreg.bench.Await;
+import io.mpreg.bench.WebArchive;
 import io.mpreg.bench.rig.RigNode;
 import io.mpreg.bench.saga.steps.SagaLog;
 import io.mpreg.bench.server.Servers;
@@ -10,20 +11,15 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
 import java.net.URLConnection;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.zip.ZipEntry;
-import java.util.zip.ZipOutputStream;
 
 /** The WAR with the steps, and its versions on the servers of a rig. */
 final class StepsApplication {
 
-    private static final String PACKAGE = "io/mpreg/bench/saga/steps/";
-    private static final String CLASSES = "WEB-INF/classes/";
+    private static final String PACKAGE = "io.mpreg.bench.saga.steps.";
     private static final int PATIENCE_MS = 5_000;
 
     // By name: this process lacks the Jakarta APIs to load some of them.
@@ -32,8 +28,8 @@ final class StepsApplication {
                     PACKAGE + "StepFunctions",
                     PACKAGE + "StepsVersion",
                     PACKAGE + "SagaLog",
-                    "io/mpreg/history/SagaEntry",
-                    "io/mpreg/history/SagaEntry$Kind");
+                    "io.mpreg.history.SagaEntry",
+                    "io.mpreg.history.SagaEntry$Kind");
 
     private final Path root;
     private final SagaLog log;
@@ -47,25 +43,17 @@ final class StepsApplication {
 
     /** Writes the newest version, and returns its file. */
     Path pack() throws IOException {
-        Path war = log.folder().resolve("steps.war");
-        try (ZipOutputStream zip = new ZipOutputStream(Files.newOutputStream(war))) {
-            for (String type : TYPES) {
-                zip.putNextEntry(new ZipEntry(CLASSES + type + ".class"));
-                try (InputStream in = getClass().getResourceAsStream("/" + type + ".class")) {
-                    Objects.requireNonNull(in, type).transferTo(zip);
-                }
-            }
-            for (String file :
-                    List.of("WEB-INF/beans.xml", "WEB-INF/jboss-deployment-structure.xml")) {
-                zip.putNextEntry(new ZipEntry(file));
-                Files.copy(root.resolve("it/sample/src/main/webapp").resolve(file), zip);
-            }
-            zip.putNextEntry(new ZipEntry(CLASSES + PACKAGE + "folder.txt"));
-            zip.write(log.folder().toAbsolutePath().toString().getBytes(UTF_8));
-            zip.putNextEntry(new ZipEntry(CLASSES + PACKAGE + "version.txt"));
-            zip.write(Integer.toString(version).getBytes(UTF_8));
+        WebArchive war = new WebArchive();
+        for (String type : TYPES) {
+            war.type(type);
         }
-        return war;
+        for (String file : List.of("beans.xml", "jboss-deployment-structure.xml")) {
+            war.file(file, root.resolve("it/sample/src/main/webapp/WEB-INF").resolve(file));
+        }
+        String resources = "classes/" + PACKAGE.replace('.', '/');
+        return war.text(resources + "folder.txt", log.folder().toAbsolutePath().toString())
+                .text(resources + "version.txt", Integer.toString(version))
+                .writeTo(log.folder().resolve("steps.war"));
     }
 
     /** Gives running servers a new version, which they take up by themselves. */

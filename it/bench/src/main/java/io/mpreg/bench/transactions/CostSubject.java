@@ -1,15 +1,11 @@
 package io.mpreg.bench.transactions;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
+import io.mpreg.bench.WebArchive;
 import io.mpreg.bench.server.Database;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
-import java.util.zip.ZipEntry;
-import java.util.zip.ZipOutputStream;
 
 /**
  * A way to send in a transaction. Each is an application, because the configuration is per
@@ -50,25 +46,13 @@ enum CostSubject {
 
     /** Writes the application into a folder, and returns its file. */
     Path pack(Path root, Path folder) throws IOException {
-        Path war = folder.resolve(label() + ".war");
-        try (ZipOutputStream zip = new ZipOutputStream(Files.newOutputStream(war))) {
-            for (String type : List.of("CostServlet", servlet)) {
-                String file = (PROBES + type).replace('.', '/') + ".class";
-                zip.putNextEntry(new ZipEntry("WEB-INF/classes/" + file));
-                Files.copy(root.resolve("it/bench/target/classes").resolve(file), zip);
-            }
-            for (String file :
-                    List.of("WEB-INF/beans.xml", "WEB-INF/jboss-deployment-structure.xml")) {
-                zip.putNextEntry(new ZipEntry(file));
-                Files.copy(root.resolve("it/orders/src/main/webapp").resolve(file), zip);
-            }
-            zip.putNextEntry(
-                    new ZipEntry("WEB-INF/classes/META-INF/microprofile-config.properties"));
-            zip.write(configuration.getBytes(UTF_8));
-            zip.putNextEntry(new ZipEntry("WEB-INF/web.xml"));
-            zip.write(descriptor().getBytes(UTF_8));
+        WebArchive war = new WebArchive().type(PROBES + "CostServlet").type(PROBES + servlet);
+        for (String file : List.of("beans.xml", "jboss-deployment-structure.xml")) {
+            war.file(file, root.resolve("it/orders/src/main/webapp/WEB-INF").resolve(file));
         }
-        return war;
+        return war.text("classes/META-INF/microprofile-config.properties", configuration)
+                .text("web.xml", descriptor())
+                .writeTo(folder.resolve(label() + ".war"));
     }
 
     private String descriptor() {

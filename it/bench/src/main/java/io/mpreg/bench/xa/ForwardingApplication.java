@@ -1,16 +1,10 @@
 package io.mpreg.bench.xa;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
+import io.mpreg.bench.WebArchive;
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Objects;
 import java.util.stream.Collectors;
-import java.util.zip.ZipEntry;
-import java.util.zip.ZipOutputStream;
 
 /** The WAR of the check, with one forwarding bean for each queue. */
 final class ForwardingApplication {
@@ -28,26 +22,20 @@ final class ForwardingApplication {
 
     /** Writes the application into a folder, and returns its file. */
     static Path pack(Path folder, List<String> queues) throws IOException {
-        Path war = folder.resolve("forwarding.war");
-        String file = BEAN.replace('.', '/') + ".class";
-        try (ZipOutputStream zip = new ZipOutputStream(Files.newOutputStream(war));
-                InputStream in = ForwardingApplication.class.getResourceAsStream("/" + file)) {
-            zip.putNextEntry(new ZipEntry("WEB-INF/classes/" + file));
-            Objects.requireNonNull(in, file).transferTo(zip);
-            zip.putNextEntry(new ZipEntry("WEB-INF/beans.xml"));
-            zip.putNextEntry(new ZipEntry("WEB-INF/ejb-jar.xml"));
-            zip.write(
-                    queues.stream()
-                            .map(ForwardingApplication::bean)
-                            .collect(
-                                    Collectors.joining(
-                                            "",
-                                            "<ejb-jar xmlns=\"https://jakarta.ee/xml/ns/jakartaee\""
-                                                    + " version=\"4.0\"><enterprise-beans>",
-                                            "</enterprise-beans></ejb-jar>"))
-                            .getBytes(UTF_8));
-        }
-        return war;
+        String beans =
+                queues.stream()
+                        .map(ForwardingApplication::bean)
+                        .collect(
+                                Collectors.joining(
+                                        "",
+                                        "<ejb-jar xmlns=\"https://jakarta.ee/xml/ns/jakartaee\""
+                                                + " version=\"4.0\"><enterprise-beans>",
+                                        "</enterprise-beans></ejb-jar>"));
+        return new WebArchive()
+                .type(BEAN)
+                .text("beans.xml", "")
+                .text("ejb-jar.xml", beans)
+                .writeTo(folder.resolve("forwarding.war"));
     }
 
     private static String bean(String queue) {
