@@ -117,6 +117,18 @@ public interface TransactionClient {
     }
 
     /**
+     * Returns whether the node in this server has yet to join its cluster after its start, so that
+     * it takes only {@linkplain EarlyOperations early} messages for queues that it does not know.
+     * Once it has joined, the call first waits for the delivery of those. It is false for a client
+     * with a connection, which can turn to another node.
+     *
+     * @since 0.1
+     */
+    default boolean isJoining() {
+        return false;
+    }
+
+    /**
      * Returns the client for branches of distributed transactions.
      *
      * @since 0.1

@@ -23,6 +23,11 @@ import java.util.Set;
 record SystemTargets(DeferredPublications topics, CacheEngine cache, RpcEngine rpc)
         implements OperationTargets {
     @Override
+    public void checkEarly(ClientContext context, Publication publication) {
+        topics.checkEarly(context, publication);
+    }
+
+    @Override
     public Set<String> check(ClientContext context, Publication publication) {
         return topics.check(context, publication);
     }

@@ -29,6 +29,11 @@ public final class DeferredPublications {
         return guaranteed.check(context, publication);
     }
 
+    /** Makes the checks of a publication that do not depend on its receivers. */
+    public void checkEarly(ClientContext context, Publication publication) {
+        guaranteed.checkEarly(context, publication);
+    }
+
     /** Returns the message that a bound queue gets for a publication that has its id. */
     public static QueueMessage copy(Publication publication) {
         return GuaranteedPublisher.copy(publication, publication.messageId().orElseThrow());

@@ -318,15 +318,20 @@ final class ClientSends {
      * of a link queue.
      */
     String checkSend(String queue, QueueMessage message) {
-        authorize(context, queue);
-        SendTerms.of(message, shared);
-        content(message.topic(), message);
+        checkMessage(queue, message);
         if (dependsOnAbsence(queue, message)) {
             topicSending.awaitBindings();
         }
         String destination = destination(queue, message);
         require(destination);
         return destination;
+    }
+
+    /** Makes the checks of a send that do not depend on its queue. */
+    void checkMessage(String queue, QueueMessage message) {
+        authorize(context, queue);
+        SendTerms.of(message, shared);
+        content(message.topic(), message);
     }
 
     /* Checks that a queue exists on any node, and creates it first if the settings allow that. */

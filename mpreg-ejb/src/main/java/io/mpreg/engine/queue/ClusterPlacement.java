@@ -239,6 +239,11 @@ final class ClusterPlacement implements QueuePlacement {
     }
 
     @Override
+    public boolean hasJoined() {
+        return cluster.context.registry().isReady();
+    }
+
+    @Override
     public boolean knowsAll() {
         return cluster.gate.isOpen();
     }

@@ -5,6 +5,8 @@ import io.mpreg.api.Payload;
 import io.mpreg.api.Ulid;
 import io.mpreg.api.queue.Durability;
 import io.mpreg.api.queue.QueueMessage;
+import io.mpreg.api.queue.QueueSpec;
+import io.mpreg.api.queue.QueueType;
 import io.mpreg.api.queue.SendStrategy;
 import io.mpreg.api.queue.temporary.TemporaryQueue;
 import io.mpreg.engine.gate.ClientContext;
@@ -12,6 +14,7 @@ import io.mpreg.engine.queue.cluster.send.ParkedSends;
 import io.mpreg.engine.queue.cluster.send.Parking;
 import io.mpreg.engine.queue.live.AtomicSends;
 import io.mpreg.engine.queue.live.LiveQueue;
+import io.mpreg.engine.queue.live.QueueArguments;
 import io.mpreg.engine.queue.live.QueueContext;
 import io.mpreg.engine.queue.live.QueueSend;
 import io.mpreg.engine.queue.live.SendTerms;
@@ -121,9 +124,38 @@ public final class DeferredSends {
 
     /** Checks a send as a client's queue API does, and reserves its room. */
     public Reservation reserve(ClientContext context, String queue, QueueMessage message) {
-        String destination = sends(context).checkSend(queue, message);
+        String destination = destination(context, queue, message);
         return reserveRoom(
                 destination, entry(destination, queue, Optional.empty(), message), false);
+    }
+
+    /** Checks a send, and returns the name of its queue or of a link queue. */
+    public String destination(ClientContext context, String queue, QueueMessage message) {
+        return sends(context).checkSend(queue, message);
+    }
+
+    /** Makes the checks of a send that do not depend on its queue. */
+    public void checkEarly(ClientContext context, String queue, QueueMessage message) {
+        QueueArguments.check(queue);
+        sends(context).checkMessage(queue, message);
+    }
+
+    /** Creates a missing queue of a type for a client that may send to it. */
+    public void create(ClientContext context, String queue, QueueType type) {
+        if (!placement.exists(queue)) {
+            ClientSends.authorize(context, queue);
+            placement.create(QueueSpec.builder(queue).type(type).build(), context.permissions());
+        }
+    }
+
+    /** Returns whether this node has joined its cluster since its start, or serves without it. */
+    public boolean hasJoined() {
+        return placement.hasJoined();
+    }
+
+    /** Returns whether this node knows all queues and bindings now. */
+    public boolean knowsAll() {
+        return placement.knowsAll();
     }
 
     /** Returns the message as a queue stores it: as it is, unless that is a link queue. */

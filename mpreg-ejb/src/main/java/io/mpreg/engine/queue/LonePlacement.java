@@ -178,6 +178,11 @@ record LonePlacement(ServedQueues served) implements QueuePlacement {
     }
 
     @Override
+    public boolean hasJoined() {
+        return true;
+    }
+
+    @Override
     public boolean knowsAll() {
         return true;
     }

@@ -89,6 +89,9 @@ interface QueuePlacement
     /** Waits for the outcome of a send. */
     <T> T awaitSend(CompletableFuture<T> sent);
 
+    /** Returns whether this node has joined its cluster since its start, or serves without it. */
+    boolean hasJoined();
+
     /** Returns whether this node knows all queues and bindings, and holds no earlier message. */
     boolean knowsAll();
 

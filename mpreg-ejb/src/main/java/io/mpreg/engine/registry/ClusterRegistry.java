@@ -280,10 +280,7 @@ public final class ClusterRegistry implements SharedRegistry, AutoCloseable {
         currency.onCurrent(listener);
     }
 
-    /**
-     * Returns whether the node has been current since its start, or serves without that by its
-     * policy.
-     */
+    @Override
     public boolean isReady() {
         return currency.hasBeenCurrent() || currency.actsAlone();
     }

@@ -6,6 +6,7 @@ import io.mpreg.api.Ulid;
 import io.mpreg.api.rpc.Command;
 import io.mpreg.api.transaction.Branch;
 import io.mpreg.api.transaction.DeferredOperation;
+import io.mpreg.api.transaction.EarlyOperations;
 import io.mpreg.api.transaction.TransactionClient;
 import io.mpreg.api.transaction.TransactionWork;
 import io.mpreg.api.transaction.UndecidedTransaction;
@@ -52,7 +53,16 @@ public final class LocalTransactions implements TransactionClient {
     @Override
     public void check(DeferredOperation operation) {
         table.checkOpen();
-        runner.check(caller, operation);
+        if (EarlyOperations.isMarked(operation)) {
+            runner.admitEarly(caller, operation);
+        } else {
+            runner.check(caller, operation);
+        }
+    }
+
+    @Override
+    public boolean isJoining() {
+        return table.isJoining();
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.mpreg.engine.transaction;
 
 import io.mpreg.api.Correlation;
+import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
 import io.mpreg.api.MpregRequestException;
 import io.mpreg.api.queue.Durability;
@@ -10,6 +11,7 @@ import io.mpreg.api.queue.temporary.TemporaryQueue;
 import io.mpreg.api.topic.Publication;
 import io.mpreg.api.transaction.Acknowledgement;
 import io.mpreg.api.transaction.DeferredOperation;
+import io.mpreg.api.transaction.EarlyOperations;
 import io.mpreg.engine.gate.Action;
 import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.gate.ClientContext;
@@ -130,6 +132,60 @@ final class OperationRunner {
             throw e;
         }
         return admitted;
+    }
+
+    /** Checks an early operation as far as a node can that does not know its cluster. */
+    AdmittedOperation admitEarly(Caller sender, DeferredOperation marked) {
+        ClientContext context = contexts.apply(sender);
+        DeferredOperation operation = stamped(sender, marked);
+        EarlyOperations.created(operation);
+        if (operation instanceof DeferredOperation.Send send) {
+            queues.checkEarly(context, send.queue(), send.message());
+        } else {
+            targets.checkEarly(context, ((DeferredOperation.Publish) operation).publication());
+        }
+        return new AdmittedOperation(operation, List.of());
+    }
+
+    /**
+     * Returns an operation without its early mark, and creates the queue that the mark asks for.
+     */
+    DeferredOperation unmarked(Caller sender, DeferredOperation operation) {
+        if (operation instanceof DeferredOperation.Send send) {
+            EarlyOperations.created(send)
+                    .ifPresent(type -> queues.create(contexts.apply(sender), send.queue(), type));
+        }
+        return EarlyOperations.unmarked(operation);
+    }
+
+    /**
+     * Chooses the queues of an early operation that has committed, and takes their capacity even
+     * beyond the limits. Returns empty if the node cannot tell them yet.
+     */
+    Optional<AdmittedOperation> route(Caller sender, DeferredOperation marked) {
+        if (isDispatched(marked) && !queues.knowsAll()) {
+            return Optional.empty();
+        }
+        List<String> names;
+        try {
+            names = destinations(contexts.apply(sender), unmarked(sender, marked));
+        } catch (MpregException e) {
+            boolean tooManyQueues = isSend(marked) && e.code() == ErrorCode.LIMIT_REACHED;
+            if (TransientRefusals.includes(e) && !tooManyQueues) {
+                return Optional.empty();
+            }
+            // A message for a missing queue is parked, and the second phase reports a publication.
+            names = isSend(marked) ? List.of(marked.target()) : List.of();
+        }
+        return Optional.of(restore(EarlyOperations.unmarked(marked), names));
+    }
+
+    private List<String> destinations(ClientContext context, DeferredOperation operation) {
+        return operation instanceof DeferredOperation.Send send
+                ? List.of(queues.destination(context, send.queue(), send.message()))
+                : List.copyOf(
+                        targets.check(
+                                context, ((DeferredOperation.Publish) operation).publication()));
     }
 
     /**

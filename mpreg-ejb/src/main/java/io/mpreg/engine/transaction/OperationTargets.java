@@ -15,6 +15,9 @@ public interface OperationTargets {
     /** Checks a publication, and returns the names of the queues that get a copy. */
     Set<String> check(ClientContext context, Publication publication);
 
+    /** Makes the checks of a publication that do not depend on its receivers. */
+    void checkEarly(ClientContext context, Publication publication);
+
     /** Returns the message that a bound queue gets for a publication. */
     QueueMessage copy(Publication publication);
 

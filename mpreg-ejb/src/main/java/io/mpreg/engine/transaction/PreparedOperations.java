@@ -5,6 +5,7 @@ import io.mpreg.api.MpregException;
 import io.mpreg.api.Ulid;
 import io.mpreg.api.queue.Durability;
 import io.mpreg.api.transaction.DeferredOperation;
+import io.mpreg.api.transaction.EarlyOperations;
 import io.mpreg.api.transaction.UndecidedTransaction;
 import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.queue.DeferredSends;
@@ -94,7 +95,7 @@ final class PreparedOperations {
             for (DeferredOperation operation : more) {
                 if (!operationIds.contains(operation.id())
                         && !admitted.containsKey(operation.id())) {
-                    AdmittedOperation one = services.runner().admit(sender, operation);
+                    AdmittedOperation one = admit(operation);
                     admitted.put(operation.id(), one);
                     one.sends().forEach(send -> services.store().checkMajority(send, true));
                     byte[] form = noted ? note(one) : null;
@@ -119,6 +120,41 @@ final class PreparedOperations {
         operationIds.addAll(admitted.keySet());
         bytes += reserved;
         return refs.subList(0, leading.size());
+    }
+
+    private AdmittedOperation admit(DeferredOperation operation) {
+        OperationRunner runner = services.runner();
+        if (!EarlyOperations.isMarked(operation)) {
+            return runner.admit(sender, operation);
+        }
+        return services.early().isJoining()
+                ? runner.admitEarly(sender, operation)
+                : runner.admit(sender, runner.unmarked(sender, operation));
+    }
+
+    /** Returns whether the queues of an early operation are yet to be chosen. */
+    boolean isEarly() {
+        for (AdmittedOperation one : operations) {
+            if (EarlyOperations.isMarked(one.operation())) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Chooses the queues of the early operations, and returns whether all have theirs. */
+    boolean route() {
+        for (int i = 0; i < operations.size(); i++) {
+            DeferredOperation operation = operations.get(i).operation();
+            if (EarlyOperations.isMarked(operation)) {
+                Optional<AdmittedOperation> routed = services.runner().route(sender, operation);
+                if (routed.isEmpty()) {
+                    return false;
+                }
+                operations.set(i, routed.get());
+            }
+        }
+        return true;
     }
 
     private static int size(AdmittedOperation one) {
@@ -174,7 +210,8 @@ final class PreparedOperations {
                 continue;
             }
             try {
-                services.runner().dispatch(sender, TimeLeft.of(operation, age));
+                services.runner()
+                        .dispatch(sender, TimeLeft.of(EarlyOperations.unmarked(operation), age));
             } catch (MpregException e) {
                 if (TransientRefusals.includes(e)) {
                     return Optional.of(e);

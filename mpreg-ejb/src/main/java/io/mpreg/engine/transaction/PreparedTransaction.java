@@ -6,6 +6,7 @@ import io.mpreg.api.queue.Durability;
 import io.mpreg.api.transaction.Acknowledgement;
 import io.mpreg.api.transaction.BranchState;
 import io.mpreg.api.transaction.DeferredOperation;
+import io.mpreg.api.transaction.EarlyOperations;
 import io.mpreg.api.transaction.TransactionWork;
 import io.mpreg.api.transaction.UndecidedTransaction;
 import io.mpreg.engine.gate.Caller;
@@ -14,6 +15,7 @@ import io.mpreg.engine.queue.spi.hold.HoldId;
 import io.mpreg.engine.queue.spi.hold.HoldPart;
 import io.mpreg.engine.transaction.TransactionNotes.Mark;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -26,7 +28,8 @@ import org.jspecify.annotations.Nullable;
  * <pre>
  * state        a restart     commit, retry                                rollback
  * PREPARING    ROLLED_BACK   as in PREPARED                               ROLLED_BACK
- * PREPARED     waits         QUEUED; DECIDED if the queues' write fails   ROLLED_BACK
+ * PREPARED     waits         QUEUED; DECIDED if the queues' write fails,  ROLLED_BACK
+ *                            or an operation is early
  * DECIDED      goes on       QUEUED                                       conflict
  * QUEUED       goes on       COMMITTED once all is dispatched             conflict
  * COMMITTED    goes on       nothing                                      conflict
@@ -57,6 +60,10 @@ final class PreparedTransaction {
             return isCommitted() || this == ROLLED_BACK;
         }
     }
+
+    static final Comparator<PreparedTransaction> OLDEST_FIRST =
+            Comparator.<PreparedTransaction>comparingLong(one -> one.since)
+                    .thenComparing(one -> one.id);
 
     final Ulid id;
     final Caller sender;
@@ -179,7 +186,9 @@ final class PreparedTransaction {
         boolean ready = isBranch() && !holds;
         // A restart rolls an undecided atomic commit back, so it needs no notes of its sends.
         boolean direct =
-                !isBranch() && work.operations().stream().allMatch(OperationRunner::isSend);
+                !isBranch()
+                        && work.operations().stream().allMatch(OperationRunner::isSend)
+                        && work.operations().stream().noneMatch(EarlyOperations::isMarked);
         List<byte[]> leading =
                 direct && !holds
                         ? List.of()
@@ -278,6 +287,10 @@ final class PreparedTransaction {
         commitTried = head.isPresent();
         long age = now - committedAt;
         if (state != State.QUEUED && state != State.COMMITTED) {
+            if (operations.isEarly()) {
+                decide();
+                return Optional.empty();
+            }
             try {
                 storeDecision(age);
             } catch (MpregException e) {
@@ -285,10 +298,7 @@ final class PreparedTransaction {
                     commitTried = triedBefore || e.details().containsKey(QueueStore.MAY_BE_STORED);
                     throw e;
                 }
-                if (state != State.DECIDED) {
-                    mark(Mark.COMMITTED);
-                    state = State.DECIDED;
-                }
+                decide();
                 return Optional.of(e);
             }
             state = State.QUEUED;
@@ -300,6 +310,23 @@ final class PreparedTransaction {
             state = State.COMMITTED;
         }
         return delay;
+    }
+
+    private void decide() {
+        if (state != State.DECIDED) {
+            mark(Mark.COMMITTED);
+            state = State.DECIDED;
+        }
+    }
+
+    /** Returns whether it has committed, and waits until the node has joined its cluster. */
+    synchronized boolean isEarly() {
+        return state == State.DECIDED && operations.isEarly();
+    }
+
+    /** Chooses the queues of its early operations, and returns whether the commit can go on. */
+    synchronized boolean route() {
+        return operations.route();
     }
 
     /* With a head, other queues and a transaction manager act on the decision, so it is forced. */

@@ -62,6 +62,7 @@ public final class TransactionEngine implements AutoCloseable {
                         queues.holds(),
                         new TransactionMembers(cluster, node),
                         new TransactionMemory(memory, account),
+                        new EarlyCommits(store),
                         new DeliveredIds(account, memory.limit()),
                         new LongAdder());
         table = new TransactionTable(services, platform);

@@ -20,6 +20,7 @@ record TransactionServices(
         QueueHolds holds,
         TransactionMembers members,
         TransactionMemory memory,
+        EarlyCommits early,
         DeliveredIds executed,
         LongAdder dropped) {
 

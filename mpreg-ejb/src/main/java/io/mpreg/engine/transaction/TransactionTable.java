@@ -13,7 +13,6 @@ import io.mpreg.engine.transaction.PreparedTransaction.State;
 import io.mpreg.wire.transaction.BranchForms;
 import java.time.Duration;
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -155,6 +154,9 @@ final class TransactionTable {
     void resume(PreparedTransaction transaction) {
         open.put(transaction.id, new Open(transaction, after(Duration.ZERO)));
         transaction.recovered();
+        if (transaction.isEarly()) {
+            services.early().add(transaction);
+        }
         if (!transaction.isIdle()) {
             sweepLater();
         }
@@ -200,8 +202,29 @@ final class TransactionTable {
             }
             throw e;
         }
+        synchronized (transaction) {
+            if (transaction.isEarly()) {
+                services.early().add(transaction);
+            }
+        }
         conclude(transaction);
         delay.ifPresent(reason -> retryLater(transaction, reason, MAX_DOUBLINGS));
+    }
+
+    /** Returns whether early operations have to wait; first delivers those that need not. */
+    boolean isJoining() {
+        services.early().forward(this::deliverEarly, true);
+        return services.early().isJoining();
+    }
+
+    private boolean deliverEarly(PreparedTransaction transaction) {
+        synchronized (transaction) {
+            if (closed || !transaction.route()) {
+                return false;
+            }
+            attend(transaction);
+            return transaction.state() != State.DECIDED;
+        }
     }
 
     void rollback(PreparedTransaction transaction) {
@@ -288,7 +311,10 @@ final class TransactionTable {
     /** Returns the number of transactions that wait for a retry. */
     long delayed() {
         return open.values().stream()
-                .filter(entry -> entry.failures.get() > 0 && !entry.transaction.isIdle())
+                .filter(
+                        entry ->
+                                (entry.failures.get() > 0 && !entry.transaction.isIdle())
+                                        || services.early().contains(entry.transaction))
                 .count();
     }
 
@@ -323,14 +349,13 @@ final class TransactionTable {
 
     private void sweep() {
         try {
+            services.early().forward(this::deliverEarly, false);
             long now = platform.clock().nanos();
             List<PreparedTransaction> due =
                     open.values().stream()
                             .filter(entry -> now - entry.due >= 0 && !entry.transaction.isIdle())
                             .map(entry -> entry.transaction)
-                            .sorted(
-                                    Comparator.<PreparedTransaction>comparingLong(one -> one.since)
-                                            .thenComparing(one -> one.id))
+                            .sorted(PreparedTransaction.OLDEST_FIRST)
                             .toList();
             for (PreparedTransaction transaction : due) {
                 if (!closed) {

@@ -4,10 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.mpreg.api.cache.CacheClient;
+import io.mpreg.api.codec.Codecs;
 import io.mpreg.api.monitor.MonitorEvent;
+import io.mpreg.api.queue.QueueClient;
 import io.mpreg.api.queue.QueueMessage;
 import io.mpreg.api.queue.QueueSpec;
 import io.mpreg.api.rpc.FunctionSpec;
+import io.mpreg.bench.WebArchive;
 import io.mpreg.client.MpregClients;
 import io.mpreg.client.RemoteMpregClient;
 import io.mpreg.client.RemoteOptions;
@@ -32,6 +35,7 @@ import java.util.function.Function;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 
 /**
  * A secured cluster of Open Liberty and WildFly, with the EAR that the whole build has just made.
@@ -50,7 +54,11 @@ class MixedClusterIT {
 
     @Test
     @Timeout(400)
-    void allSystemsCrossInBothDirectionsUntilOneLeaves() throws Exception {
+    void allSystemsCrossInBothDirectionsUntilOneLeaves(@TempDir Path folder) throws Exception {
+        Path war =
+                new WebArchive()
+                        .type(StartupSender.class.getName())
+                        .writeTo(folder.resolve("early.war"));
         List<NodeSpec> specs =
                 ClusterSpecs.of(
                         servers,
@@ -62,7 +70,9 @@ class MixedClusterIT {
                         Set.of(Application.MPREG));
         for (NodeSpec spec : specs) {
             servers.install(
-                    spec, new ServerSetup(Optional.empty(), List.of(), ServerSetup.Profile.LEAN));
+                    spec,
+                    new ServerSetup(Optional.empty(), List.of(), ServerSetup.Profile.LEAN)
+                            .withJms(List.of(war)));
         }
         nodes.addAll(
                 servers.run(specs, spec -> List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC")));
@@ -80,6 +90,7 @@ class MixedClusterIT {
                     .startsWith("A web page cannot join");
         }
         NodeProbe.awaitCluster(specs);
+        receiveStartupMessages(specs.get(0));
         cross(specs.get(0), specs.get(1));
         cross(specs.get(1), specs.get(0));
         useTicket(specs.get(0), specs.get(1));
@@ -91,6 +102,21 @@ class MixedClusterIT {
                 TimeUnit.MILLISECONDS.sleep(50);
             }
             assertThat(probe.members()).containsExactly("mixed1");
+        }
+    }
+
+    private static void receiveStartupMessages(NodeSpec node) throws Exception {
+        try (RemoteMpregClient client = connect(node)) {
+            QueueClient queues = client.queues();
+            await(
+                    "both servers' messages have come",
+                    () ->
+                            queues.list().contains("started")
+                                    && queues.browse("started", 9).size() >= 4);
+            assertThat(queues.browse("started", 9))
+                    .map(one -> Codecs.plain().<String>decode(one.payload(), String.class))
+                    .startsWith("plain")
+                    .containsExactlyInAnyOrder("plain", "committed", "plain", "committed");
         }
     }
 

@@ -6,6 +6,8 @@ import io.mpreg.api.queue.QueueMessage;
 import io.mpreg.api.topic.Publication;
 import io.mpreg.api.topic.TopicClient;
 import io.mpreg.api.transaction.DeferredOperation;
+import io.mpreg.api.transaction.EarlyOperations;
+import io.mpreg.api.transaction.TransactionWork;
 import io.mpreg.jms.destination.MpregDestination;
 import io.mpreg.jms.link.ConnectionScope;
 import io.mpreg.jms.message.OutgoingMessage;
@@ -17,11 +19,13 @@ import jakarta.jms.DeliveryMode;
 import jakarta.jms.JMSException;
 import jakarta.jms.Message;
 import jakarta.jms.Session;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The sending side of a session: a message goes to the node at once, or into the transaction.
+ * The sending side of a session: a message goes to the node at once, or into the transaction. While
+ * the node in this server has yet to join its cluster, only a transaction can hold a message.
  *
  * <p><b>Threads.</b> Thread-safe.
  */
@@ -39,15 +43,31 @@ record Sender(ConnectionScope scope, Sources sources, SessionWork work, AsyncSen
             @Nullable CompletionListener listener)
             throws JMSException {
         OutgoingMessage outgoing = OutgoingMessage.of(message, to, terms);
-        sources.prepare(to);
+        boolean early = !to.isTemporary() && scope.client().transactions().isJoining();
+        if (!early) {
+            sources.prepare(to);
+        }
         if (listener == null) {
             // It must not overtake.
             asyncSends.awaitAnswers();
         } else {
             asyncSends.awaitRoom();
         }
-        if (work.mode() == Session.SESSION_TRANSACTED) {
-            work.defer(deferred(to, outgoing));
+        boolean transacted = work.mode() == Session.SESSION_TRANSACTED;
+        if (transacted || early) {
+            DeferredOperation operation = deferred(to, outgoing);
+            if (early) {
+                operation = EarlyOperations.mark(operation, sources.createdType());
+            }
+            if (transacted) {
+                work.defer(operation);
+            } else {
+                scope.client()
+                        .transactions()
+                        .execute(
+                                scope.operations().nextId(),
+                                new TransactionWork(List.of(operation), List.of()));
+            }
             if (listener != null) {
                 asyncSends.add(
                         CompletableFuture.completedFuture(true),

@@ -11,6 +11,7 @@ import io.mpreg.jms.error.JmsErrors;
 import io.mpreg.jms.link.ConnectionScope;
 import jakarta.jms.InvalidDestinationException;
 import jakarta.jms.JMSException;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,6 +23,9 @@ public final class Sources {
 
     /** The header that names the client or connection of a publication, for {@code noLocal}. */
     public static final String ORIGIN = "mpreg.jms.origin";
+
+    /** A queue that a send creates would ignore priorities. */
+    private static final QueueType CREATED = QueueType.PRIORITY;
 
     private final ConnectionScope scope;
     private final String clientId;
@@ -60,7 +64,11 @@ public final class Sources {
         }
     }
 
-    /* A queue that a send creates would ignore priorities. */
+    /** Returns the type of the queues that this connection creates, if it does. */
+    public Optional<QueueType> createdType() {
+        return scope.options().createQueues() ? Optional.of(CREATED) : Optional.empty();
+    }
+
     private void create(String queue) {
         if (!scope.options().createQueues() || TemporaryQueue.isTemporary(queue)) {
             return;
@@ -68,7 +76,7 @@ public final class Sources {
         try {
             QueueClient queues = scope.queues();
             if (queues.info(queue).isEmpty()) {
-                queues.create(QueueSpec.builder(queue).type(QueueType.PRIORITY).build());
+                queues.create(QueueSpec.builder(queue).type(CREATED).build());
             }
         } catch (MpregException e) {
             // A user may be allowed to send or consume, but not to look or create.

@@ -24,6 +24,11 @@ final class InjectedTransactions implements TransactionClient {
     }
 
     @Override
+    public boolean isJoining() {
+        return current().isJoining();
+    }
+
+    @Override
     public void check(DeferredOperation operation) {
         current().check(operation);
     }

@@ -260,6 +260,11 @@ public final class GuaranteedPublisher {
                 : bound(message, queue -> context.permissions().isDenied(Action.SEND, queue));
     }
 
+    /** Makes the checks of a publication that do not depend on its receivers. */
+    public void checkEarly(ClientContext context, Publication publication) {
+        publisher.message(context, publication);
+    }
+
     /** Returns the message that a bound queue gets. */
     public static QueueMessage copy(Publication publication, Ulid id) {
         CopyOptions options = publication.copies();

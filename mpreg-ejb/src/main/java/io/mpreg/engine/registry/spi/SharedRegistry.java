@@ -16,6 +16,12 @@ public interface SharedRegistry extends Registry {
      */
     boolean isStarting();
 
+    /**
+     * Returns whether the node has been current since its start, or serves without that by its
+     * policy.
+     */
+    boolean isReady();
+
     /** Returns whether a change would now be agreed on by the cluster. */
     boolean isWritable();
 

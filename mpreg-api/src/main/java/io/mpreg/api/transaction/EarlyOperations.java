@@ -1,0 +1,107 @@
+package io.mpreg.api.transaction;
+
+import io.mpreg.api.Headers;
+import io.mpreg.api.MpregRequestException;
+import io.mpreg.api.queue.QueueType;
+import io.mpreg.api.queue.temporary.TemporaryQueue;
+import java.util.Arrays;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+
+/**
+ * The mark of a send or publication that a node takes before it has joined its cluster. An
+ * application needs it to send while it starts, because its server may open the cluster's port only
+ * afterwards:
+ *
+ * <pre>{@code
+ * DeferredOperation send = operations.send("orders", QueueMessage.of(order));
+ * if (transactions.isJoining()) {
+ *     send = EarlyOperations.mark(send, Optional.empty());
+ * }
+ * transactions.execute(operations.nextId(), new TransactionWork(List.of(send), List.of()));
+ * }</pre>
+ *
+ * <p>The node checks permissions and sizes, and keeps the committed transaction on its own disk,
+ * also if the queue has replicas. Once it has joined, it chooses the queues and delivers such
+ * transactions in order, even to a full queue.
+ *
+ * @since 0.1
+ */
+public final class EarlyOperations {
+
+    /** The header that carries the mark. Receivers do not get it. */
+    public static final String HEADER = "mpreg.early";
+
+    private static final String ANY_TYPE = "true";
+
+    private EarlyOperations() {}
+
+    /**
+     * Marks a send or a publication. Other operations and sends to temporary queues stay as they
+     * are.
+     *
+     * @param created the type of the send's queue if it is missing; empty for the node's default
+     */
+    public static DeferredOperation mark(DeferredOperation operation, Optional<QueueType> created) {
+        String value = created.map(QueueType::name).orElse(ANY_TYPE);
+        return withHeaders(operation, headers -> headers.with(HEADER, value));
+    }
+
+    /** Returns whether an operation has the mark. */
+    public static boolean isMarked(DeferredOperation operation) {
+        return headers(operation).get(HEADER).isPresent();
+    }
+
+    /** Returns an operation without the mark. */
+    public static DeferredOperation unmarked(DeferredOperation operation) {
+        return isMarked(operation)
+                ? withHeaders(operation, headers -> headers.without(HEADER))
+                : operation;
+    }
+
+    /**
+     * Returns the type that the mark names for a missing queue.
+     *
+     * @throws MpregRequestException if it names an unknown one
+     */
+    public static Optional<QueueType> created(DeferredOperation operation) {
+        return headers(operation)
+                .get(HEADER)
+                .filter(value -> !value.equals(ANY_TYPE))
+                .map(EarlyOperations::type);
+    }
+
+    private static QueueType type(String name) {
+        try {
+            return QueueType.valueOf(name);
+        } catch (IllegalArgumentException e) {
+            throw MpregRequestException.field(
+                    "headers",
+                    HEADER + " must be true or one of " + Arrays.toString(QueueType.values()));
+        }
+    }
+
+    private static Headers headers(DeferredOperation operation) {
+        if (operation instanceof DeferredOperation.Publish publish) {
+            return publish.publication().headers();
+        }
+        return operation instanceof DeferredOperation.Send send
+                        && !TemporaryQueue.isTemporary(send.queue())
+                ? send.message().headers()
+                : Headers.NONE;
+    }
+
+    private static DeferredOperation withHeaders(
+            DeferredOperation operation, UnaryOperator<Headers> change) {
+        Headers headers = change.apply(headers(operation));
+        if (operation instanceof DeferredOperation.Publish publish) {
+            return new DeferredOperation.Publish(
+                    publish.id(), publish.publication().headers(headers));
+        }
+        return operation instanceof DeferredOperation.Send send
+                        && !TemporaryQueue.isTemporary(send.queue())
+                ? new DeferredOperation.Send(
+                        send.id(), send.queue(), send.message().headers(headers))
+                : operation;
+    }
+}
