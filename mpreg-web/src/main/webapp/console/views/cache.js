@@ -15,6 +15,7 @@ export const REGION_COLUMNS = [
   numeric("Hits", "hitRate", percent),
   numeric("Reads /s", "requestsPerSecond"),
   numeric("Evicted", "evictions"),
+  numeric("Refused", "refusals"),
   numeric("Invalidated", "invalidations"),
   derived("Nodes", (row) => list(row.nodes)),
 ];
@@ -43,9 +44,7 @@ function Entry({ address }) {
   return html`<${Resource} from=${withQuery(address, { payload })}>${view}<//>`;
 }
 
-function Settings({ address }) {
-  // A user may read a region without the right to list it.
-  const settings = useResource(address, 30_000).data;
+function Settings({ settings }) {
   return (
     settings &&
     html`<div class="panel padded">
@@ -58,6 +57,7 @@ function Settings({ address }) {
         "Refresh after": duration(settings.refreshAfterMs),
         Conflicts: settings.conflict,
         "Without a majority": settings.withoutMajority,
+        Guarded: settings.guarded ? "Only one application in the server sees its keys and values" : undefined,
       })}
     </div>`
   );
@@ -66,6 +66,12 @@ function Settings({ address }) {
 export function Region({ name, query: { key } }) {
   const address = path`regions/${name}`;
   const may = useResource(path`me?name=${name}`, 30_000).data?.may ?? [];
+  // A user may read a region without the right to list it.
+  const settings = useResource(address, 30_000).data;
+  if (name.startsWith("mpreg.guarded.")) {
+    return html`<h1>${name}</h1>
+      <div><${Settings} settings=${settings} /></div>`;
+  }
   // A field drops line breaks and outer blanks, which would make the shown key another one.
   const exact = (value) => (value === key?.replace(/[\r\n]/g, "").trim() ? key : value);
   const invalidate = action("Invalidate", {
@@ -80,7 +86,7 @@ export function Region({ name, query: { key } }) {
       ${may.includes("cache-write") && invalidate}
     </form>
     <div>${key && html`<${Entry} key=${key} address=${address + path`/entries/${key}`} />`}</div>
-    <div><${Settings} address=${address} /></div>
+    <div><${Settings} settings=${settings} /></div>
     <${List} title="Keys on this node" from="${address}/entries" filter="Key pattern" ordered
       columns=${[derived("Key", (listed) => html`<a href=${href("cache", name, { key: listed })}>${listed}</a>`)]} />`;
 }

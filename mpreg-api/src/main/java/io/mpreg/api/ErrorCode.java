@@ -67,7 +67,9 @@ public enum ErrorCode {
     PROTOCOL("MPREG-4001"),
 
     /** A message selector is malformed, or exceeds a limit. */
-    BAD_SELECTOR("MPREG-1422");
+    BAD_SELECTOR("MPREG-1422"),
+    /** A cache region that never evicts has no room for a write. */
+    REGION_FULL("MPREG-1507");
 
     private static final Map<String, ErrorCode> BY_ID = new HashMap<>();
 

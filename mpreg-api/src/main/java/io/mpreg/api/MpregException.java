@@ -101,7 +101,8 @@ public class MpregException extends RuntimeException {
                     new MpregRequestException(code, message, details, cause);
             case NOT_AUTHENTICATED, FORBIDDEN ->
                     new MpregAccessException(code, message, details, cause);
-            case LIMIT_REACHED -> new MpregLimitException(code, message, details, cause);
+            case LIMIT_REACHED, REGION_FULL ->
+                    new MpregLimitException(code, message, details, cause);
             case UNAVAILABLE -> new MpregUnavailableException(code, message, details, cause);
             case BAD_CONFIGURATION -> new MpregConfigException(code, message, details, cause);
             case STORAGE, STORAGE_CORRUPT, STORAGE_LOCKED, STORAGE_FULL ->

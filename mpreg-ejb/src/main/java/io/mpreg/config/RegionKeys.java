@@ -2,18 +2,14 @@ package io.mpreg.config;
 
 import io.mpreg.api.MpregRequestException;
 import io.mpreg.api.cache.RegionSpec;
-import io.mpreg.wire.DurationText;
-import io.mpreg.wire.SizeText;
+import io.mpreg.engine.cache.spi.CacheSettings;
 import io.mpreg.wire.name.NameGrammar;
 import io.mpreg.wire.text.ListText;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
-import java.util.Set;
 
-/** The key {@code mpreg.cache.regions}: comma-separated regions, each a name and its options. */
+/** The keys for the settings of regions: those that the node creates, and the default policy. */
 final class RegionKeys {
     private static final String KEY = "mpreg.cache.regions";
     private static final String FORM =
@@ -58,44 +54,20 @@ final class RegionKeys {
         return all;
     }
 
-    private static RegionSpec spec(List<String> options) {
-        RegionSpec spec = RegionSpec.defaults();
-        Set<String> seen = new HashSet<>();
-        for (String word : options) {
-            int at = word.indexOf('=');
-            String option = word.substring(0, Math.max(0, at)).toLowerCase(Locale.ROOT);
-            if (!seen.add(option)) {
-                throw new IllegalArgumentException("'" + option + "' is set twice");
-            }
-            try {
-                spec = with(spec, option, word.substring(at + 1));
-            } catch (IllegalArgumentException | ArithmeticException e) {
-                throw new IllegalArgumentException(
-                        "'" + word + "' is no option with a valid value", e);
-            }
+    /** Reads the default policy, which must evict: the node's own regions rely on that. */
+    static RegionSpec.Policy defaultPolicy(ConfigReader keys, RegionSpec.Policy preset) {
+        RegionSpec.Policy policy = keys.choice("mpreg.cache.policy", preset);
+        if (policy == RegionSpec.Policy.NO_EVICTION) {
+            keys.problem(
+                    "mpreg.cache.policy cannot be NO_EVICTION; choose that for single regions, in "
+                            + KEY);
         }
+        return policy;
+    }
+
+    private static RegionSpec spec(List<String> options) {
+        RegionSpec spec = RegionSpec.defaults().with(String.join(" ", options));
+        CacheSettings.check(spec);
         return spec;
-    }
-
-    private static RegionSpec with(RegionSpec spec, String option, String value) {
-        return switch (option) {
-            case "mode" -> spec.mode(ValueParser.constant(RegionSpec.Mode.class, value));
-            case "policy" -> spec.policy(ValueParser.constant(RegionSpec.Policy.class, value));
-            case "max-entries" -> spec.maxEntries(positive(Long.parseLong(value)));
-            case "max-bytes" -> spec.maxBytes(positive(SizeText.of(value)));
-            case "ttl" -> spec.timeToLive(DurationText.of(value));
-            case "max-idle" -> spec.maxIdle(DurationText.of(value));
-            case "refresh-after" -> spec.refreshAfter(DurationText.of(value));
-            case "conflict" ->
-                    spec.conflict(ValueParser.constant(RegionSpec.Conflict.class, value));
-            case "without-majority" ->
-                    spec.withoutMajority(
-                            ValueParser.constant(RegionSpec.WithoutMajority.class, value));
-            default -> throw new IllegalArgumentException(option);
-        };
-    }
-
-    private static long positive(long value) {
-        return ValueParser.within(value, 1, Long.MAX_VALUE);
     }
 }

@@ -140,7 +140,7 @@ final class SystemKeys {
                         CacheRules::triggers),
                 coordination(preset.coordination()),
                 keys.choice("mpreg.cache.mode", preset.mode()),
-                keys.choice("mpreg.cache.policy", preset.policy()),
+                RegionKeys.defaultPolicy(keys, preset.policy()),
                 keys.choice("mpreg.cache.conflict", preset.conflict()),
                 RegionKeys.read(keys, maxRegions));
     }

@@ -40,6 +40,13 @@ class RegionKeysTest {
         assertThat(keys.problems()).isEmpty();
     }
 
+    @Test
+    void theDefaultPolicyMustEvict() {
+        ConfigReader keys = keys("NO_EVICTION");
+        RegionKeys.defaultPolicy(keys, RegionSpec.Policy.LRU);
+        assertThat(keys.problems()).singleElement().asString().contains("mpreg.cache.policy");
+    }
+
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
@@ -51,6 +58,7 @@ class RegionKeysTest {
                 "r REPLICATED | 'REPLICATED'",
                 "r ttl=1h ttl=2h | 'ttl' is set twice",
                 "r ttl=1h, mode=LOCAL | region 'mode=LOCAL'",
+                "r policy=no-eviction mode=invalidation | choose REPLICATED or LOCAL",
                 "r, r | region 'r' twice",
                 "a, b, c | max-regions is 2"
             })

@@ -9,6 +9,7 @@ package io.mpreg.api.cache;
  * @param evictions the number of entries evicted
  * @param memoryEvictions the evictions caused by the node's memory budget rather than the region's
  *     capacity
+ * @param refusals the writes that a region which never evicts had no room for
  * @since 0.1
  */
 public record CacheStats(
@@ -22,7 +23,36 @@ public record CacheStats(
         long evictions,
         long expirations,
         long invalidations,
-        long memoryEvictions) {
+        long memoryEvictions,
+        long refusals) {
+
+    /** Creates statistics without refusals. */
+    public CacheStats(
+            long hits,
+            long misses,
+            double hitRate,
+            long size,
+            long bytes,
+            long loads,
+            double averageLoadMs,
+            long evictions,
+            long expirations,
+            long invalidations,
+            long memoryEvictions) {
+        this(
+                hits,
+                misses,
+                hitRate,
+                size,
+                bytes,
+                loads,
+                averageLoadMs,
+                evictions,
+                expirations,
+                invalidations,
+                memoryEvictions,
+                0);
+    }
 
     /** Creates statistics without memory evictions. */
     public CacheStats(

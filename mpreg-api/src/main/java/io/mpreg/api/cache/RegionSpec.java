@@ -1,7 +1,12 @@
 package io.mpreg.api.cache;
 
+import io.mpreg.wire.DurationText;
+import io.mpreg.wire.SizeText;
+import io.mpreg.wire.text.ListText;
 import java.time.Duration;
 import java.util.EnumSet;
+import java.util.HashSet;
+import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -79,7 +84,14 @@ public record RegionSpec(
         /** Evicts entries without dependents first. */
         DEPENDENCY_AWARE,
         /** Evicts the entry that expires first. */
-        TTL
+        TTL,
+        /**
+         * Evicts nothing. A write that finds no room in the region or in the node's memory fails
+         * with {@link io.mpreg.api.ErrorCode#REGION_FULL}; entries still expire. The mode is {@link
+         * Mode#REPLICATED} where it would default to {@link Mode#INVALIDATION}, which drops entries
+         * and is therefore refused.
+         */
+        NO_EVICTION
     }
 
     /** The rule for concurrent writes of a key on different nodes of a replicated region. */
@@ -207,7 +219,7 @@ public record RegionSpec(
     }
 
     public RegionSpec mode(Mode value) {
-        return with(
+        return copy(
                 next -> {
                     next.mode = value;
                     next.chosen = plus(chosen, Choice.MODE);
@@ -215,7 +227,7 @@ public record RegionSpec(
     }
 
     public RegionSpec policy(Policy value) {
-        return with(
+        return copy(
                 next -> {
                     next.policy = value;
                     next.chosen = plus(chosen, Choice.POLICY);
@@ -223,23 +235,23 @@ public record RegionSpec(
     }
 
     public RegionSpec maxEntries(long entries) {
-        return with(next -> next.maxEntries = OptionalLong.of(entries));
+        return copy(next -> next.maxEntries = OptionalLong.of(entries));
     }
 
     public RegionSpec maxBytes(long bytes) {
-        return with(next -> next.maxBytes = OptionalLong.of(bytes));
+        return copy(next -> next.maxBytes = OptionalLong.of(bytes));
     }
 
     public RegionSpec timeToLive(Duration life) {
-        return with(next -> next.timeToLive = Optional.of(life));
+        return copy(next -> next.timeToLive = Optional.of(life));
     }
 
     public RegionSpec maxIdle(Duration idle) {
-        return with(next -> next.maxIdle = Optional.of(idle));
+        return copy(next -> next.maxIdle = Optional.of(idle));
     }
 
     public RegionSpec conflict(Conflict rule) {
-        return with(
+        return copy(
                 next -> {
                     next.conflict = rule;
                     next.chosen = plus(chosen, Choice.CONFLICT);
@@ -247,11 +259,59 @@ public record RegionSpec(
     }
 
     public RegionSpec refreshAfter(Duration age) {
-        return with(next -> next.refreshAfter = Optional.of(age));
+        return copy(next -> next.refreshAfter = Optional.of(age));
     }
 
     public RegionSpec withoutMajority(WithoutMajority rule) {
-        return with(next -> next.withoutMajority = rule);
+        return copy(next -> next.withoutMajority = rule);
+    }
+
+    /**
+     * Returns a copy with settings in the form of {@code mpreg.cache.regions}, such as {@code
+     * mode=REPLICATED max-entries=50000 ttl=1h}. The others stay as they are.
+     *
+     * @throws IllegalArgumentException naming a setting that is unknown, repeated or invalid
+     */
+    public RegionSpec with(String settings) {
+        RegionSpec spec = this;
+        Set<String> seen = new HashSet<>();
+        for (String word : ListText.fields(ListText.joinOptions(settings))) {
+            int at = word.indexOf('=');
+            String option = word.substring(0, Math.max(0, at)).toLowerCase(Locale.ROOT);
+            if (!seen.add(option)) {
+                throw new IllegalArgumentException("'" + option + "' is set twice");
+            }
+            try {
+                spec = spec.withOption(option, word.substring(at + 1));
+            } catch (IllegalArgumentException | ArithmeticException e) {
+                throw new IllegalArgumentException(
+                        "'" + word + "' is no option with a valid value", e);
+            }
+        }
+        return spec;
+    }
+
+    private RegionSpec withOption(String option, String value) {
+        String constant = value.toUpperCase(Locale.ROOT).replace('-', '_');
+        return switch (option) {
+            case "mode" -> mode(Mode.valueOf(constant));
+            case "policy" -> policy(Policy.valueOf(constant));
+            case "max-entries" -> maxEntries(positive(Long.parseLong(value)));
+            case "max-bytes" -> maxBytes(positive(SizeText.of(value)));
+            case "ttl" -> timeToLive(DurationText.of(value));
+            case "max-idle" -> maxIdle(DurationText.of(value));
+            case "refresh-after" -> refreshAfter(DurationText.of(value));
+            case "conflict" -> conflict(Conflict.valueOf(constant));
+            case "without-majority" -> withoutMajority(WithoutMajority.valueOf(constant));
+            default -> throw new IllegalArgumentException(option);
+        };
+    }
+
+    private static long positive(long value) {
+        if (value < 1) {
+            throw new IllegalArgumentException(Long.toString(value));
+        }
+        return value;
     }
 
     private static Set<Choice> plus(Set<Choice> chosen, Choice choice) {
@@ -260,7 +320,7 @@ public record RegionSpec(
         return Set.copyOf(all);
     }
 
-    private RegionSpec with(Consumer<Draft> change) {
+    private RegionSpec copy(Consumer<Draft> change) {
         Draft next = new Draft();
         change.accept(next);
         return new RegionSpec(

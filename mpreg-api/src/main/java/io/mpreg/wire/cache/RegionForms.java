@@ -111,7 +111,10 @@ public final class RegionForms {
             operation(
                     "cache.stats",
                     Nothing.FORM,
-                    Form.builder(CacheStats.class).as("averageLoadMs", ROUNDED).build());
+                    Form.builder(CacheStats.class)
+                            .as("averageLoadMs", ROUNDED)
+                            .omitPreset("refusals")
+                            .build());
 
     public static final Operation<InRegion<Nothing>, Correlated<PeerWarmUp>> WARM =
             operation(

@@ -2,6 +2,7 @@ package io.mpreg.engine.gate;
 
 import io.mpreg.api.ErrorCode;
 import io.mpreg.api.MpregException;
+import io.mpreg.api.cache.GuardedRegions;
 import io.mpreg.engine.topic.TopicName;
 import io.mpreg.engine.topic.TopicPattern;
 import java.util.HashMap;
@@ -86,7 +87,25 @@ public final class Permissions {
 
     /** Returns whether an action is allowed on a topic or name. */
     public boolean allows(Action action, String name) {
-        return unrestricted || grant(action).allows(name) || temporaries.test(name);
+        return (unrestricted || grant(action).allows(name) || temporaries.test(name))
+                && (action != Action.CACHE_WRITE || passesGuard(name));
+    }
+
+    /** Returns whether a region is not guarded, or is guarded for the caller's application. */
+    public boolean passesGuard(String region) {
+        return !GuardedRegions.isGuarded(region)
+                || (caller.origin() == Caller.Origin.LOCAL
+                        && region.startsWith(GuardedRegions.prefix(caller.application())));
+    }
+
+    /** Checks {@link #passesGuard}, which no role or rule can overrule. */
+    public void authorizeGuard(Action action, String region) {
+        if (!passesGuard(region)) {
+            throw deny(
+                    action,
+                    region,
+                    "the region is guarded: only the application in the server that its name contains can use it");
+        }
     }
 
     /** Returns whether a role or rule allows an action on any name; a denial may still apply. */
@@ -170,6 +189,9 @@ public final class Permissions {
     /** Checks an action on a topic or name. */
     public void authorize(Action action, String name) {
         if (!allows(action, name)) {
+            if (action == Action.CACHE_WRITE) {
+                authorizeGuard(action, name);
+            }
             throw refusal(action, name, grant(action).denyingRule(name));
         }
     }
@@ -256,6 +278,9 @@ public final class Permissions {
     /** Checks that the caller may read the messages of a queue or the entries of a region. */
     public void authorizeRead(Action action, String name) {
         authorize(action, name);
+        if (action == Action.CACHE_READ) {
+            authorizeGuard(action, name);
+        }
         if (!reads(action, name)) {
             throw deny(
                     action,
@@ -268,6 +293,9 @@ public final class Permissions {
      * Returns whether the caller may read a queue or region, and also the source of its contents.
      */
     public boolean reads(Action action, String name) {
+        if (action == Action.CACHE_READ && !passesGuard(name)) {
+            return false;
+        }
         return unrestricted
                 || temporaries.test(name)
                 || (allows(action, name) && DataSources.readsContents(this, action, name));

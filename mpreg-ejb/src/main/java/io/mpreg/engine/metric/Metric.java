@@ -60,6 +60,7 @@ public enum Metric {
     CACHE_REQUESTS(Type.COUNTER, "Reads of a region", "region", "result"),
     CACHE_ENTRIES(Type.GAUGE, "Entries in a region", "region"),
     CACHE_BYTES(Type.GAUGE, "Size of the values in a region", "region"),
+    CACHE_REFUSED(Type.COUNTER, "Writes that a full region refused", "region"),
     CACHE_INVALIDATED(Type.COUNTER, "Entries invalidated", "region"),
     LOCKS_HELD(Type.GAUGE, "Locks that are held, at the registry's leader"),
     LOCK_WAITERS(Type.GAUGE, "Requests that wait for a lock, at the registry's leader"),

@@ -114,6 +114,7 @@ final class SystemMetrics {
         out.value(Metric.CACHE_REQUESTS, stats.misses(), name, "miss");
         out.value(Metric.CACHE_ENTRIES, stats.size(), name);
         out.value(Metric.CACHE_BYTES, stats.bytes(), name);
+        out.value(Metric.CACHE_REFUSED, stats.refusals(), name);
         out.value(Metric.CACHE_INVALIDATED, stats.invalidations(), name);
     }
 

@@ -194,7 +194,10 @@ public final class LocalTransactions implements TransactionClient {
         switch (operation.kind()) {
             case SEND -> permissions.authorizeRead(Action.BROWSE, operation.target());
             case PUBLISH, SEND_VIA -> permissions.authorize(Action.SUBSCRIBE, operation.target());
-            case INVALIDATE -> permissions.authorize(Action.CACHE_READ, operation.target());
+            case INVALIDATE -> {
+                permissions.authorizeGuard(Action.CACHE_READ, operation.target());
+                permissions.authorize(Action.CACHE_READ, operation.target());
+            }
             case CALL ->
                     DeferredCall.request((DeferredOperation.Call) operation)
                             .commands()

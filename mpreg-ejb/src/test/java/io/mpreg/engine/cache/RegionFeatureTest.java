@@ -89,7 +89,7 @@ class RegionFeatureTest {
     }
 
     @ParameterizedTest
-    @EnumSource(RegionSpec.Policy.class)
+    @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "NO_EVICTION")
     void everyPolicyKeepsItsBounds(RegionSpec.Policy policy) {
         for (long seed = 0; seed < 20; seed++) {
             SplittableRandom random = new SplittableRandom(seed);

@@ -48,7 +48,7 @@ class CacheWithinItsMemoryTest {
     }
 
     @ParameterizedTest
-    @EnumSource(RegionSpec.Policy.class)
+    @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "NO_EVICTION")
     void allRegionsTogetherStayWithinTheBudget(RegionSpec.Policy policy) {
         List<CacheClient> regions = regions(policy);
         String value = "x".repeat(6000);

@@ -33,7 +33,7 @@ public final class CacheCommands extends BaseCommand {
                         .texts("region")
                         .numbers("entries")
                         .number("memory", "bytes", Formats::size)
-                        .numbers("hits", "misses", "evictions", "invalidations"));
+                        .numbers("hits", "misses", "evictions", "refusals", "invalidations"));
     }
 
     @Command(description = "Shows the settings of a region.")

@@ -4,6 +4,7 @@ import io.mpreg.api.MpregRequestException;
 import io.mpreg.api.cache.CacheEntry;
 import io.mpreg.api.cache.CacheStats;
 import io.mpreg.api.cache.EntryMetadata;
+import io.mpreg.api.cache.GuardedRegions;
 import io.mpreg.api.cache.RegionSpec;
 import io.mpreg.api.cache.ScanPage;
 import io.mpreg.engine.admin.inquiry.Inquiry;
@@ -95,11 +96,12 @@ final class RegionResource {
     private static RegionPart part(
             Inquiry in, String name, CacheStats stats, Map<String, Double> rates) {
         List<String> may = in.may(name, Action.CACHE_READ, Action.CACHE_WRITE);
-        if (in.mayAsOwner(
-                Action.ADMINISTER,
-                name,
-                in.node().cache().owner(name),
-                in.permissions().allows(Action.CACHE_WRITE, name))) {
+        if (in.permissions().passesGuard(name)
+                && in.mayAsOwner(
+                        Action.ADMINISTER,
+                        name,
+                        in.node().cache().owner(name),
+                        in.permissions().allows(Action.CACHE_WRITE, name))) {
             may.add(Action.ADMINISTER.word());
         }
         Row figures =
@@ -109,6 +111,7 @@ final class RegionResource {
                         .with("hits", stats.hits())
                         .with("misses", stats.misses())
                         .with("evictions", stats.evictions())
+                        .with("refusals", stats.refusals())
                         .with("invalidations", stats.invalidations())
                         .with("requestsPerSecond", rates.getOrDefault(name, 0.0));
         return new RegionPart(name, in.nodeId(), may, figures);
@@ -134,7 +137,8 @@ final class RegionResource {
                 .with("maxIdleMs", millis(spec.maxIdle()))
                 .with("refreshAfterMs", millis(spec.refreshAfter()))
                 .with("conflict", spec.conflict().name())
-                .with("withoutMajority", spec.withoutMajority().name());
+                .with("withoutMajority", spec.withoutMajority().name())
+                .with("guarded", GuardedRegions.isGuarded(name));
     }
 
     private static Optional<Long> millis(Optional<Duration> limit) {

@@ -66,7 +66,7 @@ public record RestResponse(int status, Map<String, String> headers, Payload body
             case PROTOCOL -> 502;
             case UNAVAILABLE -> 503;
             case TIMED_OUT -> 504;
-            case STORAGE_FULL -> 507;
+            case STORAGE_FULL, REGION_FULL -> 507;
             default -> 500;
         };
     }

@@ -160,11 +160,15 @@ final class Replica {
 
     /**
      * Drops the writes of the nodes whose sequences have a gap. Agreed writes stay: a majority
-     * relies on this copy.
+     * relies on this copy. So do all writes in a region that never evicts, until the repair
+     * replaces them.
      */
     void lost(List<String> owners) {
         List<KeyRef> dropped = new ArrayList<>();
         region.counters().countGap();
+        if (!region.evicts()) {
+            return;
+        }
         records.forEach(
                 (key, held) -> {
                     for (WriteRecord record : held.siblings().records()) {

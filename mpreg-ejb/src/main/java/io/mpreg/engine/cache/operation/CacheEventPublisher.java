@@ -5,6 +5,7 @@ import io.mpreg.api.MpregSystem;
 import io.mpreg.api.NodeInfo;
 import io.mpreg.api.Payload;
 import io.mpreg.api.Ulid;
+import io.mpreg.api.cache.GuardedRegions;
 import io.mpreg.api.cache.RegionSpec;
 import io.mpreg.api.monitor.TraceContext;
 import io.mpreg.engine.cache.region.CacheTopic;
@@ -35,7 +36,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Reports cache events to the router and the monitor. It builds a message only if the topic has a
- * receiver.
+ * receiver. The keys of a guarded region reach neither.
  *
  * <p><b>Threads.</b> Thread-safe. Called without locks held, because receivers run on the calling
  * thread.
@@ -76,7 +77,7 @@ public final class CacheEventPublisher {
     void written(RegionEntry entry, ChangeCause cause) {
         Region.of(entry).countWrite();
         trace("cache.put", cause);
-        if (monitor.watches(MpregSystem.CACHE)) {
+        if (isMonitored(entry.owner().name())) {
             monitor.remember(
                     Event.of(
                             MpregSystem.CACHE,
@@ -190,7 +191,7 @@ public final class CacheEventPublisher {
      */
     void hit(Region region, RegionEntry entry, long hits, ChangeCause cause) {
         trace("cache.hit", cause);
-        if (monitor.watches(MpregSystem.CACHE) && isRecorded(hits, cause)) {
+        if (isMonitored(region.name()) && isRecorded(hits, cause)) {
             long now = clock.millis();
             monitor.remember(event("cache.hit", entry.id(), cause, now), now);
         }
@@ -201,7 +202,7 @@ public final class CacheEventPublisher {
 
     void missed(Region region, String key, long misses, ChangeCause cause) {
         trace("cache.miss", cause);
-        if (monitor.watches(MpregSystem.CACHE) && isRecorded(misses, cause)) {
+        if (isMonitored(region.name()) && isRecorded(misses, cause)) {
             KeyRef id = new KeyRef(region.name(), key);
             long now = clock.millis();
             monitor.remember(event("cache.miss", id, cause, now), now);
@@ -209,6 +210,10 @@ public final class CacheEventPublisher {
         if (region.eventFilter().publishesReads()) {
             publish(region, CacheEvent.MISS, key, null, cause);
         }
+    }
+
+    private boolean isMonitored(String region) {
+        return monitor.watches(MpregSystem.CACHE) && !GuardedRegions.isGuarded(region);
     }
 
     private static boolean isRecorded(long number, ChangeCause cause) {
@@ -243,7 +248,7 @@ public final class CacheEventPublisher {
 
     private void recordEvent(String type, KeyRef id, ChangeCause cause) {
         trace(type, cause);
-        if (monitor.watches(MpregSystem.CACHE)) {
+        if (isMonitored(id.region())) {
             monitor.record(event(type, id, cause, clock.millis()));
         }
     }
@@ -290,6 +295,9 @@ public final class CacheEventPublisher {
             Map<String, @Nullable Object> body,
             CacheMessageClass kind,
             ChangeCause cause) {
+        if (GuardedRegions.isGuarded(id.region())) {
+            return;
+        }
         source.publish(
                 topic,
                 MessageKind.CACHE,

@@ -1,5 +1,6 @@
 package io.mpreg.engine.cache.operation;
 
+import io.mpreg.api.cache.GuardedRegions;
 import io.mpreg.api.cache.PutOptions;
 import io.mpreg.api.cache.RegionSpec;
 import io.mpreg.engine.cache.region.Region;
@@ -32,7 +33,7 @@ public final class ChangeFeed {
     }
 
     public void watch(Predicate<String> regions, Consumer<RegionChange> changes) {
-        watcher = new Watcher(regions, changes);
+        watcher = new Watcher(regions.and(Predicate.not(GuardedRegions::isGuarded)), changes);
     }
 
     void wrote(RegionEntry entry, ChangeCause cause) {

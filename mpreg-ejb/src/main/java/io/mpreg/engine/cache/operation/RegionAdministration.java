@@ -8,9 +8,9 @@ import io.mpreg.api.cache.RegionSpec;
 import io.mpreg.api.cache.ScanPage;
 import io.mpreg.engine.cache.region.Region;
 import io.mpreg.engine.cache.region.RegionCounters;
+import io.mpreg.engine.cache.spi.CacheSettings;
 import io.mpreg.engine.cache.spi.KeyPattern;
 import io.mpreg.engine.cache.spi.RegionDifferences.Difference;
-import io.mpreg.engine.cache.store.EntryStores;
 import io.mpreg.engine.gate.Action;
 import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.gate.ClientContext;
@@ -36,7 +36,8 @@ record RegionAdministration(
 
     boolean configure(RegionSpec spec, boolean declared) {
         core.ensureOpen();
-        EntryStores.check(spec);
+        rights.passGuard();
+        CacheSettings.check(spec);
         if (core.regions().find(name) == null || !context.permissions().seesRegion(name)) {
             rights.administer("");
         }
@@ -74,7 +75,7 @@ record RegionAdministration(
     }
 
     ScanPage scan(String pattern, int limit, Optional<String> cursor) {
-        rights.inspect();
+        rights.listKeys();
         core.ensureOpen();
         if (limit < 1) {
             throw MpregRequestException.field("limit", "it must be at least 1, was " + limit);
@@ -105,7 +106,7 @@ record RegionAdministration(
     }
 
     CompletionStage<CacheCheck> check(boolean repair) {
-        rights.inspect();
+        rights.listKeys();
         if (repair) {
             rights.invalidate();
         }

@@ -76,6 +76,7 @@ public final class RegionMetricsPublisher {
         metrics.put("load_ms", stats.averageLoadMs());
         metrics.put("evictions", stats.evictions());
         metrics.put("memory_evictions", stats.memoryEvictions());
+        metrics.put("refusals", stats.refusals());
         metrics.put("expirations", stats.expirations());
         metrics.put("invalidations", stats.invalidations());
         metrics.put("gaps", counters.gaps());

@@ -55,7 +55,17 @@ final class RegionRights {
         }
     }
 
-    /** Checks the reading of keys and statistics. */
+    /** Checks that the region is not guarded from the caller. */
+    void passGuard() {
+        permissions.authorizeGuard(Action.ADMINISTER, region);
+    }
+
+    void listKeys() {
+        permissions.authorizeGuard(Action.CACHE_READ, region);
+        inspect();
+    }
+
+    /** Checks the reading of statistics. */
     void inspect() {
         permissions.authorize(Action.CACHE_READ, region);
     }
@@ -84,6 +94,7 @@ final class RegionRights {
     }
 
     void administer(String owner) {
+        passGuard();
         permissions.authorizeOwned(Action.ADMINISTER, region, owner, invalidates);
     }
 }

@@ -57,7 +57,11 @@ public final class Region implements RegionEntry.Owner {
         this.topics = new RegionTopics(name, spec.mode());
         this.eventFilter = RegionEventFilter.of(settings, name);
         this.publishesReads = eventFilter.publishesReads();
-        this.capacity = new RegionCapacity(settings.bytesOf(spec), shared);
+        this.capacity =
+                new RegionCapacity(
+                        settings.bytesOf(spec),
+                        spec.policy() != RegionSpec.Policy.NO_EVICTION,
+                        shared);
         // A coordinator may already use the fields above, but not the entries.
         this.listener = coordination.apply(this);
         this.isShared =
@@ -89,6 +93,11 @@ public final class Region implements RegionEntry.Owner {
     /** Returns whether changes of entries go to other nodes. */
     public boolean isShared() {
         return isShared;
+    }
+
+    /** Returns whether the region may give up entries that nobody has removed. */
+    public boolean evicts() {
+        return capacity.evicts();
     }
 
     public RegionContents contents() {

@@ -9,7 +9,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * Keeps a region within its own byte limit and the node's memory budget.
+ * Keeps a region within its own byte limit and the node's memory budget, by eviction. A region that
+ * never evicts only counts here, and has a {@link WriteAdmission}.
  *
  * <p><b>Threads.</b> Thread-safe.
  */
@@ -19,12 +20,14 @@ final class RegionCapacity {
     private static final int RECLAIM_BATCH = 64;
 
     private final long maxBytes;
+    private final boolean evicts;
     private final SharedRegionState shared;
     private final RegionHeap heap;
     private final AtomicLong bytes = new AtomicLong();
     private final ReentrantLock evictionLock = new ReentrantLock();
 
-    RegionCapacity(long maxBytes, SharedRegionState shared) {
+    RegionCapacity(long maxBytes, boolean evicts, SharedRegionState shared) {
+        this.evicts = evicts;
         this.maxBytes = maxBytes;
         this.shared = shared;
         this.heap = new RegionHeap(shared.memory());
@@ -39,8 +42,19 @@ final class RegionCapacity {
         return heap;
     }
 
+    long maxBytes() {
+        return maxBytes;
+    }
+
+    boolean evicts() {
+        return evicts;
+    }
+
+    /** Returns whether a value of this size is sure to find room. */
     boolean fits(long size) {
-        return size <= maxBytes && shared.fits(size);
+        return evicts
+                ? size <= maxBytes && shared.fits(size)
+                : bytes.get() + size <= maxBytes && shared.retained().hasRoom(size);
     }
 
     /**
@@ -67,19 +81,27 @@ final class RegionCapacity {
         if (counted != 0) {
             bytes.addAndGet(counted);
         }
+        retain(taken);
         shared.booked(heap.add(taken));
     }
 
     void release(RegionEntry entry) {
         bytes.addAndGet(-entry.bytes());
+        retain(-entry.heap());
         heap.add(-entry.heap());
+    }
+
+    private void retain(int taken) {
+        if (!evicts && taken != 0) {
+            shared.retained().add(taken);
+        }
     }
 
     /**
      * Evicts down to the byte limit. One thread evicts for all, and checks again after unlocking.
      */
     void evictToLimit(EntryStore store) {
-        boolean more = true;
+        boolean more = evicts;
         while (more && bytes.get() > maxBytes && evictionLock.tryLock()) {
             try {
                 while (more && bytes.get() > maxBytes) {

@@ -25,6 +25,10 @@ public final class RegionContents implements EntryStore.Listener {
     private final CacheCluster.RegionListener listener;
     private final RegionCapacity capacity;
     private final EntryStore store;
+
+    /** The limits of a region that never evicts; otherwise null. */
+    private final @Nullable WriteAdmission admission;
+
     private final EntryIndex<String> tags = new EntryIndex<>();
     private volatile boolean removed;
     private volatile boolean withheld;
@@ -47,6 +51,15 @@ public final class RegionContents implements EntryStore.Listener {
                         shared.clock(),
                         entry -> shared.dependents().has(entry.id()),
                         this);
+        this.admission =
+                capacity.evicts()
+                        ? null
+                        : new WriteAdmission(
+                                settings.entriesOf(spec),
+                                capacity,
+                                store,
+                                shared.retained(),
+                                counters);
     }
 
     EntryStore store() {
@@ -57,14 +70,37 @@ public final class RegionContents implements EntryStore.Listener {
         return capacity;
     }
 
+    /**
+     * Checks that there is room for a write that begins on this node.
+     *
+     * @param size the size of the value
+     * @throws io.mpreg.api.MpregLimitException otherwise
+     */
+    RegionEntry admit(RegionEntry next, long size) {
+        if (admission == null) {
+            capacity.admit(next.owner().name(), next.key(), size);
+        } else {
+            admission.admit(next);
+        }
+        return next;
+    }
+
+    /** Returns whether there is room for a loaded value. */
+    boolean admits(RegionEntry loaded) {
+        return admission == null ? capacity.fits(loaded.value().size()) : admission.admits(loaded);
+    }
+
     /** Returns a snapshot of the entries with a tag. */
     List<RegionEntry> tagged(String tag) {
         return tags.of(tag);
     }
 
-    /** Makes all reads miss and keeps no loaded value, or ends that. The entries stay. */
+    /**
+     * Makes all reads miss and keeps no loaded value, or ends that. The entries stay. A region that
+     * never evicts is exempt, because its users take a miss for the end of the entry.
+     */
     public void withhold(boolean now) {
-        withheld = now;
+        withheld = now && capacity.evicts();
     }
 
     public boolean isWithheld() {

@@ -15,6 +15,7 @@ public final class RegionCounters {
     /** Evictions caused by the node's memory budget. */
     private final LongAdder reclaimed = new LongAdder();
 
+    private final LongAdder refusals = new LongAdder();
     private final LongAdder expirations = new LongAdder();
     private final LongAdder invalidations = new LongAdder();
 
@@ -43,7 +44,8 @@ public final class RegionCounters {
                 evictions.sum(),
                 expirations.sum(),
                 invalidations.sum(),
-                reclaimed.sum());
+                reclaimed.sum(),
+                refusals.sum());
     }
 
     public void countLoad(long nanos) {
@@ -56,6 +58,10 @@ public final class RegionCounters {
         if (reason == RemovalReason.RECLAIMED) {
             reclaimed.increment();
         }
+    }
+
+    void countRefusal() {
+        refusals.increment();
     }
 
     public void countInvalidation() {

@@ -129,8 +129,8 @@ public final class RegionWriter {
                                 @Override
                                 public void write(
                                         MutableStructure value, EntryAttributes attributes) {
-                                    capacity.admit(name, key, value.bytes());
-                                    written[0] = wrote(place(key, value, attributes));
+                                    written[0] =
+                                            store(entry(key, value, attributes), value.bytes());
                                 }
                             });
             return new Changed<>(result, written[0]);
@@ -149,9 +149,10 @@ public final class RegionWriter {
         ReentrantLock keyLock = shared.keyLocks().of(load.id());
         keyLock.lock();
         try {
-            boolean wanted = !load.stale() && !contents.isWithheld() && capacity.fits(value.size());
+            RegionEntry loaded = entry(load.id().key(), value, attributes);
+            boolean wanted = !load.stale() && !contents.isWithheld() && contents.admits(loaded);
             // Store before unregistering, so that an invalidation finds the load or its entry.
-            RegionEntry entry = wanted ? place(load.id().key(), value, attributes) : null;
+            RegionEntry entry = wanted ? contents.place(loaded) : null;
             if (entry == null) {
                 shared.loads().unregister(load);
             } else {
@@ -164,20 +165,26 @@ public final class RegionWriter {
         }
     }
 
-    /** Stores a peer's value; returns null if it is too large. The caller holds the key lock. */
+    /**
+     * Stores a peer's value; returns null if it is too large for a region that evicts. The caller
+     * holds the key lock.
+     */
     public @Nullable RegionEntry accept(KeyRef id, Payload value, EntryAttributes attributes) {
-        if (!capacity.fits(value.size())) {
+        if (capacity.evicts() && !capacity.fits(value.size())) {
             shared.loads().markStale(id);
             return null;
         }
-        RegionEntry entry = place(id.key(), value, attributes);
+        RegionEntry entry = contents.place(entry(id.key(), value, attributes));
         shared.loads().markStale(id);
         return entry;
     }
 
     private RegionEntry write(String key, Payload value, EntryAttributes attributes) {
-        capacity.admit(name, key, value.size());
-        return wrote(place(key, value, attributes));
+        return store(entry(key, value, attributes), value.size());
+    }
+
+    private RegionEntry store(RegionEntry entry, long size) {
+        return wrote(contents.place(contents.admit(entry, size)));
     }
 
     private RegionEntry wrote(RegionEntry entry) {
@@ -187,20 +194,13 @@ public final class RegionWriter {
         return entry;
     }
 
-    private RegionEntry place(String key, Payload value, EntryAttributes attributes) {
-        return contents.place(
-                new RegionEntry(
-                        owner,
-                        key,
-                        value,
-                        versions.incrementAndGet(),
-                        shared.clock().millis(),
-                        attributes));
+    private RegionEntry entry(String key, Payload value, EntryAttributes attributes) {
+        long millis = shared.clock().millis();
+        return new RegionEntry(owner, key, value, versions.incrementAndGet(), millis, attributes);
     }
 
-    private RegionEntry place(String key, MutableStructure value, EntryAttributes attributes) {
+    private RegionEntry entry(String key, MutableStructure value, EntryAttributes attributes) {
         long millis = shared.clock().millis();
-        return contents.place(
-                new RegionEntry(owner, key, value, versions.incrementAndGet(), millis, attributes));
+        return new RegionEntry(owner, key, value, versions.incrementAndGet(), millis, attributes);
     }
 }

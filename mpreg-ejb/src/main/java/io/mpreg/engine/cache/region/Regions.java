@@ -3,7 +3,6 @@ package io.mpreg.engine.cache.region;
 import io.mpreg.api.MpregLimitException;
 import io.mpreg.api.cache.RegionSpec;
 import io.mpreg.engine.cache.spi.CacheSettings;
-import io.mpreg.engine.cache.store.EntryStores;
 import io.mpreg.engine.gate.Action;
 import io.mpreg.engine.gate.Permissions;
 import io.mpreg.engine.gate.UserLimits;
@@ -113,7 +112,7 @@ public final class Regions {
                                 Optional.ofNullable(
                                         settings.regions().getOrDefault(name, declared.get(name))));
         RegionSpec spec = chosen.orElseGet(RegionSpec::defaults);
-        EntryStores.check(spec);
+        CacheSettings.check(spec);
         if (regions.size() >= settings.maxRegions()) {
             throw MpregLimitException.of(
                     "region '"
@@ -174,7 +173,9 @@ public final class Regions {
         }
         record Share(Region region, long held) {}
         List<Share> shares = new ArrayList<>();
-        regions.values().forEach(region -> shares.add(new Share(region, region.heap().held())));
+        regions.values().stream()
+                .filter(Region::evicts)
+                .forEach(region -> shares.add(new Share(region, region.heap().held())));
         shares.sort(Comparator.comparingLong(Share::held));
         double all = shares.stream().mapToLong(Share::held).sum();
         long left = bytes;

@@ -31,6 +31,7 @@ public final class SharedRegionState {
     private final Clock clock;
     private final MemoryBudget budget;
     private final MemoryAccount memory;
+    private final RetainedMemory retained;
     private final AtomicLong owed = new AtomicLong();
     private final ReadWriteLock cascadeLock = new ReentrantReadWriteLock();
     private final KeyLocks keyLocks = new KeyLocks();
@@ -43,6 +44,7 @@ public final class SharedRegionState {
     public SharedRegionState(Clock clock, MemoryBudget budget, MemoryAccount memory) {
         this.budget = budget;
         this.memory = memory;
+        this.retained = new RetainedMemory(budget);
         this.clock = clock;
         this.loads = new InFlightLoads(keyLocks, clock);
     }
@@ -54,6 +56,10 @@ public final class SharedRegionState {
     /** Returns the cache's account in the memory budget. */
     MemoryAccount memory() {
         return memory;
+    }
+
+    RetainedMemory retained() {
+        return retained;
     }
 
     /** Returns whether a value fits the node's memory without evicting most other entries. */

@@ -1,6 +1,7 @@
 package io.mpreg.engine.cache.spi;
 
 import io.mpreg.api.MpregRequestException;
+import io.mpreg.api.cache.GuardedRegions;
 import io.mpreg.api.cache.PutOptions;
 import io.mpreg.wire.name.NameGrammar;
 import java.time.Duration;
@@ -61,6 +62,11 @@ public final class CacheNames {
                     "dependsOn",
                     "there are " + options.dependsOn().size() + "; the limit is " + MAX_INPUTS);
         }
+        if (options.dependsOn().stream().anyMatch(GuardedRegions::isGuarded)) {
+            throw MpregRequestException.field(
+                    "dependsOn",
+                    "it names a guarded region, whose keys can be inputs only within it; give the key alone");
+        }
         if (options.timeToLive().filter(Duration::isNegative).isPresent()) {
             throw MpregRequestException.field("timeToLive", "it is negative");
         }
@@ -85,7 +91,8 @@ public final class CacheNames {
         int colon = text.indexOf(':');
         if (colon > 0
                 && colon < text.length() - 1
-                && NameGrammar.isRegion(text.substring(0, colon))) {
+                && NameGrammar.isRegion(text.substring(0, colon))
+                && !GuardedRegions.isGuarded(text)) {
             refs.add(
                     new KeyRef(
                             text.substring(0, colon), key("dependsOn", text.substring(colon + 1))));

@@ -2,6 +2,7 @@ package io.mpreg.engine.cache.spi;
 
 import static io.mpreg.engine.SettingRanges.atLeast;
 
+import io.mpreg.api.MpregRequestException;
 import io.mpreg.api.cache.RegionSpec;
 import io.mpreg.engine.cache.spi.RegionDifferences.Difference;
 import java.time.Duration;
@@ -74,10 +75,45 @@ public record CacheSettings(
                 Map.of());
     }
 
+    /**
+     * Validates region settings.
+     *
+     * @throws MpregRequestException if a setting is out of range
+     */
+    public static void check(RegionSpec spec) {
+        if (spec.maxEntries().orElse(1) < 1) {
+            throw MpregRequestException.field("maxEntries", "it must be at least 1");
+        }
+        if (spec.maxBytes().orElse(1) < 1) {
+            throw MpregRequestException.field("maxBytes", "it must be at least 1");
+        }
+        if (spec.policy() == RegionSpec.Policy.NO_EVICTION
+                && spec.mode() == RegionSpec.Mode.INVALIDATION
+                && spec.chosen().contains(RegionSpec.Choice.MODE)) {
+            throw MpregRequestException.field(
+                    "mode",
+                    "INVALIDATION drops entries, which the policy NO_EVICTION must keep; choose REPLICATED or LOCAL");
+        }
+        check("timeToLive", spec.timeToLive());
+        check("maxIdle", spec.maxIdle());
+        check("refreshAfter", spec.refreshAfter());
+    }
+
+    private static void check(String field, Optional<Duration> duration) {
+        if (duration.isPresent() && duration.get().isNegative()) {
+            throw MpregRequestException.field(field, "it is negative");
+        }
+    }
+
     /** Fills in the mode, policy and conflict rule that a caller has not chosen. */
     public RegionSpec complete(RegionSpec spec) {
         Set<RegionSpec.Choice> chosen = spec.chosen();
-        return spec.mode(chosen.contains(RegionSpec.Choice.MODE) ? spec.mode() : mode)
+        RegionSpec.Mode preset =
+                spec.policy() == RegionSpec.Policy.NO_EVICTION
+                                && mode == RegionSpec.Mode.INVALIDATION
+                        ? RegionSpec.Mode.REPLICATED
+                        : mode;
+        return spec.mode(chosen.contains(RegionSpec.Choice.MODE) ? spec.mode() : preset)
                 .policy(chosen.contains(RegionSpec.Choice.POLICY) ? spec.policy() : policy)
                 .conflict(chosen.contains(RegionSpec.Choice.CONFLICT) ? spec.conflict() : conflict);
     }

@@ -52,8 +52,8 @@ interface EvictionRanking {
             case COST_BASED -> new CostBySize();
             case DEPENDENCY_AWARE -> new DependencyAware(needed);
             case S4LRU -> new SegmentedLru(capacity);
-            case W_TINY_LFU ->
-                    throw new IllegalArgumentException("W_TINY_LFU has a store of its own");
+            case W_TINY_LFU, NO_EVICTION ->
+                    throw new IllegalArgumentException(policy + " has a store of its own");
         };
     }
 

@@ -20,7 +20,7 @@ class PolicyTest {
     private final CacheFixture cache = new CacheFixture();
 
     @ParameterizedTest
-    @EnumSource(Policy.class)
+    @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "NO_EVICTION")
     void everyPolicyKeepsTheLimits(Policy policy) {
         CacheClient region = region(policy, 8);
         CacheClient small = cache.client("small");
