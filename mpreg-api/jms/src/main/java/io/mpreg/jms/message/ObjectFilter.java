@@ -1,5 +1,6 @@
 package io.mpreg.jms.message;
 
+import io.mpreg.api.codec.SerialFilter;
 import io.mpreg.jms.error.JmsErrors;
 import jakarta.jms.MessageFormatException;
 import java.io.ObjectInputFilter;
@@ -34,17 +35,7 @@ public final class ObjectFilter implements Serializable {
     private static final long serialVersionUID = 1L;
 
     private static final String LIMITS = "maxdepth=32;maxrefs=1000000";
-    private static final String VALUES =
-            "java.lang.String;java.lang.Boolean;java.lang.Character;java.lang.Number;"
-                    + "java.lang.Byte;java.lang.Short;java.lang.Integer;java.lang.Long;"
-                    + "java.lang.Float;java.lang.Double;java.lang.Enum;java.lang.Object;"
-                    + "java.lang.StringBuffer;java.lang.StringBuilder;"
-                    // Parts of the JDK's lists, sorted maps and calendars.
-                    + "java.io.Serializable;java.lang.Comparable;java.lang.CharSequence;"
-                    + "java.lang.String$CaseInsensitiveComparator;sun.util.calendar.ZoneInfo;"
-                    + "java.math.*;java.time.*;java.util.*;java.net.URI;"
-                    + "java.sql.Date;java.sql.Time;java.sql.Timestamp;"
-                    + "io.mpreg.jms.destination.*";
+    private static final String VALUES = SerialFilter.JDK_VALUES + ";io.mpreg.jms.destination.*";
 
     private final String patterns;
 
@@ -60,7 +51,7 @@ public final class ObjectFilter implements Serializable {
      * @throws IllegalArgumentException if a pattern is malformed
      */
     public static ObjectFilter of(String patterns) {
-        String plain = plain(patterns);
+        String plain = SerialFilter.patterns(patterns);
         ObjectInputFilter unused = compile(plain, "");
         return new ObjectFilter(plain);
     }
@@ -69,7 +60,7 @@ public final class ObjectFilter implements Serializable {
     ObjectInputFilter compile() throws MessageFormatException {
         String global = System.getProperty(PROPERTY, "");
         try {
-            return compile(patterns, plain(global));
+            return compile(patterns, SerialFilter.patterns(global));
         } catch (IllegalArgumentException e) {
             throw JmsErrors.messageFormat(
                     "the system property "
@@ -86,16 +77,6 @@ public final class ObjectFilter implements Serializable {
         return Objects.requireNonNull(
                 ObjectInputFilter.Config.createFilter(
                         String.join(";", LIMITS, own, global, VALUES, "!*", own)));
-    }
-
-    /* For the JDK a blank or a comma is a part of a class's name, which then never matches. */
-    private static String plain(String patterns) {
-        return patterns.isEmpty()
-                ? patterns
-                : patterns.strip()
-                        .replaceAll("\\s*=\\s*", "=")
-                        .replaceAll("!\\s+", "!")
-                        .replaceAll("[\\s,;]+", ";");
     }
 
     /** Returns the given patterns. */

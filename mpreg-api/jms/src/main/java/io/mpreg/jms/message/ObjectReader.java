@@ -1,10 +1,10 @@
 package io.mpreg.jms.message;
 
+import io.mpreg.api.codec.SerialFilter;
 import io.mpreg.jms.error.JmsErrors;
 import jakarta.jms.MessageFormatException;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.io.ObjectInputFilter;
 import java.io.ObjectInputStream;
 import java.io.ObjectStreamClass;
 import java.io.Serializable;
@@ -12,29 +12,12 @@ import java.lang.reflect.Modifier;
 import java.lang.reflect.Proxy;
 import org.jspecify.annotations.Nullable;
 
-/**
- * One deserialization of the body of an {@code ObjectMessage}, which can say why it was refused.
- */
-final class ObjectReader implements ObjectInputFilter {
+/** The deserialization of the body of an {@code ObjectMessage}. */
+final class ObjectReader {
+    private static final String SETTING =
+            "the connection factory's objectFilter or the system property " + ObjectFilter.PROPERTY;
 
-    /** A hash table is at most that much longer than its serialized entries. */
-    private static final int ELEMENTS_PER_BYTE = 4;
-
-    private static final int SPARE_ELEMENTS = 1024;
-
-    private final ObjectInputFilter rules;
-    private final @Nullable ObjectInputFilter ofJvm;
-
-    /** The stream states the length of an array, which is allocated before it is read. */
-    private long elementsLeft;
-
-    private @Nullable String refusal;
-
-    private ObjectReader(ObjectInputFilter rules, @Nullable ObjectInputFilter ofJvm, int size) {
-        this.rules = rules;
-        this.ofJvm = ofJvm;
-        this.elementsLeft = (long) ELEMENTS_PER_BYTE * size + SPARE_ELEMENTS;
-    }
+    private ObjectReader() {}
 
     /** Reads bytes that this application has just serialized. */
     static @Nullable Serializable readOwn(byte[] bytes) throws MessageFormatException {
@@ -48,19 +31,20 @@ final class ObjectReader implements ObjectInputFilter {
     /** Reads bytes that anybody may have sent. */
     static @Nullable Serializable read(byte[] bytes, ObjectFilter filter)
             throws MessageFormatException {
-        ObjectReader reader = null;
+        SerialFilter guard = null;
         try (ObjectInputStream in = new ApplicationStream(bytes)) {
-            reader = new ObjectReader(filter.compile(), in.getObjectInputFilter(), bytes.length);
-            in.setObjectInputFilter(reader);
+            guard =
+                    new SerialFilter(
+                            filter.compile(), in.getObjectInputFilter(), bytes.length, SETTING);
+            in.setObjectInputFilter(guard);
             return serializable(in.readObject());
         } catch (IOException
                 | ClassNotFoundException
                 | RuntimeException
                 | LinkageError
                 | StackOverflowError e) { // a set that contains itself overflows when it is hashed
-            throw reader != null && reader.refusal != null
-                    ? JmsErrors.messageFormat(reader.refusal, e)
-                    : unreadable(e);
+            String refusal = guard == null ? null : guard.refusal().orElse(null);
+            throw refusal != null ? JmsErrors.messageFormat(refusal, e) : unreadable(e);
         }
     }
 
@@ -80,43 +64,6 @@ final class ObjectReader implements ObjectInputFilter {
                         + cause
                         + "); the receiver needs the sender's classes, in compatible versions",
                 cause);
-    }
-
-    @Override
-    public Status checkInput(FilterInfo next) {
-        elementsLeft -= Math.max(0, next.arrayLength());
-        if (elementsLeft < 0) {
-            return refuse("the object states arrays that are longer than its message; discard it");
-        }
-        if (ofJvm != null && ofJvm.checkInput(next) == Status.REJECTED) {
-            return refuse("the JVM's filter refuses " + describe(next) + "; see jdk.serialFilter");
-        }
-        Status status = rules.checkInput(next);
-        if (status == Status.REJECTED) {
-            return refuse(
-                    "the object filter refuses "
-                            + describe(next)
-                            + "; if you trust its senders, allow the class or raise the limit with"
-                            + " the connection factory's objectFilter or the system property "
-                            + ObjectFilter.PROPERTY);
-        }
-        return status;
-    }
-
-    private Status refuse(String reason) {
-        if (refusal == null) {
-            refusal = reason;
-        }
-        return Status.REJECTED;
-    }
-
-    private static String describe(FilterInfo next) {
-        Class<?> type = next.serialClass();
-        return (type == null ? "an object" : type.getTypeName())
-                + " at depth "
-                + next.depth()
-                + ", reference "
-                + next.references();
     }
 
     /** A stream that finds the application's classes, which the provider's loader does not see. */
