@@ -56,6 +56,17 @@ public record BuildTree(Path root) {
         return only(root.resolve("mpreg-api/jms/target"), "mpreg-jms-[0-9.]*(-SNAPSHOT)?\\.jar");
     }
 
+    /** The jar of the provider of JCache. */
+    public Path cacheProvider() {
+        return only(
+                root.resolve("mpreg-api/jcache/target"), "mpreg-jcache-[0-9.]*(-SNAPSHOT)?\\.jar");
+    }
+
+    /** Returns the shipped drop-in that keeps the HTTP sessions of Open Liberty in MPREG. */
+    Path sessions() {
+        return root.resolve("liberty-config/src/main/liberty/sessions");
+    }
+
     Path adapter() {
         return root.resolve("mpreg-api/rar/target/mpreg-jms.rar");
     }

@@ -53,6 +53,10 @@ final class LibertyLauncher implements Launcher {
             Files.writeString(
                     overrides.resolve("deployed.xml"), declarations(spec, setup.jms().get()));
         }
+        if (setup.sessions()) {
+            Folders.replace(tree.cacheProvider(), server.resolve("mpreg/mpreg-jcache.jar"));
+            Folders.copy(tree.sessions(), defaults(spec));
+        }
         if (setup.profile() == ServerSetup.Profile.LEAN) {
             Path file = server.resolve("server.xml");
             Files.writeString(file, Files.readString(file).replaceAll(".*mpMetrics.*", ""));

@@ -19,6 +19,7 @@ public final class ServerCommand {
 
     private static final int FIRST_PORT = 9080;
     private static final String DEPLOY = "--deploy";
+    private static final String SESSIONS = "--sessions";
     private static final String CONFIGURE = "--configure";
 
     private ServerCommand() {}
@@ -33,7 +34,7 @@ public final class ServerCommand {
                     Options.parse(
                             args,
                             Set.of("--on", "--nodes", "--clusters", DEPLOY, CONFIGURE),
-                            Set.of("--secure"));
+                            Set.of("--secure", SESSIONS));
             Servers servers = new Servers(root);
             switch (String.join(" ", options.words())) {
                 case "start" -> start(servers, options, deployments(args));
@@ -45,7 +46,7 @@ public final class ServerCommand {
             System.err.println("server: " + e.getMessage());
             System.err.println(
                     "usage: it/bench/server start [--on liberty|wildfly|mixed] [--nodes n] [--clusters"
-                            + " a,b,c] [--secure] [--deploy APP.war [--configure OPTION ...] ...] [--set key=value ...]");
+                            + " a,b,c] [--secure] [--sessions] [--deploy APP.war [--configure OPTION ...] ...] [--set key=value ...]");
             System.err.println("       it/bench/server stop");
             return 2;
         } catch (IOException e) {
@@ -106,6 +107,10 @@ public final class ServerCommand {
             settings.put(NodeSpec.SECURED, "true");
         }
         String on = options.value("--on").orElse("liberty");
+        boolean sessions = options.flags().contains(SESSIONS);
+        if (sessions && ClusterSpecs.product(on, 1) != Product.LIBERTY) {
+            throw new UsageException(SESSIONS + " is for Open Liberty only; leave out --on " + on);
+        }
         Set<Application> applications =
                 samples ? Set.of(Application.MPREG, Application.SAMPLE) : Set.of(Application.MPREG);
         boolean federated = clusters.size() > 1;
@@ -144,13 +149,14 @@ public final class ServerCommand {
                         specs,
                         spec ->
                                 samples
-                                        ? ServerSetup.standard(spec)
+                                        ? ServerSetup.standard(spec).withSessions(sessions)
                                         : new ServerSetup(
                                                 Optional.empty(),
                                                 List.of(),
                                                 ServerSetup.Profile.STANDARD,
                                                 Optional.of(archives),
-                                                Optional.of(Database.embeddedDefault(spec))));
+                                                Optional.of(Database.embeddedDefault(spec)),
+                                                sessions));
         if (federated && !FederationSpecs.awaitPaths(specs)) {
             System.err.println(
                     "not all clusters reach each other; federation.status has the reasons");

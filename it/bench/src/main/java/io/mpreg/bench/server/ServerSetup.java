@@ -14,26 +14,37 @@ import java.util.Optional;
  * @param profile the choice of features or subsystems
  * @param jms if present, MPREG is the default provider of Jakarta Messaging, for these applications
  * @param defaultDatabase the database behind the default data source, which then has XA
+ * @param sessions whether Open Liberty keeps its HTTP sessions in MPREG
  */
 public record ServerSetup(
         Optional<Database> database,
         List<Path> wars,
         Profile profile,
         Optional<List<Deployment>> jms,
-        Optional<Database> defaultDatabase) {
+        Optional<Database> defaultDatabase,
+        boolean sessions) {
 
     public ServerSetup(Optional<Database> database, List<Path> wars, Profile profile) {
-        this(database, wars, profile, Optional.empty(), Optional.empty());
+        this(database, wars, profile, Optional.empty(), Optional.empty(), false);
     }
 
     /** Returns the setup with the resource adapter and these applications; refuses a broken one. */
     public ServerSetup withJms(List<Path> archives) {
         return new ServerSetup(
-                database, wars, profile, Optional.of(Deployment.of(archives)), defaultDatabase);
+                database,
+                wars,
+                profile,
+                Optional.of(Deployment.of(archives)),
+                defaultDatabase,
+                sessions);
     }
 
     public ServerSetup withDefaultDatabase(Database shared) {
-        return new ServerSetup(database, wars, profile, jms, Optional.of(shared));
+        return new ServerSetup(database, wars, profile, jms, Optional.of(shared), sessions);
+    }
+
+    public ServerSetup withSessions(boolean inMpreg) {
+        return new ServerSetup(database, wars, profile, jms, defaultDatabase, inMpreg);
     }
 
     /** A choice of features or subsystems. */
