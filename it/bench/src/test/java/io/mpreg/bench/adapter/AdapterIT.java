@@ -111,7 +111,7 @@ class AdapterIT {
         return war;
     }
 
-    /** Writes two further factories, as the manual shows them. */
+    /** Writes further factories, and gives the generated one a URL and the server's login. */
     private static Path factories(NodeSpec spec, Path folder) throws IOException {
         boolean liberty = spec.product() == Product.LIBERTY;
         String text =
@@ -119,15 +119,27 @@ class AdapterIT {
                         ? """
                         <server>
                           <jmsConnectionFactory jndiName="jms/remote">
-                            <properties.mpreg-jms url="%s" userName="%s" password="%s"/>
+                            <properties.mpreg-jms url="%1$s" userName="%2$s" password="%3$s"/>
                           </jmsConnectionFactory>
                           <jmsConnectionFactory jndiName="jms/immediate">
                             <properties.mpreg-jms transactional="false" localTransactions="true"/>
                           </jmsConnectionFactory>
+                          <authData id="login" user="%2$s" password="%3$s"/>
+                          <jmsConnectionFactory id="mpreg-jms.jms_2fmanaged" containerAuthDataRef="login" recoveryAuthDataRef="login">
+                            <properties.mpreg-jms url="%1$s"/>
+                          </jmsConnectionFactory>
+                          <jmsQueueConnectionFactory jndiName="jms/queues">
+                            <properties.mpreg-jms/>
+                          </jmsQueueConnectionFactory>
+                          <jmsTopicConnectionFactory jndiName="jms/topics">
+                            <properties.mpreg-jms/>
+                          </jmsTopicConnectionFactory>
                         </server>
                         """
                         : """
                         embed-server --server-config=standalone-mpreg.xml --std-out=discard
+                        /subsystem=elytron/authentication-configuration=login:add(authentication-name=%2$s,credential-reference={clear-text=%3$s})
+                        /subsystem=elytron/authentication-context=login:add(match-rules=[{authentication-configuration=login}])
                         cd /subsystem=resource-adapters/resource-adapter=mpreg-jms
                         ./connection-definitions=remote:add(class-name=%4$s,jndi-name=java:/jms/remote,recovery-username=%2$s,recovery-password=%3$s)
                         ./connection-definitions=remote/config-properties=url:add(value="%1$s")
@@ -136,6 +148,14 @@ class AdapterIT {
                         ./connection-definitions=immediate:add(class-name=%4$s,jndi-name=java:/jms/immediate,no-recovery=true)
                         ./connection-definitions=immediate/config-properties=transactional:add(value=false)
                         ./connection-definitions=immediate/config-properties=localTransactions:add(value=true)
+                        batch
+                        ./connection-definitions=_2fjms_2fmanaged:write-attribute(name=elytron-enabled,value=true)
+                        ./connection-definitions=_2fjms_2fmanaged:write-attribute(name=authentication-context,value=login)
+                        ./connection-definitions=_2fjms_2fmanaged:write-attribute(name=no-recovery,value=true)
+                        run-batch
+                        ./connection-definitions=_2fjms_2fmanaged/config-properties=url:add(value="%1$s")
+                        ./connection-definitions=queues:add(class-name=io.mpreg.jms.adapter.MpregManagedQueueConnectionFactory,jndi-name=java:/jms/queues)
+                        ./connection-definitions=topics:add(class-name=io.mpreg.jms.adapter.MpregManagedTopicConnectionFactory,jndi-name=java:/jms/topics)
                         stop-embedded-server
                         """;
         return Files.writeString(
@@ -173,6 +193,8 @@ class AdapterIT {
                     sendAfterTheTimeout          | []
                     sendAfterSuccess             | [within, after success]
                     factoryWithoutTransactions   | [at once]
+                    loginOfTheServer             | [logged in]
+                    factoriesOfOneDomain         | [by queue] by topic
                     localTransaction             | [committed]
                     requestAndReply              | hello 1
                     beanRollsBack                | [roll back once 2*]

@@ -10,9 +10,16 @@ import jakarta.jms.JMSContext;
 import jakarta.jms.JMSException;
 import jakarta.jms.JMSRuntimeException;
 import jakarta.jms.Queue;
+import jakarta.jms.QueueConnection;
+import jakarta.jms.QueueConnectionFactory;
+import jakarta.jms.QueueSession;
 import jakarta.jms.Session;
 import jakarta.jms.TemporaryQueue;
 import jakarta.jms.Topic;
+import jakarta.jms.TopicConnection;
+import jakarta.jms.TopicConnectionFactory;
+import jakarta.jms.TopicSession;
+import jakarta.jms.TopicSubscriber;
 import jakarta.servlet.annotation.WebServlet;
 import jakarta.servlet.http.HttpServlet;
 import jakarta.servlet.http.HttpServletRequest;
@@ -49,6 +56,9 @@ public class Rules extends HttpServlet {
 
     @Resource(lookup = "java:app/jms/news")
     transient Topic news;
+
+    @Resource(name = "jms/managed", mappedName = "java:/jms/managed")
+    transient ConnectionFactory managed;
 
     private transient JMSContext kept;
 
@@ -189,6 +199,30 @@ public class Rules extends HttpServlet {
         }
         transaction.rollback();
         return received(queue, 0);
+    }
+
+    public Object loginOfTheServer(Queue queue) {
+        try (JMSContext remote = managed.createContext()) {
+            remote.createProducer().send(queue, "logged in");
+        }
+        return received(queue, 1);
+    }
+
+    public Object factoriesOfOneDomain(Queue queue) throws Exception {
+        try (QueueConnection connection =
+                ((QueueConnectionFactory) factory("queues")).createQueueConnection()) {
+            QueueSession session = connection.createQueueSession(false, Session.AUTO_ACKNOWLEDGE);
+            session.createSender(queue).send(session.createTextMessage("by queue"));
+        }
+        try (TopicConnection connection =
+                ((TopicConnectionFactory) factory("topics")).createTopicConnection()) {
+            TopicSession session = connection.createTopicSession(false, Session.AUTO_ACKNOWLEDGE);
+            Topic topic = session.createTopic(queue.getQueueName());
+            TopicSubscriber subscriber = session.createSubscriber(topic);
+            connection.start();
+            session.createPublisher(topic).publish(session.createTextMessage("by topic"));
+            return received(queue, 1) + " " + subscriber.receive(LONG).getBody(String.class);
+        }
     }
 
     public Object localTransaction(Queue queue) throws Exception {
