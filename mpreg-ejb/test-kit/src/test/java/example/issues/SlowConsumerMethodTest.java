@@ -34,7 +34,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** A consumer method that outlasts the acknowledgement timeout runs once. */
 class SlowConsumerMethodTest {
-    private final Logger log = Logger.getLogger("io.mpreg.api.cdi.method.DeliveryLeases");
+    private final Logger log = Logger.getLogger("io.mpreg.client.DeliveryLeases");
     private final List<String> warnings = new CopyOnWriteArrayList<>();
     private TestNode node;
     private QueueClient queues;

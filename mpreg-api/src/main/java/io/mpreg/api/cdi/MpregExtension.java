@@ -18,6 +18,7 @@ import io.mpreg.api.jta.MpregTransactions;
 import io.mpreg.api.jta.TransactionMode;
 import io.mpreg.api.queue.MpregConsumer;
 import io.mpreg.api.schedule.MpregSchedule;
+import io.mpreg.client.ApplicationRuntime;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.context.BeforeDestroyed;
 import jakarta.enterprise.context.Dependent;
@@ -177,6 +178,12 @@ public class MpregExtension implements Extension {
                 .types(InjectedClient.class)
                 .scope(Dependent.class)
                 .createWith(context -> client);
+        discovery
+                .<ApplicationRuntime>addBean()
+                .id(beanId(ApplicationRuntime.class.getName()))
+                .types(ApplicationRuntime.class)
+                .scope(Dependent.class)
+                .createWith(context -> runtime());
         services.beans(discovery);
         // Now, because a bean may use a region before the application has started.
         declaredRegions.specs().forEach(node.regions()::add);
@@ -188,6 +195,11 @@ public class MpregExtension implements Extension {
                         regions.problems())
                 .flatMap(List::stream)
                 .forEach(text -> discovery.addDefinitionError(new DefinitionException(text)));
+    }
+
+    private ApplicationRuntime runtime() {
+        Application application = node.application();
+        return new ApplicationRuntime(application.threads(), application.settings().maxRunTime());
     }
 
     /**

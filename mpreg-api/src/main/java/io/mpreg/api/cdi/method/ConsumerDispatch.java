@@ -4,6 +4,7 @@ import io.mpreg.api.Correlation;
 import io.mpreg.api.cdi.node.NodeTracker;
 import io.mpreg.api.queue.Delivery;
 import io.mpreg.api.queue.DeliveryListener;
+import io.mpreg.client.DeliveryLeases;
 import java.util.ArrayDeque;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;

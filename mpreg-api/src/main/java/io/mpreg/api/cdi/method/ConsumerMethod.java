@@ -3,6 +3,7 @@ package io.mpreg.api.cdi.method;
 import io.mpreg.api.cdi.bean.BeanInvoker;
 import io.mpreg.api.cdi.bean.BeanMethod;
 import io.mpreg.api.cdi.bean.CallsInFlight;
+import io.mpreg.api.cdi.config.ApplicationSettings;
 import io.mpreg.api.cdi.definition.DefinitionErrors;
 import io.mpreg.api.cdi.definition.MethodSignature;
 import io.mpreg.api.cdi.node.Application;
@@ -22,6 +23,7 @@ import io.mpreg.api.queue.MpregThrottle;
 import io.mpreg.api.queue.QueueClient;
 import io.mpreg.api.schedule.MpregSchedule;
 import io.mpreg.api.stream.MpregStream;
+import io.mpreg.client.DeliveryLeases;
 import io.mpreg.wire.name.NameGrammar;
 import jakarta.enterprise.inject.Produces;
 import jakarta.enterprise.inject.spi.Bean;
@@ -203,6 +205,7 @@ record ConsumerMethod(
                 new DeliveryLeases(
                         DefinitionErrors.name(signature.method()),
                         maxRunTime,
+                        "its maxRunTime or " + ApplicationSettings.MAX_RUN_TIME,
                         application.threads());
         FailedDeliveries failed =
                 new FailedDeliveries(

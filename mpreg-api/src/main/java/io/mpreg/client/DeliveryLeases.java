@@ -1,10 +1,8 @@
-package io.mpreg.api.cdi.method;
+package io.mpreg.client;
 
 import io.mpreg.api.ErrorCode;
-import io.mpreg.api.cdi.config.ApplicationSettings;
 import io.mpreg.api.queue.Delivery;
 import io.mpreg.api.queue.Refusal;
-import io.mpreg.client.ClientThreads;
 import io.mpreg.wire.Millis;
 import java.time.Duration;
 import java.util.List;
@@ -15,30 +13,42 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps the deliveries of one consumer method from timing out while the application has them. Most
- * calls are short and need nothing: one timer looks at the new leases after a moment, and keeps
- * each one that is still there alive with a single request.
+ * Keeps the deliveries of one consumer from timing out while the application has them. Most calls
+ * are short and need nothing: one timer looks at the new leases after a moment, and keeps each one
+ * that is still there alive with a single request.
  *
  * <p><b>Threads.</b> Thread-safe.
+ *
+ * @since 0.1
  */
-final class DeliveryLeases {
+public final class DeliveryLeases {
     private static final System.Logger LOG = System.getLogger(DeliveryLeases.class.getName());
     private static final Duration SWEEP = Duration.ofMillis(50);
 
     private final String method;
     private final Duration maxRunTime;
+    private final String setting;
     private final ClientThreads threads;
     private final Set<Lease> fresh = ConcurrentHashMap.newKeySet();
     private final AtomicBoolean scheduled = new AtomicBoolean();
 
-    DeliveryLeases(String method, Duration maxRunTime, ClientThreads threads) {
+    /**
+     * Creates the leases of a consumer.
+     *
+     * @param method the consumer's name in the log
+     * @param maxRunTime the longest time for which a delivery waits, and then for which it runs
+     * @param setting the name of that time in the log
+     */
+    public DeliveryLeases(
+            String method, Duration maxRunTime, String setting, ClientThreads threads) {
+        this.setting = setting;
         this.method = method;
         this.maxRunTime = Millis.bounded(maxRunTime);
         this.threads = threads;
     }
 
     /** Begins the lease of a delivery that waits for a thread. */
-    Lease open(Delivery<?> delivery) {
+    public Lease open(Delivery<?> delivery) {
         Lease lease = new Lease(delivery);
         watch(lease);
         return lease;
@@ -75,10 +85,11 @@ final class DeliveryLeases {
     }
 
     /** The application's hold on one delivery. */
-    final class Lease {
+    public final class Lease {
         private final Delivery<?> delivery;
         private State state = State.WAITING;
         private @Nullable Runnable cancelTimer;
+        private volatile Runnable overdue = () -> {};
 
         private Lease(Delivery<?> delivery) {
             this.delivery = delivery;
@@ -87,7 +98,7 @@ final class DeliveryLeases {
         /**
          * Starts the run time; returns false if the delivery has returned to its queue meanwhile.
          */
-        synchronized boolean start() {
+        public synchronized boolean start() {
             if (state != State.WAITING) {
                 return false;
             }
@@ -99,7 +110,14 @@ final class DeliveryLeases {
             return true;
         }
 
-        synchronized void end() {
+        /** Starts the run time, with a short action for the case that it is used up. */
+        public boolean start(Runnable whenOverdue) {
+            overdue = whenOverdue;
+            return start();
+        }
+
+        /** Ends the lease, because the delivery is settled. */
+        public synchronized void end() {
             state = State.ENDED;
             fresh.remove(this);
             if (cancelTimer != null) {
@@ -107,7 +125,8 @@ final class DeliveryLeases {
             }
         }
 
-        synchronized boolean hasEnded() {
+        /** Returns whether the lease was ended, or its delivery has waited too long. */
+        public synchronized boolean hasEnded() {
             return state == State.ENDED;
         }
 
@@ -151,8 +170,9 @@ final class DeliveryLeases {
                                 + delivery.queue()
                                 + "', attempt "
                                 + delivery.attempt()
-                                + ". The delivery is no longer extended and will time out. If the method needs longer, raise its maxRunTime or "
-                                + ApplicationSettings.MAX_RUN_TIME);
+                                + ". The delivery is no longer extended and will time out. If the method needs longer, raise "
+                                + setting);
+                overdue.run();
             }
         }
 

@@ -1,0 +1,55 @@
+package io.mpreg.api.spi;
+
+import io.mpreg.api.MpregException;
+import io.mpreg.wire.DurationText;
+import io.mpreg.wire.name.NameGrammar;
+import io.mpreg.wire.name.TopicGrammar;
+import io.mpreg.wire.text.LogText;
+import io.mpreg.wire.transaction.TransientRefusals;
+import java.time.Duration;
+import java.util.Optional;
+
+/**
+ * The rules of every node that an adapter applies itself, as when it checks its configuration
+ * before it has a node.
+ *
+ * <p><b>Threads.</b> Stateless.
+ *
+ * <p><b>Failure.</b> A check fails with {@link io.mpreg.api.ErrorCode#BAD_REQUEST}.
+ *
+ * @since 0.1
+ */
+public final class NodeConventions {
+
+    private NodeConventions() {}
+
+    /** Checks the name of a queue. */
+    public static void checkQueue(String name) {
+        NameGrammar.checkQueue(name);
+    }
+
+    /** Checks a topic, which has no wildcards. */
+    public static void checkTopic(String topic) {
+        TopicGrammar.checkTopic(topic);
+    }
+
+    /** Checks a pattern of topics. */
+    public static void checkPattern(String pattern) {
+        TopicGrammar.checkPattern(pattern);
+    }
+
+    /** Reads a duration such as {@code 30s} or {@code PT1M}; empty unless it is above zero. */
+    public static Optional<Duration> duration(String text) {
+        return DurationText.parse(text);
+    }
+
+    /** Returns whether a refused send or publication may succeed when it is repeated later. */
+    public static boolean isTransient(MpregException refusal) {
+        return TransientRefusals.includes(refusal);
+    }
+
+    /** Returns a text that may quote a client as one line of bounded length, for the log. */
+    public static String forLog(String text) {
+        return LogText.message(text);
+    }
+}
