@@ -129,6 +129,7 @@ export const controlTopics = Object.freeze({
   cacheCoordination: template("mpreg.cache.coordination.{operation}.{region%}"),
   cacheGossip: template("mpreg.cache.gossip.{node}"),
   cacheEvents: template("mpreg.cache.events.{region%}.{event}"),
+  cacheChanges: template("mpreg.cache.changes.{region%}"),
   cacheAnalytics: template("mpreg.cache.analytics.{metric}.{region%}"),
   cacheFederationSync: template("mpreg.cache.federation.sync.{source}.{target}"),
   clusterJoin: template("mpreg.federation.cluster.{cluster_id}.join"),
@@ -1452,6 +1453,10 @@ export class Mpreg {
       atomic: (key, operation, operands = {}) => ask("atomic", { ...operands, key, operation }),
       /** @param {string} key @param {string} type @param {string} operation @param {{ttlMs?: number, [argument: string]: any}} [operands] `ttlMs` is the lifetime of a new entry */
       structure: (key, type, operation, operands = {}) => ask("structure", { ...operands, key, type, operation }),
+      /** @param {string} key @param {{action: "PUT"|"REMOVE"|"KEEP", value?: any, condition?: "ANY"|"ABSENT"|"PRESENT"|"EQUAL", expected?: any, createdTtlMs?: number, updatedTtlMs?: number}} change */
+      apply: (key, change) => ask("apply", { ...change, key }),
+      /** @param {string} key @param {number} ttlMs the entry's lifetime from now on; 0 for no limit */
+      touch: (key, ttlMs) => ask("touch", { key, ttlMs }),
       /** @param {{pattern?: string, limit?: number, cursor?: string}} [options] */
       scan: (options = {}) => ask("scan", options),
       /**

@@ -212,6 +212,44 @@ public interface CacheClient {
     }
 
     /**
+     * Changes or removes an entry if a condition holds. Values are compared byte by byte, and need
+     * not be JSON.
+     *
+     * <pre>{@code
+     * Optional<Value> taken = tickets.apply("17", EntryChange.remove()).found();
+     * }</pre>
+     *
+     * <p>It is linearizable with itself and with {@link #atomic}, and fails in the same ways.
+     */
+    default ChangeResult apply(String key, EntryChange change) {
+        throw MpregException.of(
+                ErrorCode.BAD_REQUEST,
+                "this cache cannot change the entries of region '" + region() + "' conditionally");
+    }
+
+    /**
+     * Gives an entry a new lifetime from now on, without writing its value or waiting for other
+     * nodes. Those that share the entry follow.
+     *
+     * <p>The entry lives up to 1/64 longer than asked for. Calls within that margin change nothing,
+     * so every read may make one.
+     *
+     * @param timeToLive the lifetime; 0 for no limit
+     * @return whether the key has an entry on this node
+     */
+    default boolean touch(String key, Duration timeToLive) {
+        throw MpregException.of(
+                ErrorCode.BAD_REQUEST,
+                "this cache cannot change the lifetime of an entry of region '" + region() + "'");
+    }
+
+    /**
+     * Waits until the other nodes have this node's changes so far; for a silent node once, for 250
+     * ms. Over a connection it does nothing, because each reply has waited.
+     */
+    default void awaitPeers() {}
+
+    /**
      * Applies an operation to a data structure; a missing entry counts as empty. Structures are
      * plain JSON: SET, LIST, QUEUE and STACK are arrays, MAP is an object, COUNTER is a number, and
      * SORTED_SET is an array of {@code {"member", "score"}}.

@@ -93,6 +93,9 @@ public final class ControlTopics {
     /** <code>mpreg.cache.events.{region}.{event}</code>. */
     public static final Two CACHE_EVENTS = new Two("mpreg.cache.events.{region%}.{event}");
 
+    /** <code>mpreg.cache.changes.{region}</code>. */
+    public static final One CACHE_CHANGES = new One("mpreg.cache.changes.{region%}");
+
     /** <code>mpreg.cache.analytics.{metric}.{region}</code>. */
     public static final Two CACHE_ANALYTICS = new Two("mpreg.cache.analytics.{metric}.{region%}");
 
@@ -156,6 +159,7 @@ public final class ControlTopics {
         public static final String CACHE_COORDINATION = "mpreg.cache.coordination.*.*";
         public static final String CACHE_GOSSIP = "mpreg.cache.gossip.*";
         public static final String CACHE_EVENTS = "mpreg.cache.events.*.*";
+        public static final String CACHE_CHANGES = "mpreg.cache.changes.*";
         public static final String CACHE_ANALYTICS = "mpreg.cache.analytics.*.*";
         public static final String CACHE_FEDERATION_SYNC = "mpreg.cache.federation.sync.*.*";
         public static final String CLUSTER_JOIN = "mpreg.federation.cluster.*.join";

@@ -5,6 +5,8 @@ import io.mpreg.api.Payload;
 import io.mpreg.api.Value;
 import io.mpreg.api.cache.AtomicOperation;
 import io.mpreg.api.cache.AtomicResult;
+import io.mpreg.api.cache.ChangeResult;
+import io.mpreg.api.cache.EntryChange;
 import io.mpreg.api.cache.RegionSpec;
 import io.mpreg.api.cache.StructureResult;
 import io.mpreg.api.codec.ValueCodec;
@@ -45,6 +47,27 @@ record RemoteAtomics(String region, Connection connection, ValueCodec codec) {
                 new Value(outcome.oldValue().orElse(Payload.NULL), codec),
                 new Value(outcome.newValue().orElse(Payload.NULL), codec),
                 outcome.reason());
+    }
+
+    ChangeResult apply(String key, EntryChange change) {
+        AtomicForms.Change request =
+                new AtomicForms.Change(
+                        key,
+                        change.action(),
+                        operand(change.value(), change.action() == EntryChange.Action.PUT),
+                        Optional.of(change.condition()),
+                        operand(
+                                change.expected(),
+                                change.condition() == EntryChange.Condition.EQUAL),
+                        change.createdLifetime(),
+                        change.updatedLifetime());
+        AtomicForms.ChangeOutcome outcome = call(AtomicForms.APPLY, request, false);
+        return new ChangeResult(
+                outcome.applied(), outcome.oldValue().map(found -> new Value(found, codec)));
+    }
+
+    private Optional<Payload> operand(@Nullable Object value, boolean needed) {
+        return needed || value != null ? Optional.of(codec.encode(value)) : Optional.empty();
     }
 
     StructureResult structure(AtomicForms.Structure request) {

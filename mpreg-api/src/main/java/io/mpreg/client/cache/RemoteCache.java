@@ -15,6 +15,8 @@ import io.mpreg.api.cache.CacheLoader;
 import io.mpreg.api.cache.CacheLookup;
 import io.mpreg.api.cache.CacheReservation;
 import io.mpreg.api.cache.CacheStats;
+import io.mpreg.api.cache.ChangeResult;
+import io.mpreg.api.cache.EntryChange;
 import io.mpreg.api.cache.PeerWarmUp;
 import io.mpreg.api.cache.PutOptions;
 import io.mpreg.api.cache.PutReceipt;
@@ -358,6 +360,16 @@ public final class RemoteCache implements CacheClient {
         return atomics.structure(
                 new AtomicForms.Structure(
                         key, type, operation, Optional.of(timeToLive), encoded(arguments)));
+    }
+
+    @Override
+    public ChangeResult apply(String key, EntryChange change) {
+        return atomics.apply(key, change);
+    }
+
+    @Override
+    public boolean touch(String key, Duration timeToLive) {
+        return call(EntryForms.TOUCH, new EntryForms.Touch(key, timeToLive));
     }
 
     @Override

@@ -4,6 +4,7 @@ import static io.mpreg.wire.form.FieldTypes.PAYLOAD;
 
 import io.mpreg.api.Payload;
 import io.mpreg.api.cache.AtomicOperation;
+import io.mpreg.api.cache.EntryChange;
 import io.mpreg.api.cache.StructureType;
 import io.mpreg.wire.Fields;
 import io.mpreg.wire.form.Form;
@@ -60,6 +61,19 @@ public final class AtomicForms {
     /** The result of an operation on a data structure, and the size of the structure after it. */
     public record StructureOutcome(Payload result, long size) {}
 
+    /** A conditional change. JSON null is a value, and differs from an absent field. */
+    public record Change(
+            String key,
+            EntryChange.Action action,
+            Optional<Payload> value,
+            Optional<EntryChange.Condition> condition,
+            Optional<Payload> expected,
+            Optional<Duration> createdLifetime,
+            Optional<Duration> updatedLifetime) {}
+
+    /** The result of a conditional change, with the value that it found. */
+    public record ChangeOutcome(boolean applied, Optional<Payload> oldValue) {}
+
     private static final Set<String> NO_ARGUMENTS =
             Set.of("op", "id", "region", "key", "type", "operation", "ttlMs", "correlationId");
 
@@ -97,6 +111,17 @@ public final class AtomicForms {
                             .inline("arguments", ARGUMENTS)
                             .build(),
                     Form.of(StructureOutcome.class));
+
+    public static final Operation<InRegion<Change>, Correlated<ChangeOutcome>> APPLY =
+            InRegion.operation(
+                    "cache.apply",
+                    Form.builder(Change.class)
+                            .rename("createdLifetime", "createdTtlMs")
+                            .as("createdLifetime", RegionForms.LIMIT)
+                            .rename("updatedLifetime", "updatedTtlMs")
+                            .as("updatedLifetime", RegionForms.LIMIT)
+                            .build(),
+                    Form.of(ChangeOutcome.class));
 
     private AtomicForms() {}
 

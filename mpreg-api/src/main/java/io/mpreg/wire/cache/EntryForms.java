@@ -16,6 +16,7 @@ import io.mpreg.wire.form.Form;
 import io.mpreg.wire.form.Operation;
 import io.mpreg.wire.json.Json;
 import io.mpreg.wire.json.RawJson;
+import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -34,6 +35,9 @@ public final class EntryForms {
 
     /** The end of a reservation without a value. */
     public record Release(String key, String reservation) {}
+
+    /** A new lifetime of an entry. */
+    public record Touch(String key, Duration timeToLive) {}
 
     /** The entries to invalidate. */
     public record Invalidation(Selector by, String value) {}
@@ -94,6 +98,15 @@ public final class EntryForms {
     public static final Operation<InRegion<Release>, Boolean> RELEASE =
             Operation.of(
                     "cache.release", InRegion.form(Form.of(Release.class)), FLAG.in("released"));
+
+    public static final Operation<InRegion<Touch>, Correlated<Boolean>> TOUCH =
+            operation(
+                    "cache.touch",
+                    Form.builder(Touch.class)
+                            .rename("timeToLive", "ttlMs")
+                            .as("timeToLive", RegionForms.LIFETIME)
+                            .build(),
+                    FLAG.in("found"));
 
     public static final Operation<InRegion<String>, Correlated<Boolean>> REMOVE =
             operation("cache.remove", TEXT.in("key"), FLAG.in("removed"));

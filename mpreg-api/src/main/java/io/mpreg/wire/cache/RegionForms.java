@@ -48,9 +48,11 @@ public final class RegionForms {
     public record Scan(String pattern, int limit, Optional<String> cursor) {}
 
     /** A limit of time. It is rounded up to milliseconds, because 0 means no limit. */
-    static final FieldType<Optional<Duration>> LIMIT =
-            MILLIS.convert(read -> read, (Duration time) -> Millis.bounded(time).plusNanos(999_999))
-                    .optional();
+    static final FieldType<Duration> LIFETIME =
+            MILLIS.convert(
+                    read -> read, (Duration time) -> Millis.bounded(time).plusNanos(999_999));
+
+    static final FieldType<Optional<Duration>> LIMIT = LIFETIME.optional();
 
     /* A choice is made by the presence of its field, so this takes back the fields of the others. */
     private static final Form<Set<Choice>> CHOSEN =

@@ -97,12 +97,15 @@ public final class CacheEngine implements AutoCloseable {
         this.settings = settings;
         this.router = router;
         this.timers = platform.timers();
-        SharedRegionState shared =
-                new SharedRegionState(
-                        platform.clock(), memory, memory.account("cache", this::reclaim));
 
         CacheEventPublisher events =
                 new CacheEventPublisher(node, platform.clock(), ulids, router, monitor);
+        SharedRegionState shared =
+                new SharedRegionState(
+                        platform.clock(),
+                        memory,
+                        memory.account("cache", this::reclaim),
+                        events::watches);
         Regions regions = new Regions(settings, shared, this::cluster);
         KeyCoordination keys = new LocalLoadQueue(timers);
         if (peers.isPresent()) {
@@ -169,8 +172,10 @@ public final class CacheEngine implements AutoCloseable {
     private void tick() {
         if (core.isOpen()) {
             core.regions().all().forEach(Region::maintain);
-            cascade.processEvictions();
+            // Expiries are otherwise noticed only by the next use.
+            core.regions().all().stream().filter(core.events()::watches).forEach(Region::cleanUp);
             cluster.tick();
+            cascade.processEvictions();
             metrics.tick();
             timer = timers.upkeep(settings.coordination().gossipInterval(), this::tick);
         }

@@ -7,6 +7,7 @@ import io.mpreg.api.monitor.MonitorEvent;
 import io.mpreg.api.queue.TopicQueues;
 import io.mpreg.api.queue.temporary.TemporaryQueue;
 import io.mpreg.api.rpc.Cacheability;
+import io.mpreg.engine.topic.Taxonomy;
 import io.mpreg.engine.topic.TopicName;
 import io.mpreg.engine.topic.TopicPattern;
 import io.mpreg.wire.json.Json;
@@ -49,7 +50,7 @@ public final class DataSources {
         }
         if (name.startsWith("mpreg.cache.")) {
             String region = headers.get("region").orElse("");
-            return reader.madeRegion(region)
+            return (name.startsWith(Taxonomy.ENTRY_EVENTS) || reader.madeRegion(region))
                     ? reader.reads(Action.CACHE_READ, region)
                     : readsSource(reader, Action.CACHE_READ, payload, "region");
         }

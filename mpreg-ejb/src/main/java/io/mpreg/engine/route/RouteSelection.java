@@ -100,6 +100,14 @@ final class RouteSelection implements Consumer<RouteSelection.Entry> {
                 && !entry.pattern().value().startsWith(Taxonomy.FUNCTION_EVENTS)) {
             return "only patterns that begin with 'mpreg.rpc.function' see the events of functions";
         }
+        if (query.topic().value().startsWith(Taxonomy.ENTRY_EVENTS)) {
+            if (!entry.pattern().value().startsWith(Taxonomy.ENTRY_EVENTS)) {
+                return "only patterns that begin with 'mpreg.cache.changes' see the changes of entries";
+            }
+            if (!entry.interest().reach().isLocal()) {
+                return "each node reports the changes of its entries to its own subscribers";
+            }
+        }
         return "";
     }
 

@@ -69,4 +69,10 @@ public record VectorClock(Map<String, Long> counts) {
         kept.keySet().removeIf(nodes.negate());
         return new VectorClock(kept);
     }
+
+    /** Returns whether no count of another clock is higher. */
+    public boolean covers(VectorClock other) {
+        return other.counts.entrySet().stream()
+                .allMatch(count -> of(count.getKey()) >= count.getValue());
+    }
 }

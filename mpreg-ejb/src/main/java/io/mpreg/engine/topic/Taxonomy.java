@@ -12,6 +12,12 @@ public final class Taxonomy {
      */
     public static final String FUNCTION_EVENTS = "mpreg.rpc.function.";
 
+    /**
+     * The prefix of the changes of cache entries. They carry values, so a broad pattern must not
+     * turn them on; and each node has its own.
+     */
+    public static final String ENTRY_EVENTS = "mpreg.cache.changes.";
+
     public static final One RPC_COMMAND_STARTED =
             TopicTemplate.one("mpreg.rpc.command.{command_id%}.started");
 
@@ -70,6 +76,8 @@ public final class Taxonomy {
 
     public static final Two CACHE_EVENTS =
             TopicTemplate.two("mpreg.cache.events.{region%}.{event}");
+
+    public static final One CACHE_CHANGES = TopicTemplate.one("mpreg.cache.changes.{region%}");
 
     public static final Two CACHE_ANALYTICS =
             TopicTemplate.two("mpreg.cache.analytics.{metric}.{region%}");

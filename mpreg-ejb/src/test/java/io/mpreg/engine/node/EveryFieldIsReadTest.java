@@ -48,6 +48,7 @@ class EveryFieldIsReadTest {
                     Map.entry("commands", "[{'name':'one','function':'mpreg.echo'}]"),
                     Map.entry("operation", "'INCREMENT'"),
                     Map.entry("type", "'SET'"),
+                    Map.entry("action", "'KEEP'"),
                     Map.entry("delivery", "'none'"),
                     Map.entry("consumer", "'none'"),
                     Map.entry("xid", "'1:00:01'"),

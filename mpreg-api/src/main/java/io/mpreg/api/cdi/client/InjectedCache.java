@@ -9,6 +9,8 @@ import io.mpreg.api.cache.CacheEntry;
 import io.mpreg.api.cache.CacheLoader;
 import io.mpreg.api.cache.CacheLookup;
 import io.mpreg.api.cache.CacheStats;
+import io.mpreg.api.cache.ChangeResult;
+import io.mpreg.api.cache.EntryChange;
 import io.mpreg.api.cache.PeerWarmUp;
 import io.mpreg.api.cache.PutOptions;
 import io.mpreg.api.cache.PutReceipt;
@@ -214,6 +216,21 @@ final class InjectedCache implements CacheClient {
             Map<String, ?> arguments,
             Duration timeToLive) {
         return cache().structure(key, type, operation, arguments, timeToLive);
+    }
+
+    @Override
+    public ChangeResult apply(String key, EntryChange change) {
+        return cache().apply(key, change);
+    }
+
+    @Override
+    public boolean touch(String key, Duration timeToLive) {
+        return cache().touch(key, timeToLive);
+    }
+
+    @Override
+    public void awaitPeers() {
+        cache().awaitPeers();
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.mpreg.engine.cache.cluster;
 
+import io.mpreg.api.cache.EntryEvent;
 import io.mpreg.engine.cache.cluster.protocol.PeerMessage;
 import io.mpreg.engine.cache.cluster.protocol.RegionFingerprints;
 import io.mpreg.engine.cache.operation.ChangeCause;
@@ -88,11 +89,21 @@ final class InvalidationCoordinator implements RegionCoordinator {
     }
 
     @Override
-    public void dropped(String key) {
+    public void dropped(String key, EntryEvent.Kind kind) {
         ReplicationCoordinator present = shared;
-        if (present != null && present.keys().holds(key)) {
-            present.dropped(key);
+        if (present != null && (present.keys().holds(key) || present.keys().isChanging(key))) {
+            present.dropped(key, kind);
         }
+    }
+
+    @Override
+    public void touched(RegionEntry before, RegionEntry after) {
+        withShared(part -> part.touched(before, after));
+    }
+
+    @Override
+    public void repeatLifetimes(String peer) {
+        withShared(part -> part.repeatLifetimes(peer));
     }
 
     @Override

@@ -65,6 +65,21 @@ public final class PeerCluster implements CacheCluster {
         outbox.send(peer, inbox.digest());
     }
 
+    /** Sends the new lifetimes of entries to a peer that may have missed some. */
+    public void repeatLifetimes(String peer) {
+        regions.all().forEach(region -> RegionCoordinator.of(region).repeatLifetimes(peer));
+    }
+
+    /** Begins or ends the time in which the node fetches its first copy of the regions. */
+    public void starting(boolean now) {
+        outbox.starting(now);
+    }
+
+    /** Returns whether a starting node still lacks entries of a region that its peers have. */
+    public static boolean isFetching(Region region) {
+        return RegionCoordinator.of(region).isFetching();
+    }
+
     /** Returns the replicated keys of a shared region. */
     public static ReplicatedKeys keys(Region region) {
         return RegionCoordinator.of(region).keys();

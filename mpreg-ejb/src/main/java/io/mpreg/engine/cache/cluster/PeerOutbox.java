@@ -36,6 +36,7 @@ public final class PeerOutbox {
     private final CachePeers peers;
     private final AtomicLong initialSequence = new AtomicLong();
     private final EventSource source;
+    private volatile boolean starting;
 
     public PeerOutbox(
             NodeInfo node, Clock clock, UlidSource ulids, Router router, CachePeers peers) {
@@ -49,6 +50,15 @@ public final class PeerOutbox {
 
     String self() {
         return peers.self();
+    }
+
+    /** Returns whether the node still fetches its first copy of the regions. */
+    boolean isStarting() {
+        return starting;
+    }
+
+    void starting(boolean now) {
+        starting = now;
     }
 
     boolean alone() {

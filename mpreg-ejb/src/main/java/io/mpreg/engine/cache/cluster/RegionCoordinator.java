@@ -41,6 +41,14 @@ interface RegionCoordinator extends CacheCluster.RegionListener {
         return false;
     }
 
+    /** Returns whether a starting node still lacks entries that its peers had when it met them. */
+    default boolean isFetching() {
+        return false;
+    }
+
+    /** Sends a peer the new lifetimes of entries, which it may have missed. */
+    default void repeatLifetimes(String peer) {}
+
     /** Drops the entries that a missed invalidation of a peer could have named. */
     default void dropCopies(String peer) {}
 

@@ -1,6 +1,8 @@
 package io.mpreg.engine.cache.cluster;
 
+import io.mpreg.api.cache.EntryEvent;
 import io.mpreg.engine.cache.cluster.WriteTable.KeyState;
+import io.mpreg.engine.cache.cluster.protocol.PeerMessage;
 import io.mpreg.engine.cache.cluster.protocol.Siblings;
 import io.mpreg.engine.cache.cluster.protocol.WriteContent;
 import io.mpreg.engine.cache.cluster.protocol.WriteRecord;
@@ -33,17 +35,20 @@ final class Replica {
     private final Region region;
     private final WriteTable records;
     private final PeerOutbox outbox;
+    private final Lifetimes lifetimes;
     private final InvalidationCascade cascade;
     private final CacheEventPublisher events;
 
     Replica(
             Region region,
             WriteTable records,
+            Lifetimes lifetimes,
             PeerOutbox outbox,
             InvalidationCascade cascade,
             CacheEventPublisher events) {
         this.region = region;
         this.records = records;
+        this.lifetimes = lifetimes;
         this.outbox = outbox;
         this.cascade = cascade;
         this.events = events;
@@ -56,7 +61,7 @@ final class Replica {
      * @return whether the write was new to this node
      */
     @SuppressWarnings("ReferenceEquality") // merge keeps the instances that did not change
-    boolean apply(WriteRecord record, VectorClock known) {
+    boolean apply(WriteRecord record, VectorClock known, PeerMessage.Purpose purpose) {
         KeyRef id = new KeyRef(region.name(), record.key());
         KeyState after;
         RegionEntry gone = null;
@@ -77,14 +82,20 @@ final class Replica {
             if (before != null
                     && present != null
                     && before.siblings().winner(records.resolver()) == winner) {
-                after = new KeyState(merged, present);
+                after = new KeyState(merged, present, before.touch());
             } else {
                 WriteContent content = winner.content();
                 if (content != null && content.attributes().lifeAt(outbox.clock().nanos()) > 0) {
-                    visible = region.writer().accept(id, content.value(), content.attributes());
+                    visible =
+                            region.writer()
+                                    .accept(
+                                            id,
+                                            content.value(),
+                                            content.attributes(),
+                                            purpose == PeerMessage.Purpose.REPETITION);
                 }
                 if (visible == null) {
-                    gone = region.contents().takeOut(id, any -> true);
+                    gone = region.contents().takeOut(id, any -> true, end(winner, purpose));
                 } else if (winner.stamp().agreed() || !region.isReplicated()) {
                     visible.markShared(outbox.time());
                 }
@@ -94,11 +105,25 @@ final class Replica {
             if (visible != null && !region.contents().holds(visible)) {
                 records.evicted(visible, outbox.clock().nanos());
             }
+            lifetimes.arrived(record.key());
         } finally {
             keyLock.unlock();
         }
         announce(record, after.siblings(), visible, gone, known);
         return true;
+    }
+
+    /** Returns the end of an entry whose successor is not stored. */
+    private EntryEvent.Kind end(WriteRecord successor, PeerMessage.Purpose purpose) {
+        WriteContent content = successor.content();
+        if (successor.state() == WriteRecord.State.GONE) {
+            return purpose == PeerMessage.Purpose.CHANGE
+                    ? EntryEvent.Kind.REMOVED
+                    : EntryEvent.Kind.INVALIDATED;
+        }
+        return content != null && content.attributes().lifeAt(outbox.clock().nanos()) == 0
+                ? EntryEvent.Kind.EXPIRED
+                : EntryEvent.Kind.EVICTED;
     }
 
     /*
@@ -175,7 +200,7 @@ final class Replica {
                         if (record.isLive()
                                 && !record.stamp().agreed()
                                 && owners.contains(record.stamp().owner())) {
-                            forget(record, dropped);
+                            forget(record, EntryEvent.Kind.EVICTED, dropped);
                         }
                     }
                 });
@@ -185,11 +210,11 @@ final class Replica {
     /** Discards the content of writes and keeps their stamps. */
     void forget(List<WriteRecord> dead) {
         List<KeyRef> dropped = new ArrayList<>();
-        dead.forEach(record -> forget(record, dropped));
+        dead.forEach(record -> forget(record, EntryEvent.Kind.REMOVED, dropped));
         cascade.dropDependentsLocally(dropped);
     }
 
-    private void forget(WriteRecord record, List<KeyRef> dropped) {
+    private void forget(WriteRecord record, EntryEvent.Kind kind, List<KeyRef> dropped) {
         String key = record.key();
         KeyRef id = new KeyRef(region.name(), key);
         ReentrantLock keyLock = region.keyLock(id);
@@ -204,11 +229,15 @@ final class Replica {
                             .map(each -> each.stamp().same(record.stamp()) ? each.evicted() : each);
             boolean shows = held.visible() != null && rest.winner(records.resolver()).isLive();
             if (held.visible() != null && !shows) {
-                region.contents().discard(held.visible());
+                region.contents().discard(held.visible(), kind);
                 dropped.add(id);
             }
             records.put(
-                    key, new KeyState(rest, shows ? held.visible() : null), outbox.clock().nanos());
+                    key,
+                    shows
+                            ? new KeyState(rest, held.visible(), held.touch())
+                            : new KeyState(rest, null),
+                    outbox.clock().nanos());
         } finally {
             keyLock.unlock();
         }

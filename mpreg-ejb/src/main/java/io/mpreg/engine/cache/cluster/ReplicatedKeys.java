@@ -1,6 +1,7 @@
 package io.mpreg.engine.cache.cluster;
 
 import io.mpreg.engine.cache.cluster.protocol.PeerMessage;
+import io.mpreg.engine.cache.cluster.protocol.RegionMemory;
 import io.mpreg.engine.cache.cluster.protocol.ReplicationProgress;
 import io.mpreg.engine.cache.cluster.protocol.Siblings;
 import io.mpreg.engine.cache.cluster.protocol.WriteContent;
@@ -17,6 +18,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BiFunction;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -88,9 +90,32 @@ public final class ReplicatedKeys {
             if (!had(write.stamp())
                     || records.of(write.key()) != null
                     || records.mayHaveBeenEvicted(write.stamp())) {
-                replica.apply(write, VectorClock.ZERO);
+                replica.apply(write, VectorClock.ZERO, PeerMessage.Purpose.CHANGE);
             }
         }
+    }
+
+    /** Returns the writes that this node has received without a gap. */
+    public VectorClock held() {
+        synchronized (progress) {
+            return progress.held();
+        }
+    }
+
+    /**
+     * Returns this node's memory of the region. It holds for a key that had no record after {@code
+     * held} was read.
+     */
+    public RegionMemory memory(VectorClock held) {
+        return new RegionMemory(held, records.forgotten(), records.evictedAndForgotten());
+    }
+
+    /** Drops this node's entry of a key if its write is known to have been removed. */
+    public void forget(String key, Predicate<WriteStamp> removed) {
+        replica.forget(
+                writes(key).stream()
+                        .filter(write -> write.isLive() && removed.test(write.stamp()))
+                        .toList());
     }
 
     /** Returns whether this node's entry of a key is a replicated one. Needs the key lock. */
@@ -99,13 +124,18 @@ public final class ReplicatedKeys {
         return held != null && held.visible() != null;
     }
 
+    /** Returns whether an atomic change of a key is running. Needs the key lock. */
+    boolean isChanging(String key) {
+        return ballots.containsKey(key);
+    }
+
     /**
      * Returns whether any node may hold a replicated entry of a key, or is about to. Needs the key
      * lock.
      */
     boolean isShared(String key) {
         WriteTable.KeyState held = records.of(key);
-        return ballots.containsKey(key)
+        return isChanging(key)
                 || (held != null
                         && held.siblings().winner(records.resolver()).state()
                                 != WriteRecord.State.GONE);
@@ -128,7 +158,7 @@ public final class ReplicatedKeys {
         try {
             RegionEntry copy = region.contents().stored(key);
             if (copy != null && fingerprint(key) == 0) {
-                replicate(key, copy, provisional);
+                replicate(key, copy, provisional, PeerMessage.Purpose.REPETITION);
                 copy.markShared(1);
             }
         } finally {
@@ -166,8 +196,15 @@ public final class ReplicatedKeys {
             }
             ballots.put(key, ballot);
             RegionWriter.Changed<R> changed = region.writer().change(key, change);
-            if (changed.written() == null && ballot.rewrites()) {
-                replicate(key, region.contents().stored(key));
+            if (changed.effect() == RegionWriter.Effect.NEW_LIFETIME
+                    || (changed.effect() == RegionWriter.Effect.NONE && ballot.rewrites())) {
+                RegionEntry present = region.contents().stored(key);
+                replicate(
+                        key,
+                        present,
+                        present == null
+                                ? PeerMessage.Purpose.CHANGE
+                                : PeerMessage.Purpose.REPETITION);
             }
             return Optional.of(changed);
         } finally {
@@ -177,15 +214,20 @@ public final class ReplicatedKeys {
     }
 
     /** Stamps and sends a key's new entry, or its removal. The caller holds the key lock. */
-    void replicate(String key, @Nullable RegionEntry entry) {
+    void replicate(String key, @Nullable RegionEntry entry, PeerMessage.Purpose purpose) {
         Ballot ballot = ballots.get(key);
         if (entry != null && (ballot != null || !region.isReplicated())) {
             entry.markShared(outbox.time());
         }
-        replicate(key, entry, ballot != null ? ballot.provisional() : outbox.provisional());
+        replicate(
+                key, entry, ballot != null ? ballot.provisional() : outbox.provisional(), purpose);
     }
 
-    private void replicate(String key, @Nullable RegionEntry entry, long provisional) {
+    private void replicate(
+            String key,
+            @Nullable RegionEntry entry,
+            long provisional,
+            PeerMessage.Purpose purpose) {
         WriteContent content =
                 entry == null ? null : new WriteContent(entry.value(), entry.attributes());
         long now = outbox.clock().nanos();
@@ -205,7 +247,10 @@ public final class ReplicatedKeys {
             if (!outbox.alone()) {
                 outbox.broadcast(
                         new PeerMessage.Write(
-                                region.name(), sent, progress.held().retain(outbox::isMember)));
+                                region.name(),
+                                sent,
+                                progress.held().retain(outbox::isMember),
+                                purpose));
             }
         }
         if (entry != null && !region.contents().holds(entry)) {

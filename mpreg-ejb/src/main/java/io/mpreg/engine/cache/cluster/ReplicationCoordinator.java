@@ -1,5 +1,7 @@
 package io.mpreg.engine.cache.cluster;
 
+import io.mpreg.api.cache.EntryEvent;
+import io.mpreg.engine.cache.cluster.protocol.FirstCopy;
 import io.mpreg.engine.cache.cluster.protocol.PeerMessage;
 import io.mpreg.engine.cache.cluster.protocol.RegionFingerprints;
 import io.mpreg.engine.cache.cluster.protocol.ReplicationProgress;
@@ -18,6 +20,7 @@ import io.mpreg.engine.time.VectorClock;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
@@ -44,6 +47,8 @@ final class ReplicationCoordinator implements RegionCoordinator {
     private final PendingFetches fetches = new PendingFetches();
     private final FormerWriters former;
     private final ReplicatedKeys keys;
+    private final Lifetimes lifetimes;
+    private final FirstCopy firstCopy = new FirstCopy();
 
     /** Whether a peer has sent its entries once. */
     private boolean warm;
@@ -67,7 +72,8 @@ final class ReplicationCoordinator implements RegionCoordinator {
                         settings.coordination().maxTombstones(),
                         settings.coordination().tombstoneTime().toNanos(),
                         region);
-        this.replica = new Replica(region, records, outbox, cascade, events);
+        this.lifetimes = new Lifetimes(region, records, outbox);
+        this.replica = new Replica(region, records, lifetimes, outbox, cascade, events);
         this.former = new FormerWriters(settings.coordination().tombstoneTime());
         this.keys = new ReplicatedKeys(region, outbox, records, replica, progress, former);
         this.sweeps = new SweepLog(region.name());
@@ -76,7 +82,7 @@ final class ReplicationCoordinator implements RegionCoordinator {
 
     @Override
     public void wrote(RegionEntry entry) {
-        keys.replicate(entry.key(), entry);
+        keys.replicate(entry.key(), entry, PeerMessage.Purpose.CHANGE);
     }
 
     @Override
@@ -85,9 +91,24 @@ final class ReplicationCoordinator implements RegionCoordinator {
     }
 
     @Override
-    public void dropped(String key) {
+    public void dropped(String key, EntryEvent.Kind kind) {
         // Replicated even if the key is unknown here, because a peer may still have it.
-        keys.replicate(key, null);
+        keys.replicate(
+                key,
+                null,
+                kind == EntryEvent.Kind.REMOVED
+                        ? PeerMessage.Purpose.CHANGE
+                        : PeerMessage.Purpose.INVALIDATION);
+    }
+
+    @Override
+    public void touched(RegionEntry before, RegionEntry after) {
+        lifetimes.touched(before, after);
+    }
+
+    @Override
+    public void repeatLifetimes(String peer) {
+        lifetimes.repeat(peer);
     }
 
     @Override
@@ -124,9 +145,12 @@ final class ReplicationCoordinator implements RegionCoordinator {
         } else if (message instanceof PeerMessage.Missed missed) {
             answer(from, missed);
         } else if (message instanceof PeerMessage.Ask ask) {
-            transfer.answer(from, ask, held());
+            transfer.answer(from, ask, keys.held());
         } else if (message instanceof PeerMessage.State state) {
             received(from, state);
+        } else if (message instanceof PeerMessage.Touches touches) {
+            touches.touches().forEach(lifetimes::received);
+            cascade.processEvictions();
         }
     }
 
@@ -143,7 +167,7 @@ final class ReplicationCoordinator implements RegionCoordinator {
         if (gap) {
             replica.lost(List.of(stamp.owner()));
         }
-        replica.apply(write.record(), write.known());
+        replica.apply(write.record(), write.known(), write.purpose());
         boolean incomplete;
         synchronized (progress) {
             progress.arrived(stamp.owner(), stamp.sequence());
@@ -214,7 +238,11 @@ final class ReplicationCoordinator implements RegionCoordinator {
             synchronized (progress) {
                 progress.answered(state.round(), state.held().retain(this::isTracked));
                 warm = true;
+                if (outbox.isStarting()) {
+                    firstCopy.fetched(from, state.held());
+                }
             }
+            firstSource().ifPresent(this::ask);
         }
         if (compares && repaired) {
             synchronized (progress) {
@@ -236,7 +264,7 @@ final class ReplicationCoordinator implements RegionCoordinator {
                 believed = !progress.ahead(state.held());
             }
         }
-        return believed && replica.apply(record, state.held());
+        return believed && replica.apply(record, state.held(), PeerMessage.Purpose.CHANGE);
     }
 
     @Override
@@ -252,6 +280,9 @@ final class ReplicationCoordinator implements RegionCoordinator {
         synchronized (progress) {
             if (region.isReplicated()) {
                 sweeps.heard(from, digest.sent().getOrDefault(region.name(), 0L));
+            }
+            if (outbox.isStarting()) {
+                firstCopy.heard(from, theirs);
             }
             misses = sweeps.misses(from);
             gap = progress.heard(from, theirs.of(from));
@@ -276,7 +307,24 @@ final class ReplicationCoordinator implements RegionCoordinator {
             ask(from);
         } else if (comparisonDue) {
             repair(from);
+        } else if (!transfer.isUnderWay()) {
+            firstSource().ifPresent(this::ask);
         }
+    }
+
+    /** Returns a peer that has writes which this node must fetch to complete its start. */
+    private Optional<String> firstSource() {
+        if (!outbox.isStarting() || !region.isReplicated()) {
+            return Optional.empty();
+        }
+        synchronized (progress) {
+            return firstCopy.source(outbox.others(), progress.held());
+        }
+    }
+
+    @Override
+    public boolean isFetching() {
+        return firstSource().isPresent();
     }
 
     private boolean comparisonDue(String from, VectorClock theirs, PeerMessage.Digest digest) {
@@ -396,11 +444,5 @@ final class ReplicationCoordinator implements RegionCoordinator {
     @Override
     public long fingerprint(String key) {
         return keys.fingerprint(key);
-    }
-
-    private VectorClock held() {
-        synchronized (progress) {
-            return progress.held();
-        }
     }
 }

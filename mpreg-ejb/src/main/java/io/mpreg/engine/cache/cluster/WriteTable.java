@@ -3,6 +3,7 @@ package io.mpreg.engine.cache.cluster;
 import io.mpreg.api.cache.RegionSpec;
 import io.mpreg.engine.cache.cluster.protocol.RegionFingerprints;
 import io.mpreg.engine.cache.cluster.protocol.Siblings;
+import io.mpreg.engine.cache.cluster.protocol.Touch;
 import io.mpreg.engine.cache.cluster.protocol.WriteRecord;
 import io.mpreg.engine.cache.cluster.protocol.WriteStamp;
 import io.mpreg.engine.cache.region.Region;
@@ -11,6 +12,7 @@ import io.mpreg.engine.cache.spi.ConflictResolver;
 import io.mpreg.engine.cache.store.RegionEntry;
 import io.mpreg.engine.time.VectorClock;
 import java.util.HashSet;
+import java.util.Objects;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -31,8 +33,13 @@ final class WriteTable {
      * The state of one key.
      *
      * @param visible the entry of the winning write, while this node stores it
+     * @param touch the latest new lifetime of the winning write, if it has got one
      */
-    record KeyState(Siblings siblings, @Nullable RegionEntry visible) {}
+    record KeyState(Siblings siblings, @Nullable RegionEntry visible, @Nullable Touch touch) {
+        KeyState(Siblings siblings, @Nullable RegionEntry visible) {
+            this(siblings, visible, null);
+        }
+    }
 
     /** The estimated heap size of a tombstone. */
     private static final int TOMBSTONE_BYTES = 500;
@@ -40,7 +47,8 @@ final class WriteTable {
     /** The estimated heap size of a key's state, where its entry does not account for it. */
     private static final int STATE_BYTES = 300;
 
-    private record Tombstone(String key, long nanos) {}
+    /** The age of one state of a key. It says nothing of the key's later states. */
+    private record Tombstone(String key, KeyState state, long nanos) {}
 
     private final ConcurrentHashMap<String, KeyState> table = new ConcurrentHashMap<>();
     private final Queue<Tombstone> tombstones = new ConcurrentLinkedQueue<>();
@@ -81,7 +89,7 @@ final class WriteTable {
             heap.add(bytes(held) - bytes(before));
         }
         if (held.visible() == null) {
-            addTombstone(key, now);
+            addTombstone(key, held, now);
         }
     }
 
@@ -92,22 +100,28 @@ final class WriteTable {
     /** Records that this node no longer stores an entry. */
     void evicted(RegionEntry entry, long now) {
         boolean[] changed = new boolean[1];
-        table.computeIfPresent(
-                entry.key(),
-                (key, held) -> {
-                    if (held.visible() != entry) {
-                        return held;
-                    }
-                    changed[0] = true;
-                    fingerprints.replace(key, fingerprint(key, held), 0);
-                    return new KeyState(
-                            held.siblings()
-                                    .map(record -> record.isLive() ? record.evicted() : record),
-                            null);
-                });
+        KeyState after =
+                table.computeIfPresent(
+                        entry.key(),
+                        (key, held) -> {
+                            if (held.visible() != entry) {
+                                return held;
+                            }
+                            changed[0] = true;
+                            fingerprints.replace(key, fingerprint(key, held), 0);
+                            return new KeyState(
+                                    held.siblings()
+                                            .map(
+                                                    record ->
+                                                            record.isLive()
+                                                                    ? record.evicted()
+                                                                    : record),
+                                    null,
+                                    held.touch());
+                        });
         if (changed[0]) {
             heap.add(-stateBytes);
-            addTombstone(entry.key(), now);
+            addTombstone(entry.key(), Objects.requireNonNull(after), now);
         }
     }
 
@@ -151,6 +165,7 @@ final class WriteTable {
     }
 
     /** Forgets the tombstones beyond the limits of age and number. */
+    @SuppressWarnings("ReferenceEquality") // each change of a key makes a new state
     void purge(long now) {
         Tombstone oldest;
         while ((oldest = tombstones.peek()) != null
@@ -163,7 +178,8 @@ final class WriteTable {
             tombstoneCount.decrementAndGet();
             heap.add(-TOMBSTONE_BYTES - tombstone.key().length());
             table.computeIfPresent(
-                    tombstone.key(), (key, held) -> held.visible() != null ? held : forget(held));
+                    tombstone.key(),
+                    (key, held) -> held == tombstone.state() ? forget(held) : held);
         }
     }
 
@@ -205,8 +221,8 @@ final class WriteTable {
                 : clock;
     }
 
-    private void addTombstone(String key, long now) {
-        tombstones.add(new Tombstone(key, now));
+    private void addTombstone(String key, KeyState state, long now) {
+        tombstones.add(new Tombstone(key, state, now));
         heap.add(TOMBSTONE_BYTES + key.length());
         if (tombstoneCount.incrementAndGet() > maxTombstones) {
             purge(now);

@@ -54,6 +54,9 @@ public final class ClusterPeers implements CachePeers {
         /** Sends a peer that is new or has missed messages the means to catch up. */
         void greet(String peer);
 
+        /** Called after the greeting of a peer that may have missed messages. */
+        void repair(String peer);
+
         /** Called after a peer's greeting was applied. */
         void greeted(String peer);
 
@@ -93,7 +96,7 @@ public final class ClusterPeers implements CachePeers {
         Peer(Member member, Listener listener) {
             this.id = member.toString();
             this.listener = listener;
-            link = new PeerLink(cluster, member, memory, dropped, this::greet);
+            link = new PeerLink(cluster, member, memory, dropped, this::repair);
             transfers = new RegionTransfers(cluster, member, memory);
             barrier = new DeliveryBarrier(() -> ask(id, BARRIER, Nothing.VALUE), timers);
         }
@@ -103,6 +106,11 @@ public final class ClusterPeers implements CachePeers {
             synchronized (ClusterPeers.this) {
                 link.send(new PeerPacket(PeerPacket.GREETED, broadcasts, "", EMPTY));
             }
+        }
+
+        void repair() {
+            greet();
+            listener.repair(id);
         }
 
         void receive(PeerPacket packet) {
@@ -180,7 +188,7 @@ public final class ClusterPeers implements CachePeers {
             peer = new Peer(member, listener);
             listener.joined(peer.id);
             peers.put(peer.id, peer);
-            peer.greet();
+            peer.repair();
         }
         return peer;
     }
@@ -194,7 +202,7 @@ public final class ClusterPeers implements CachePeers {
         if (peer != null) {
             listener.lost(peer.id, left);
             if (!left) {
-                peer.greet();
+                peer.repair();
             }
         }
     }
@@ -318,6 +326,12 @@ public final class ClusterPeers implements CachePeers {
         for (String id : peers.keySet()) {
             var unused = ask(id, GREET, Nothing.VALUE);
         }
+    }
+
+    /** Returns whether every other member has greeted, and no message of it is missing since. */
+    boolean haveAllGreeted() {
+        return peers.size() + 1 >= cluster.members().size()
+                && peers.values().stream().allMatch(peer -> peer.applied >= 0);
     }
 
     /** Returns the number of this node's broadcasts. */

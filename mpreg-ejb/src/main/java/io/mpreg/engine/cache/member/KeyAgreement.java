@@ -6,11 +6,14 @@ import io.mpreg.api.MpregException;
 import io.mpreg.concurrent.Futures;
 import io.mpreg.engine.cache.cluster.PeerCluster;
 import io.mpreg.engine.cache.cluster.ReplicatedKeys;
+import io.mpreg.engine.cache.cluster.protocol.RegionMemory;
+import io.mpreg.engine.cache.cluster.protocol.WriteStamp;
 import io.mpreg.engine.cache.region.Region;
 import io.mpreg.engine.cache.region.RegionWriter;
 import io.mpreg.engine.cache.spi.KeyRef;
 import io.mpreg.engine.cache.store.RegionEntry;
 import io.mpreg.engine.time.Platform;
+import io.mpreg.engine.time.VectorClock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -134,7 +137,7 @@ final class KeyAgreement<R> {
                                                             rewrites,
                                                             provisional))
                                             .orElseThrow(KeyPromises::overtaken);
-                            wrote = changed.written() != null;
+                            wrote = changed.effect() != RegionWriter.Effect.NONE;
                             return services.promises()
                                     .confirm(nodes, id, time, wrote || rewrites)
                                     .thenApply(confirmed -> changed);
@@ -144,7 +147,26 @@ final class KeyAgreement<R> {
     /** Brings the key's latest entry to this node, and yields the promises. */
     private CompletableFuture<List<KeyPromises.Promise>> gather(
             ReplicatedKeys keys, List<KeyPromises.Promise> promises) {
-        promises.forEach(promise -> keys.merge(promise.writes()));
+        List<RegionMemory> witnesses =
+                promises.stream()
+                        .filter(KeyPromises.Promise::lacksKey)
+                        .flatMap(promise -> promise.memory().stream())
+                        .toList();
+        if (!witnesses.isEmpty()) {
+            VectorClock held = keys.held();
+            keys.forget(id.key(), stamp -> wasRemoved(stamp, held, witnesses));
+        }
+        for (KeyPromises.Promise promise : promises) {
+            // A node of an earlier release does not tell its progress.
+            VectorClock held = promise.memory().map(RegionMemory::held).orElseGet(keys::held);
+            keys.merge(
+                    promise.writes().stream()
+                            .filter(
+                                    write ->
+                                            !write.isLive()
+                                                    || !wasRemoved(write.stamp(), held, witnesses))
+                            .toList());
+        }
         CompletableFuture<Void> gathered = CompletableFuture.completedFuture(null);
         // From the end, where this node is: its own copy is the one that its callers have read.
         for (int i = promises.size() - 1; i >= 0; i--) {
@@ -161,6 +183,15 @@ final class KeyAgreement<R> {
             }
         }
         return gathered.thenApply(done -> promises);
+    }
+
+    /**
+     * Returns whether a node that has no record of the key knows that a write was removed, and its
+     * tombstone forgotten.
+     */
+    private static boolean wasRemoved(
+            WriteStamp stamp, VectorClock holder, List<RegionMemory> witnesses) {
+        return witnesses.stream().anyMatch(memory -> memory.outlived(stamp, holder));
     }
 
     private Optional<RegionWriter.Changed<R>> apply(

@@ -5,6 +5,7 @@ import io.mpreg.api.MpregException;
 import io.mpreg.concurrent.Futures;
 import io.mpreg.engine.cache.cluster.PeerCluster;
 import io.mpreg.engine.cache.cluster.ReplicatedKeys;
+import io.mpreg.engine.cache.cluster.protocol.RegionMemory;
 import io.mpreg.engine.cache.cluster.protocol.WriteRecord;
 import io.mpreg.engine.cache.cluster.protocol.WriteRecordCodec;
 import io.mpreg.engine.cache.region.Region;
@@ -46,16 +47,27 @@ final class KeyPromises {
      * @param unfinished whether an earlier ballot was not confirmed here, so that its write may
      *     still appear
      * @param writes this node's writes of the key, unless the requester has the same entry
+     * @param memory the node's memory of the region, on the same condition; earlier releases send
+     *     none
      */
     record Promise(
             String node,
             long broadcasts,
             boolean hasCopy,
             boolean unfinished,
-            List<WriteRecord> writes) {
+            List<WriteRecord> writes,
+            Optional<RegionMemory> memory) {
+
+        /** Returns whether the node has no record of the key. */
+        boolean lacksKey() {
+            return writes.isEmpty() && memory.isPresent();
+        }
+
         void write(BinaryWriter out, long now) {
             out.text(node).number(broadcasts).flag(hasCopy).flag(unfinished);
             WriteRecordCodec.write(out, writes, now);
+            out.flag(memory.isPresent());
+            memory.ifPresent(known -> known.write(out));
         }
 
         static Promise read(BinaryReader in, long now) {
@@ -64,7 +76,10 @@ final class KeyPromises {
                     in.number(),
                     in.flag(),
                     in.flag(),
-                    WriteRecordCodec.records(in, now));
+                    WriteRecordCodec.records(in, now),
+                    in.hasMoreFields() && in.flag()
+                            ? Optional.of(RegionMemory.read(in))
+                            : Optional.empty());
         }
     }
 
@@ -206,14 +221,21 @@ final class KeyPromises {
         boolean unfinished = promise(id, request.ballot);
         // Before the writes: a copy that is shared meanwhile is then among them.
         boolean hasCopy = keys(id).filter(keys -> keys.hasCopy(id.key())).isPresent();
-        List<WriteRecord> writes =
+        Optional<ReplicatedKeys> differing =
                 keys(id).filter(
                                 keys ->
                                         fingerprint == 0
-                                                || keys.fingerprint(id.key()) != fingerprint)
-                        .map(keys -> keys.writes(id.key()))
-                        .orElse(List.of());
-        return new Promise(peers.self(), peers.broadcasts(), hasCopy, unfinished, writes);
+                                                || keys.fingerprint(id.key()) != fingerprint);
+        // In this order: a write that counts as held is among the writes, or forgotten.
+        VectorClock held = differing.map(ReplicatedKeys::held).orElse(VectorClock.ZERO);
+        List<WriteRecord> writes = differing.map(keys -> keys.writes(id.key())).orElse(List.of());
+        return new Promise(
+                peers.self(),
+                peers.broadcasts(),
+                hasCopy,
+                unfinished,
+                writes,
+                differing.map(keys -> keys.memory(held)));
     }
 
     /** Returns whether the promise replaces another. */

@@ -40,7 +40,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class MemberCache implements KeyCoordination {
     /** The time after its start in which a node without peers may still be about to find them. */
-    private static final Duration STARTING = Duration.ofMinutes(1);
+    static final Duration STARTING = Duration.ofMinutes(1);
 
     private static final Duration GOODBYE_TIME = Duration.ofSeconds(1);
     private static final Duration GOODBYE_POLL = Duration.ofMillis(10);
@@ -53,6 +53,7 @@ public final class MemberCache implements KeyCoordination {
     private final Duration joinTime;
     private final MajorityRule majority;
     private final AbsenceWatch absences;
+    private final FirstFetch firstFetch;
     private final ClusterLeases leases;
     private final ClusterLoads loads;
     private final LocalLoadQueue localLoads;
@@ -77,6 +78,7 @@ public final class MemberCache implements KeyCoordination {
         joinTime = settings.checkTimeout();
         majority = new MajorityRule(peers.electorate(), platform.clock(), settings.quorumTime());
         absences = new AbsenceWatch(peers, coordinators, regions, platform);
+        firstFetch = new FirstFetch(peers, coordinators, regions, majority, platform);
         leases = new ClusterLeases(peers);
         loads = new ClusterLoads(peers, leases, regions, shared);
         localLoads = new LocalLoadQueue(timers);
@@ -106,6 +108,11 @@ public final class MemberCache implements KeyCoordination {
         @Override
         public void greet(String peer) {
             coordinators.greet(peer);
+        }
+
+        @Override
+        public void repair(String peer) {
+            coordinators.repeatLifetimes(peer);
         }
 
         @Override
@@ -162,6 +169,22 @@ public final class MemberCache implements KeyCoordination {
             timers.schedule(joinTime, () -> joined.complete(false));
             await(joined, () -> joined.complete(false));
         }
+    }
+
+    @Override
+    public boolean isStarting() {
+        return firstFetch.isStarting();
+    }
+
+    @Override
+    public void awaitEntries(String region, boolean remote) {
+        firstFetch.await(region, remote);
+    }
+
+    @Override
+    public void awaitDelivered() {
+        CompletableFuture<Void> delivered = delivered().copy();
+        await(delivered, () -> delivered.complete(null));
     }
 
     @Override
@@ -244,6 +267,7 @@ public final class MemberCache implements KeyCoordination {
     public void close() {
         closed = true;
         absences.close();
+        firstFetch.end();
         leave();
         waits.forEach(Runnable::run);
     }

@@ -1,9 +1,12 @@
 package io.mpreg.engine.cache.operation;
 
+import io.mpreg.api.MpregRequestException;
 import io.mpreg.api.Payload;
 import io.mpreg.api.Value;
 import io.mpreg.api.cache.AtomicOperation;
 import io.mpreg.api.cache.AtomicResult;
+import io.mpreg.api.cache.ChangeResult;
+import io.mpreg.api.cache.EntryChange;
 import io.mpreg.api.cache.PutOptions;
 import io.mpreg.api.cache.PutReceipt;
 import io.mpreg.api.cache.RegionSpec;
@@ -19,8 +22,10 @@ import io.mpreg.engine.cache.structure.MutableStructure;
 import io.mpreg.engine.cache.structure.StructureArguments;
 import io.mpreg.engine.cache.structure.StructureOutcome;
 import io.mpreg.engine.gate.ClientContext;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -61,6 +66,9 @@ final class AtomicUpdates {
                             region == null
                                     ? RegionSpec.WithoutMajority.AUTO
                                     : region.spec().withoutMajority());
+            if (region != null && !region.evicts()) {
+                core.keys().awaitEntries(region.name(), false);
+            }
         }
     }
 
@@ -107,6 +115,83 @@ final class AtomicUpdates {
                 });
     }
 
+    /** Refuses a change with an option that cannot take effect. */
+    static void check(EntryChange change) {
+        boolean puts = change.action() == EntryChange.Action.PUT;
+        if (!puts && change.value() != null) {
+            throw MpregRequestException.field(
+                    "value", "it needs the action PUT, not " + change.action());
+        }
+        if (change.condition() != EntryChange.Condition.EQUAL && change.expected() != null) {
+            throw MpregRequestException.field(
+                    "expected", "it needs the condition EQUAL, not " + change.condition());
+        }
+        if (!puts && change.createdLifetime().isPresent()) {
+            throw MpregRequestException.field(
+                    "createdLifetime", "it needs the action PUT, not " + change.action());
+        }
+        if (change.action() == EntryChange.Action.REMOVE && change.updatedLifetime().isPresent()) {
+            throw MpregRequestException.field(
+                    "updatedLifetime", "it needs the action PUT or KEEP, not REMOVE");
+        }
+        change.createdLifetime().ifPresent(life -> checkLifetime("createdLifetime", life));
+        change.updatedLifetime().ifPresent(life -> checkLifetime("updatedLifetime", life));
+    }
+
+    static void checkLifetime(String field, Duration life) {
+        if (life.isNegative()) {
+            throw MpregRequestException.field(field, "it is negative; 0 is no limit");
+        }
+    }
+
+    ChangeResult apply(Region region, String key, EntryChange change) {
+        Payload expected = context.encode(change.expected());
+        Payload given = context.encode(change.value());
+        return change(
+                region,
+                key,
+                (before, writer) -> {
+                    Optional<Payload> found = Optional.ofNullable(before).map(RegionEntry::value);
+                    boolean holds =
+                            switch (change.condition()) {
+                                case ANY -> true;
+                                case ABSENT -> found.isEmpty();
+                                case PRESENT -> found.isPresent();
+                                case EQUAL -> found.filter(expected::equals).isPresent();
+                            };
+                    if (holds && change.action() == EntryChange.Action.PUT) {
+                        writer.write(given, attributes(region, before, change));
+                    } else if (holds
+                            && before != null
+                            && change.action() == EntryChange.Action.REMOVE) {
+                        writer.remove(before);
+                    } else if (holds && before != null) {
+                        change.updatedLifetime().ifPresent(life -> writer.live(before, life));
+                    }
+                    return new ChangeResult(holds, found.map(this::value));
+                });
+    }
+
+    private static EntryAttributes attributes(
+            Region region, @Nullable RegionEntry before, EntryChange change) {
+        if (before == null) {
+            return region.writer()
+                    .attributes(
+                            change.createdLifetime()
+                                    .map(PutOptions.NONE::timeToLive)
+                                    .orElse(PutOptions.NONE));
+        }
+        return change.updatedLifetime()
+                .map(
+                        life ->
+                                before.attributes()
+                                        .endingWith(
+                                                region.writer()
+                                                        .attributes(
+                                                                PutOptions.NONE.timeToLive(life))))
+                .orElse(before.attributes());
+    }
+
     /**
      * Applies an operation to a data structure.
      *
@@ -131,7 +216,13 @@ final class AtomicUpdates {
         BiFunction<@Nullable RegionEntry, RegionWriter.NextEntry, StructureResult> apply =
                 (before, writer) -> {
                     MutableStructure own = before == null ? null : before.structure();
-                    boolean inPlace = own != null && own.type() == type && fits(region, own, given);
+                    boolean inPlace =
+                            own != null
+                                    && own.type() == type
+                                    && fits(region, own, given)
+                                    // An event needs the old value.
+                                    && (RegionRights.onlyReads(operation)
+                                            || !core.events().watches(region));
                     MutableStructure live =
                             inPlace
                                     ? Objects.requireNonNull(own)
@@ -182,9 +273,12 @@ final class AtomicUpdates {
     }
 
     private <R> R finish(RegionWriter.Changed<R> changed) {
-        if (changed.written() != null) {
-            core.events().written(changed.written(), cause.orCurrent());
-            core.events().changes().wrote(changed.written(), cause);
+        RegionEntry entry = changed.entry();
+        if (entry != null && changed.effect() == RegionWriter.Effect.WRITTEN) {
+            core.events().written(entry, cause.orCurrent());
+            core.events().changes().wrote(entry, cause);
+        } else if (entry != null && changed.effect() == RegionWriter.Effect.REMOVED) {
+            core.cascade().removed(entry, cause.orCurrent());
         }
         core.cascade().processEvictions();
         return changed.result();

@@ -5,6 +5,7 @@ import io.mpreg.api.MpregSystem;
 import io.mpreg.api.NodeInfo;
 import io.mpreg.api.Payload;
 import io.mpreg.api.Ulid;
+import io.mpreg.api.cache.EntryEvent;
 import io.mpreg.api.cache.GuardedRegions;
 import io.mpreg.api.cache.RegionSpec;
 import io.mpreg.api.monitor.TraceContext;
@@ -15,6 +16,7 @@ import io.mpreg.engine.cache.region.RegionTopics;
 import io.mpreg.engine.cache.spi.CacheEvent;
 import io.mpreg.engine.cache.spi.CacheMessageClass;
 import io.mpreg.engine.cache.spi.KeyRef;
+import io.mpreg.engine.cache.store.PendingChanges;
 import io.mpreg.engine.cache.store.RegionEntry;
 import io.mpreg.engine.cache.store.RemovalReason;
 import io.mpreg.engine.event.EventSource;
@@ -31,6 +33,7 @@ import io.mpreg.wire.json.Json;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -72,6 +75,27 @@ public final class CacheEventPublisher {
 
     public ChangeFeed changes() {
         return changes;
+    }
+
+    /** Returns whether the changes of a region's entries have a receiver on this node. */
+    public boolean watches(Region region) {
+        return region.topics().changes().hasReceivers(router)
+                && !GuardedRegions.isGuarded(region.name());
+    }
+
+    void changed(PendingChanges.Change change) {
+        EntryEvent event = change.event();
+        KeyRef id = new KeyRef(event.region(), event.key());
+        Map<String, @Nullable Object> body =
+                body(event.kind().name().toLowerCase(Locale.ROOT), id, null);
+        event.oldValue().ifPresent(old -> body.put("oldValue", Payloads.toFrame(old)));
+        event.value().ifPresent(value -> body.put("value", Payloads.toFrame(value)));
+        send(
+                ((Region) change.region()).topics().changes().topic(),
+                id,
+                body,
+                CacheMessageClass.MONITORING,
+                ChangeCause.of(change.correlation()));
     }
 
     void written(RegionEntry entry, ChangeCause cause) {

@@ -1,5 +1,6 @@
 package io.mpreg.engine.cache.operation;
 
+import io.mpreg.api.cache.EntryEvent;
 import io.mpreg.engine.cache.region.CacheCluster;
 import io.mpreg.engine.cache.region.Region;
 import io.mpreg.engine.cache.region.Regions;
@@ -126,7 +127,7 @@ public final class InvalidationCascade {
             @Nullable Region region, KeyRef id, long issued, Map<KeyRef, RegionEntry> dropped) {
         RegionEntry entry = null;
         if (region != null) {
-            entry = region.invalidator().dropKey(id, issued);
+            entry = region.invalidator().dropKey(id, issued, EntryEvent.Kind.INVALIDATED);
         } else {
             shared.loads().markAllStale(load -> load.id().equals(id));
         }
@@ -184,20 +185,49 @@ public final class InvalidationCascade {
         Lock lock = shared.cascadeLock();
         lock.lock();
         try {
-            entry = region == null ? null : region.invalidator().dropKey(id, Long.MAX_VALUE);
+            entry =
+                    region == null
+                            ? null
+                            : region.invalidator()
+                                    .dropKey(id, Long.MAX_VALUE, EntryEvent.Kind.REMOVED);
             dropDependents(List.of(id), dropped);
             notifyCluster(id.region(), Invalidation.key(id.key()), cause);
         } finally {
             lock.unlock();
         }
 
+        announceRemoval(id, entry, dropped, cause);
+        return entry != null;
+    }
+
+    /** Invalidates the dependents of an entry that an atomic operation has removed. */
+    void removed(RegionEntry entry, ChangeCause origin) {
+        KeyRef id = entry.id();
+        ChangeCause cause = origin.selecting(Invalidation.key(id.key()));
+        Map<KeyRef, RegionEntry> dropped = new LinkedHashMap<>();
+        Lock lock = shared.cascadeLock();
+        lock.lock();
+        try {
+            dropDependents(List.of(id), dropped);
+            // Not the key itself, which may have a new entry by now.
+            notifyCluster(id.region(), Invalidation.dependency(id.key()), cause);
+        } finally {
+            lock.unlock();
+        }
+        announceRemoval(id, entry, dropped, cause);
+    }
+
+    private void announceRemoval(
+            KeyRef id,
+            @Nullable RegionEntry entry,
+            Map<KeyRef, RegionEntry> dependents,
+            ChangeCause cause) {
         if (entry != null) {
             events.removed(entry, cause);
         }
-        announce(dropped, cause);
+        announce(dependents, cause);
         processEvictions();
         events.changes().invalidated(id.region(), Invalidation.key(id.key()), cause);
-        return entry != null;
     }
 
     /** Removes all entries of a region and invalidates their dependents in other regions. */
@@ -211,7 +241,12 @@ public final class InvalidationCascade {
             removed =
                     dropAll(
                             region,
-                            id -> region.invalidator().dropKey(id, Long.MAX_VALUE),
+                            id ->
+                                    region.invalidator()
+                                            .dropKey(
+                                                    id,
+                                                    Long.MAX_VALUE,
+                                                    EntryEvent.Kind.INVALIDATED),
                             dropped);
             notifyCluster(region.name(), Invalidation.pattern("#"), cause);
         } finally {
@@ -307,6 +342,7 @@ public final class InvalidationCascade {
         while ((left = shared.nextEviction()) != null) {
             events.evicted(left.entry(), left.reason());
         }
+        shared.changes().publish(events::changed);
     }
 
     /** Drops the current entry of a key if it matches, and returns it; otherwise returns null. */

@@ -12,6 +12,8 @@ import io.mpreg.api.cache.CacheLoader;
 import io.mpreg.api.cache.CacheLookup;
 import io.mpreg.api.cache.CacheReservation;
 import io.mpreg.api.cache.CacheStats;
+import io.mpreg.api.cache.ChangeResult;
+import io.mpreg.api.cache.EntryChange;
 import io.mpreg.api.cache.EntryMetadata;
 import io.mpreg.api.cache.PeerWarmUp;
 import io.mpreg.api.cache.PutOptions;
@@ -22,6 +24,7 @@ import io.mpreg.api.cache.StructureResult;
 import io.mpreg.api.cache.StructureType;
 import io.mpreg.api.cache.WarmOptions;
 import io.mpreg.api.cache.WarmUp;
+import io.mpreg.api.rpc.Cacheability;
 import io.mpreg.engine.cache.region.Region;
 import io.mpreg.engine.cache.region.RegionEventFilter;
 import io.mpreg.engine.cache.region.RegionWriter;
@@ -32,6 +35,7 @@ import io.mpreg.engine.cache.spi.KeyRef;
 import io.mpreg.engine.cache.spi.RegionDifferences;
 import io.mpreg.engine.cache.store.RegionEntry;
 import io.mpreg.engine.gate.Action;
+import io.mpreg.engine.gate.Caller;
 import io.mpreg.engine.gate.ClientContext;
 import java.time.Duration;
 import java.time.Instant;
@@ -352,7 +356,38 @@ public final class RegionClient implements CacheClient, RegionDifferences, Clust
     }
 
     @Override
+    public ChangeResult apply(String key, EntryChange change) {
+        rights.read();
+        rights.write();
+        core.ensureOpen();
+        CacheNames.key(key);
+        AtomicUpdates.check(change);
+        updates.awaitJoin(known());
+        return updates.apply(obtain(), key, change);
+    }
+
+    @Override
+    public boolean touch(String key, Duration timeToLive) {
+        rights.write();
+        AtomicUpdates.checkLifetime("timeToLive", timeToLive);
+        Region region = find(key);
+        boolean found = region != null && region.writer().touch(key, timeToLive);
+        core.cascade().processEvictions();
+        return found;
+    }
+
+    @Override
+    public void awaitPeers() {
+        if (isShared()) {
+            core.keys().awaitDelivered();
+        }
+    }
+
+    @Override
     public ScanPage scan(String pattern, int limit, Optional<String> cursor) {
+        if (rights.reads()) {
+            awaitEntries();
+        }
 
         return whole().scan(pattern, limit, cursor);
     }
@@ -396,7 +431,24 @@ public final class RegionClient implements CacheClient, RegionDifferences, Clust
 
     @Override
     public boolean structureBlocks(String operation) {
-        return !RegionRights.onlyReads(operation) && atomicsBlock();
+        return RegionRights.onlyReads(operation) ? readsBlock() : atomicsBlock();
+    }
+
+    @Override
+    public boolean readsBlock() {
+        // The results of functions are read on threads that must not wait.
+        if (!core.keys().isStarting() || name.equals(Cacheability.REGION)) {
+            return false;
+        }
+        Region region = known();
+        return region == null || region.isReplicated();
+    }
+
+    /** Lets a node that has just started fetch the region. */
+    private void awaitEntries() {
+        if (readsBlock()) {
+            core.keys().awaitEntries(name, context.caller().origin() == Caller.Origin.REMOTE);
+        }
     }
 
     @Override
@@ -437,7 +489,14 @@ public final class RegionClient implements CacheClient, RegionDifferences, Clust
         if (region != checked) {
             checkAwake(region);
         }
+        boolean starting = core.keys().isStarting();
         RegionEntry entry = region == null ? null : region.read(key);
+        if (entry == null && starting) {
+            CacheNames.key(key);
+            awaitEntries();
+            region = known();
+            entry = region == null ? null : region.read(key);
+        }
         if (region == null || entry == null) {
             return missed(region, key);
         }
@@ -484,6 +543,7 @@ public final class RegionClient implements CacheClient, RegionDifferences, Clust
         rights.read();
         core.ensureOpen();
         CacheNames.key(key);
+        awaitEntries();
         Region region = known();
         checkAwake(region);
         return region;

@@ -1,6 +1,7 @@
 package io.mpreg.engine.cache.region;
 
 import io.mpreg.api.cache.CacheCheck;
+import io.mpreg.api.cache.EntryEvent;
 import io.mpreg.api.cache.PeerWarmUp;
 import io.mpreg.engine.cache.spi.Invalidation;
 import io.mpreg.engine.cache.store.RegionEntry;
@@ -27,7 +28,10 @@ public interface CacheCluster {
         default void loaded(RegionEntry entry) {}
 
         /** Called under the key's lock after a key was dropped, even if it had no entry here. */
-        default void dropped(String key) {}
+        default void dropped(String key, EntryEvent.Kind kind) {}
+
+        /** Called under the key's lock after a caller gave an entry a new lifetime. */
+        default void touched(RegionEntry before, RegionEntry after) {}
 
         /** Called after an entry left this node only. The store may hold its locks. */
         default void evicted(RegionEntry entry) {}

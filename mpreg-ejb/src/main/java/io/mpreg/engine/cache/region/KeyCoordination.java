@@ -34,6 +34,21 @@ public interface KeyCoordination {
      */
     default void awaitJoin(WithoutMajority rule) {}
 
+    /** Returns whether a node that has just started may still lack entries that its cluster has. */
+    default boolean isStarting() {
+        return false;
+    }
+
+    /**
+     * Waits for a limited time until a node that has just started has the entries of a replicated
+     * region.
+     *
+     * @param remote whether the caller has come over a connection
+     * @throws io.mpreg.api.MpregException {@code UNAVAILABLE} if a region that never evicts may
+     *     still lack entries
+     */
+    default void awaitEntries(String region, boolean remote) {}
+
     /**
      * Withholds the entries if the node has just been paused, and after a short pause waits briefly
      * for the invalidations that it has missed. It reads the clock.
@@ -63,6 +78,9 @@ public interface KeyCoordination {
     default CompletableFuture<Void> delivered() {
         return CompletableFuture.completedFuture(null);
     }
+
+    /** Blocks until {@link #delivered} completes. */
+    default void awaitDelivered() {}
 
     /**
      * Waits briefly until the peers have the entries that they still fetch, which may exist only

@@ -1,5 +1,6 @@
 package io.mpreg.engine.cache.region;
 
+import io.mpreg.api.cache.EntryEvent;
 import io.mpreg.api.cache.RegionSpec;
 import io.mpreg.engine.cache.spi.CacheSettings;
 import io.mpreg.engine.cache.spi.KeyRef;
@@ -142,30 +143,45 @@ public final class RegionContents implements EntryStore.Listener {
     }
 
     RegionEntry place(RegionEntry entry) {
+        return place(entry, false);
+    }
+
+    /**
+     * Stores an entry.
+     *
+     * @param repeats whether the write is no change if it replaces an equal value
+     */
+    RegionEntry place(RegionEntry entry, boolean repeats) {
         // Index before storing, so that an invalidation finds every readable entry.
         index(entry);
-        store.put(entry);
+        if (shared.changes().watches(entry.owner())) {
+            shared.changes().put(store, entry, repeats);
+        } else {
+            store.put(entry);
+        }
         if (removed) {
-            discard(entry);
+            discard(entry, EntryEvent.Kind.INVALIDATED);
         }
         capacity.evictToLimit(store);
         return entry;
     }
 
     /** Removes an entry from the store and the indexes. */
-    public boolean discard(RegionEntry entry) {
+    public boolean discard(RegionEntry entry, EntryEvent.Kind kind) {
         if (!store.remove(entry)) {
             return false;
         }
+        shared.changes().ended(entry, kind);
         capacity.release(entry);
         unindex(entry);
         return true;
     }
 
     /** Discards the entry of a key if it matches, and returns it. */
-    public @Nullable RegionEntry takeOut(KeyRef id, Predicate<RegionEntry> fits) {
+    public @Nullable RegionEntry takeOut(
+            KeyRef id, Predicate<RegionEntry> fits, EntryEvent.Kind kind) {
         RegionEntry entry = store.peek(id.key());
-        return entry != null && fits.test(entry) && discard(entry) ? entry : null;
+        return entry != null && fits.test(entry) && discard(entry, kind) ? entry : null;
     }
 
     @Override
@@ -174,8 +190,19 @@ public final class RegionContents implements EntryStore.Listener {
     }
 
     @Override
+    public void leaving(RegionEntry entry, RemovalReason reason) {
+        shared.changes()
+                .ended(
+                        entry,
+                        reason == RemovalReason.EXPIRED
+                                ? EntryEvent.Kind.EXPIRED
+                                : EntryEvent.Kind.EVICTED);
+    }
+
+    @Override
     public void removed(RegionEntry entry, RemovalReason reason) {
         if (reason != RemovalReason.REPLACED) {
+            leaving(entry, reason);
             capacity.release(entry);
             counters.countEviction(reason);
             shared.recordEviction(entry, reason);

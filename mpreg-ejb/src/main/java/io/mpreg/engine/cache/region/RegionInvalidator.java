@@ -1,5 +1,6 @@
 package io.mpreg.engine.cache.region;
 
+import io.mpreg.api.cache.EntryEvent;
 import io.mpreg.engine.cache.spi.KeyPattern;
 import io.mpreg.engine.cache.spi.KeyRef;
 import io.mpreg.engine.cache.store.RegionEntry;
@@ -47,7 +48,7 @@ public final class RegionInvalidator {
      * @param issued the time after which a shared entry is spared; {@link Long#MAX_VALUE} to spare
      *     none
      */
-    public @Nullable RegionEntry dropKey(KeyRef id, long issued) {
+    public @Nullable RegionEntry dropKey(KeyRef id, long issued, EntryEvent.Kind kind) {
         ReentrantLock keyLock = shared.keyLocks().of(id);
         keyLock.lock();
         try {
@@ -56,10 +57,10 @@ public final class RegionInvalidator {
             if (present != null && present.sharedAt() > issued) {
                 return null;
             }
-            RegionEntry entry = present != null && contents.discard(present) ? present : null;
+            RegionEntry entry = present != null && contents.discard(present, kind) ? present : null;
             // A late invalidation of a peer must not become a new removal.
             if (entry != null || issued == Long.MAX_VALUE) {
-                listener.dropped(id.key());
+                listener.dropped(id.key(), kind);
             }
             return entry;
         } finally {
@@ -127,11 +128,11 @@ public final class RegionInvalidator {
         ReentrantLock keyLock = shared.keyLocks().of(id);
         keyLock.lock();
         try {
-            RegionEntry entry = contents.takeOut(id, fits);
+            RegionEntry entry = contents.takeOut(id, fits, EntryEvent.Kind.INVALIDATED);
             if (entry != null) {
                 // A load of this key either started earlier or is refreshing the dropped entry.
                 shared.loads().markStale(id);
-                listener.dropped(id.key());
+                listener.dropped(id.key(), EntryEvent.Kind.INVALIDATED);
             }
             return entry;
         } finally {
@@ -144,7 +145,7 @@ public final class RegionInvalidator {
         ReentrantLock keyLock = shared.keyLocks().of(id);
         keyLock.lock();
         try {
-            RegionEntry entry = contents.takeOut(id, fits);
+            RegionEntry entry = contents.takeOut(id, fits, EntryEvent.Kind.INVALIDATED);
             if (entry != null) {
                 listener.evicted(entry);
             }

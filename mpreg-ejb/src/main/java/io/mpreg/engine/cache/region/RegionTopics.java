@@ -18,12 +18,14 @@ public final class RegionTopics {
 
     private final String name;
     private final CacheTopic writes;
+    private final CacheTopic changes;
 
     RegionTopics(String region, RegionSpec.Mode mode) {
         name = region;
         segment = SegmentEscape.bounded(region);
         boolean replicated = mode == RegionSpec.Mode.REPLICATED;
         writes = new CacheTopic(coordination(replicated ? "replication" : "invalidation"));
+        changes = new CacheTopic(Taxonomy.CACHE_CHANGES.topic(region));
         for (CacheEvent event : CacheEvent.values()) {
             String topic = "mpreg.cache.events." + segment + '.' + event.word();
             events.put(event, new CacheTopic(TopicName.of(topic)));
@@ -32,6 +34,11 @@ public final class RegionTopics {
 
     public CacheTopic event(CacheEvent event) {
         return Objects.requireNonNull(events.get(event));
+    }
+
+    /** Returns the topic of the changes of entries. */
+    public CacheTopic changes() {
+        return changes;
     }
 
     /** Returns the coordination topic for writes. */

@@ -1,6 +1,7 @@
 package io.mpreg.engine.cache.region;
 
 import io.mpreg.api.Payload;
+import io.mpreg.api.cache.EntryEvent;
 import io.mpreg.api.cache.PutOptions;
 import io.mpreg.engine.cache.spi.CacheNames;
 import io.mpreg.engine.cache.spi.CacheSettings;
@@ -22,6 +23,9 @@ import org.jspecify.annotations.Nullable;
  * <p><b>Threads.</b> Thread-safe. A write takes the key lock.
  */
 public final class RegionWriter {
+
+    /** A touched entry lives for this part of its lifetime longer. */
+    private static final int TOUCH_MARGIN = 64;
 
     private final RegionEntry.Owner owner;
     private final String name;
@@ -86,8 +90,20 @@ public final class RegionWriter {
         }
     }
 
-    /** The result of a change, and the entry it wrote, if any. */
-    public record Changed<R>(R result, @Nullable RegionEntry written) {}
+    /** The effects of a change on the entry of its key. */
+    public enum Effect {
+        NONE,
+        WRITTEN,
+        REMOVED,
+        NEW_LIFETIME
+    }
+
+    /**
+     * The result of a change.
+     *
+     * @param entry the entry that it stored or removed; null without an effect
+     */
+    public record Changed<R>(R result, Effect effect, @Nullable RegionEntry entry) {}
 
     /** Writes a key's next entry. */
     public interface NextEntry {
@@ -96,6 +112,12 @@ public final class RegionWriter {
 
         /** Writes a data structure, which must fit the region. */
         void write(MutableStructure value, EntryAttributes attributes);
+
+        /** Removes the present entry. */
+        void remove(RegionEntry present);
+
+        /** Gives the present entry a new lifetime; 0 for no limit. */
+        void live(RegionEntry present, Duration life);
     }
 
     /** Returns whether there is room for a value of that many bytes. */
@@ -114,29 +136,103 @@ public final class RegionWriter {
         try {
             RegionEntry before = contents.access(key);
 
-            RegionEntry[] written = new RegionEntry[1];
-            R result =
-                    change.apply(
-                            before,
-                            new NextEntry() {
-
-                                @Override
-                                public RegionEntry write(Payload value, EntryAttributes given) {
-                                    written[0] = RegionWriter.this.write(key, value, given);
-                                    return written[0];
-                                }
-
-                                @Override
-                                public void write(
-                                        MutableStructure value, EntryAttributes attributes) {
-                                    written[0] =
-                                            store(entry(key, value, attributes), value.bytes());
-                                }
-                            });
-            return new Changed<>(result, written[0]);
+            Successor next = new Successor(key);
+            R result = change.apply(before, next);
+            return new Changed<>(result, next.effect, next.entry);
         } finally {
             keyLock.unlock();
         }
+    }
+
+    private final class Successor implements NextEntry {
+        private final String key;
+        private Effect effect = Effect.NONE;
+        private @Nullable RegionEntry entry;
+
+        Successor(String key) {
+            this.key = key;
+        }
+
+        @Override
+        public RegionEntry write(Payload value, EntryAttributes attributes) {
+            return did(Effect.WRITTEN, RegionWriter.this.write(key, value, attributes));
+        }
+
+        @Override
+        public void write(MutableStructure value, EntryAttributes attributes) {
+            did(Effect.WRITTEN, store(entry(key, value, attributes), value.bytes()));
+        }
+
+        @Override
+        public void remove(RegionEntry present) {
+            shared.loads().markStale(name, key);
+            contents.discard(present, EntryEvent.Kind.REMOVED);
+            listener.dropped(key, EntryEvent.Kind.REMOVED);
+            did(Effect.REMOVED, present);
+        }
+
+        @Override
+        public void live(RegionEntry present, Duration life) {
+            did(
+                    Effect.NEW_LIFETIME,
+                    endWith(present, present.attributes().living(life, shared.clock().nanos())));
+        }
+
+        private RegionEntry did(Effect done, RegionEntry subject) {
+            effect = done;
+            entry = subject;
+            return subject;
+        }
+    }
+
+    /**
+     * Gives an entry a lifetime from now on, with a margin within which later calls change nothing.
+     *
+     * @param life the lifetime; 0 for no limit
+     * @return whether the key has an entry
+     */
+    public boolean touch(String key, Duration life) {
+        RegionEntry seen = contents.peek(key);
+        if (seen == null || lives(seen, life)) {
+            return seen != null;
+        }
+        ReentrantLock keyLock = shared.keyLocks().of(name, key);
+        keyLock.lock();
+        try {
+            RegionEntry present = contents.peek(key);
+            if (present != null && !lives(present, life)) {
+                long nanos = EntryAttributes.nanos(life);
+                EntryAttributes longer =
+                        present.attributes()
+                                .living(
+                                        Duration.ofNanos(nanos + nanos / TOUCH_MARGIN),
+                                        shared.clock().nanos());
+                listener.touched(present, endWith(present, longer));
+            }
+            return present != null;
+        } finally {
+            keyLock.unlock();
+        }
+    }
+
+    private boolean lives(RegionEntry entry, Duration life) {
+        if (life.isZero() || !entry.attributes().expires()) {
+            return life.isZero() && !entry.attributes().expires();
+        }
+        long nanos = EntryAttributes.nanos(life);
+        long spare = entry.attributes().lifeAt(shared.clock().nanos()) - nanos;
+        return spare >= 0 && spare <= nanos / TOUCH_MARGIN;
+    }
+
+    /**
+     * Stores an entry again with the deadline of other attributes. The caller holds the key lock.
+     */
+    public RegionEntry endWith(RegionEntry present, EntryAttributes ending) {
+        EntryAttributes own = present.attributes();
+        // The store tells its entries apart by deadline and version.
+        return own.expires() == ending.expires() && own.deadline() == ending.deadline()
+                ? present
+                : contents.place(present.with(own.endingWith(ending)), true);
     }
 
     /**
@@ -169,12 +265,13 @@ public final class RegionWriter {
      * Stores a peer's value; returns null if it is too large for a region that evicts. The caller
      * holds the key lock.
      */
-    public @Nullable RegionEntry accept(KeyRef id, Payload value, EntryAttributes attributes) {
+    public @Nullable RegionEntry accept(
+            KeyRef id, Payload value, EntryAttributes attributes, boolean repeats) {
         if (capacity.evicts() && !capacity.fits(value.size())) {
             shared.loads().markStale(id);
             return null;
         }
-        RegionEntry entry = contents.place(entry(id.key(), value, attributes));
+        RegionEntry entry = contents.place(entry(id.key(), value, attributes), repeats);
         shared.loads().markStale(id);
         return entry;
     }

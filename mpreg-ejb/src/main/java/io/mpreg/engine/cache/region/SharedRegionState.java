@@ -1,6 +1,7 @@
 package io.mpreg.engine.cache.region;
 
 import io.mpreg.engine.cache.spi.KeyRef;
+import io.mpreg.engine.cache.store.PendingChanges;
 import io.mpreg.engine.cache.store.RegionEntry;
 import io.mpreg.engine.cache.store.RemovalReason;
 import io.mpreg.engine.memory.MemoryAccount;
@@ -14,6 +15,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -41,7 +43,18 @@ public final class SharedRegionState {
     private volatile boolean evictionsPending;
     private final Queue<Eviction> evictions = new ConcurrentLinkedQueue<>();
 
-    public SharedRegionState(Clock clock, MemoryBudget budget, MemoryAccount memory) {
+    private final PendingChanges changes;
+
+    /**
+     * Creates the state.
+     *
+     * @param watched whether the changes of a region's entries have a receiver
+     */
+    public SharedRegionState(
+            Clock clock, MemoryBudget budget, MemoryAccount memory, Predicate<Region> watched) {
+        this.changes =
+                new PendingChanges(
+                        owner -> watched.test((Region) owner), () -> evictionsPending = true);
         this.budget = budget;
         this.memory = memory;
         this.retained = new RetainedMemory(budget);
@@ -115,6 +128,11 @@ public final class SharedRegionState {
 
     KeyLocks keyLocks() {
         return keyLocks;
+    }
+
+    /** Returns the changes of entries, which are published with the evictions. */
+    public PendingChanges changes() {
+        return changes;
     }
 
     public InFlightLoads loads() {

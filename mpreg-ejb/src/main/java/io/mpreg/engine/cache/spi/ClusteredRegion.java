@@ -12,6 +12,9 @@ public interface ClusteredRegion {
     /** Returns whether an operation on a data structure waits for other nodes. */
     boolean structureBlocks(String operation);
 
+    /** Returns whether a read may wait for entries that the node still fetches. */
+    boolean readsBlock();
+
     /** Returns whether changes of entries go to other nodes. */
     boolean isShared();
 

@@ -212,6 +212,7 @@ final class CaffeineStore implements EntryStore {
 
     @Override
     public boolean evict(RegionEntry entry, RemovalReason reason) {
+        listener.leaving(entry, reason);
         if (!vacate(entry)) {
             return false;
         }

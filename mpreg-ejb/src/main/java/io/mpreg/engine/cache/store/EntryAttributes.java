@@ -44,6 +44,11 @@ public record EntryAttributes(
         return new EntryAttributes(tags, inputs, cost, weight, quality, true, end, end);
     }
 
+    /** Returns a copy with a new lifetime; 0 for no limit. */
+    public EntryAttributes living(Duration life, long now) {
+        return life.isZero() ? endingWith(PLAIN) : expiringAfter(life, now);
+    }
+
     /** Returns whether these have the lifetime of others, but an earlier deadline. */
     public boolean endBefore(EntryAttributes other) {
         return expires

@@ -23,6 +23,12 @@ public interface EntryStore {
         void removed(RegionEntry entry, RemovalReason reason);
 
         /**
+         * Called before an entry is dropped outside the store's locks, so before a writer can find
+         * its key vacant. A write may still replace the entry first.
+         */
+        default void leaving(RegionEntry entry, RemovalReason reason) {}
+
+        /**
          * Reports the size change of a put.
          *
          * @param bytes the change in the charge against the byte limit

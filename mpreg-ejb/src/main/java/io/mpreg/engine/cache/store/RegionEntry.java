@@ -32,6 +32,7 @@ public final class RegionEntry extends EntryReadFields {
     private final long createdMillis;
     private final EntryAttributes attributes;
     private boolean refreshing;
+    private boolean ended;
     private long sharedAt;
     private final int size;
     private final int heap;
@@ -122,6 +123,31 @@ public final class RegionEntry extends EntryReadFields {
         boolean mine = !refreshing;
         refreshing = true;
         return mine;
+    }
+
+    /**
+     * Returns true for the first report of this entry's end. Needs the monitor of {@link
+     * PendingChanges}.
+     */
+    boolean markEnded() {
+        boolean first = !ended;
+        ended = true;
+        return first;
+    }
+
+    /** Returns the same version of the value with other attributes. Needs the key lock. */
+    public RegionEntry with(EntryAttributes next) {
+        RegionEntry copy =
+                new RegionEntry(
+                        owner,
+                        key,
+                        structure == null ? value() : null,
+                        structure,
+                        version,
+                        createdMillis,
+                        next);
+        copy.sharedAt = sharedAt;
+        return copy;
     }
 
     /** Allows another refresh. */

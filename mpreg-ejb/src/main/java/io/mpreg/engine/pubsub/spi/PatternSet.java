@@ -54,6 +54,9 @@ public final class PatternSet {
         if (topic.startsWith(Taxonomy.FUNCTION_EVENTS)) {
             return Taxonomy.FUNCTION_EVENTS;
         }
+        if (topic.startsWith(Taxonomy.ENTRY_EVENTS)) {
+            return Taxonomy.ENTRY_EVENTS;
+        }
         return topic.startsWith(TopicName.CONTROL_PREFIX) ? TopicName.CONTROL_PREFIX : "";
     }
 

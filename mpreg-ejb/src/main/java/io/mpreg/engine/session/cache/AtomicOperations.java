@@ -1,13 +1,18 @@
 package io.mpreg.engine.session.cache;
 
+import io.mpreg.api.MpregRequestException;
 import io.mpreg.api.Payload;
+import io.mpreg.api.Value;
 import io.mpreg.api.cache.AtomicOperation;
 import io.mpreg.api.cache.AtomicResult;
 import io.mpreg.api.cache.CacheClient;
+import io.mpreg.api.cache.ChangeResult;
+import io.mpreg.api.cache.EntryChange;
 import io.mpreg.api.cache.StructureResult;
 import io.mpreg.engine.cache.spi.ClusteredRegion;
 import io.mpreg.engine.session.core.OperationContext;
 import io.mpreg.wire.Fields;
+import io.mpreg.wire.cache.AtomicForms;
 import io.mpreg.wire.cache.AtomicForms.Atomic;
 import io.mpreg.wire.cache.AtomicForms.Outcome;
 import io.mpreg.wire.cache.AtomicForms.Returned;
@@ -57,6 +62,34 @@ final class AtomicOperations {
                 result.reason());
     }
 
+    static AtomicForms.ChangeOutcome apply(CacheClient cache, AtomicForms.Change asked) {
+        EntryChange.Condition condition =
+                asked.condition()
+                        .orElse(
+                                asked.expected().isPresent()
+                                        ? EntryChange.Condition.EQUAL
+                                        : EntryChange.Condition.ANY);
+        if (asked.action() == EntryChange.Action.PUT && asked.value().isEmpty()) {
+            throw MpregRequestException.field(
+                    "value", "it is missing, and the action PUT needs it");
+        }
+        if (condition == EntryChange.Condition.EQUAL && asked.expected().isEmpty()) {
+            throw MpregRequestException.field(
+                    "expected", "it is missing, and the condition EQUAL needs it");
+        }
+        ChangeResult result =
+                cache.apply(
+                        asked.key(),
+                        new EntryChange(
+                                asked.action(),
+                                asked.value().orElse(null),
+                                condition,
+                                asked.expected().orElse(null),
+                                asked.createdLifetime(),
+                                asked.updatedLifetime()));
+        return new AtomicForms.ChangeOutcome(result.applied(), result.found().map(Value::payload));
+    }
+
     static StructureOutcome structure(CacheClient cache, Structure asked) {
         StructureResult result =
                 asked.timeToLive().isPresent()
@@ -78,6 +111,10 @@ final class AtomicOperations {
 
     static boolean atomicsBlock(OperationContext context, Fields fields) {
         return blocks(context, fields, ClusteredRegion::atomicsBlock);
+    }
+
+    static boolean readsBlock(OperationContext context, Fields fields) {
+        return blocks(context, fields, ClusteredRegion::readsBlock);
     }
 
     static boolean structureBlocks(OperationContext context, Fields fields) {

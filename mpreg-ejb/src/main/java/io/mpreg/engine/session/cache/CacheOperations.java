@@ -37,6 +37,7 @@ import io.mpreg.engine.session.core.OperationRows;
 import io.mpreg.engine.session.core.PendingReply;
 import io.mpreg.engine.session.core.WireValues;
 import io.mpreg.wire.Fields;
+import io.mpreg.wire.cache.AtomicForms;
 import io.mpreg.wire.cache.Correlated;
 import io.mpreg.wire.cache.EntryForms;
 import io.mpreg.wire.cache.InRegion;
@@ -100,7 +101,7 @@ public final class CacheOperations {
         rows.addAsync(WARM, CACHE_WRITE, WORKER, later((on, q) -> on.warmFromPeers()));
         rows.addAsync(CHECK, CACHE_READ, WORKER, later(CacheClient::check));
 
-        rows.addByHand("cache.get", CACHE_READ, READER, CacheOperations::get);
+        rows.addByHand("cache.get", CACHE_READ, AtomicOperations::readsBlock, CacheOperations::get);
         rows.addAsync(GET_ALL, CACHE_READ, WORKER, here(CacheOperations::getAll));
         rows.addAsync(PUT, CACHE_WRITE, AtomicOperations::putBlocks, (on, q) -> on.run(q, on::put));
         rows.addAsync(PUT_ALL, CACHE_WRITE, WORKER, everywhere(CacheOperations::putAll));
@@ -113,6 +114,16 @@ public final class CacheOperations {
                 CACHE_WRITE,
                 AtomicOperations::atomicsBlock,
                 here(AtomicOperations::atomic));
+        rows.addAsync(
+                AtomicForms.APPLY,
+                CACHE_WRITE,
+                AtomicOperations::atomicsBlock,
+                here(AtomicOperations::apply));
+        rows.addAsync(
+                EntryForms.TOUCH,
+                CACHE_WRITE,
+                AtomicOperations::readsBlock,
+                here((on, q) -> on.touch(q.key(), q.timeToLive())));
         rows.addAsync(
                 STRUCTURE,
                 CACHE_WRITE,

@@ -20,15 +20,26 @@ final class ReplyLimits {
 
     private static final Map<String, String> ADVICE =
             Map.of(
-                    "queue.browse", PAGING_ADVICE,
-                    "queue.dlq.list", PAGING_ADVICE,
-                    "latest", PAGING_ADVICE,
-                    "cache.scan", PAGING_ADVICE,
-                    "transport.breakers", PAGING_ADVICE,
-                    "rpc.call", "leave out 'intermediate', or let commands return less",
-                    "rpc.result", "let commands return less",
-                    "cache.structure", "ask for a part of the structure, such as a range",
-                    "cache.atomic", "keep long values in smaller entries");
+                    "queue.browse",
+                    PAGING_ADVICE,
+                    "queue.dlq.list",
+                    PAGING_ADVICE,
+                    "latest",
+                    PAGING_ADVICE,
+                    "cache.scan",
+                    PAGING_ADVICE,
+                    "transport.breakers",
+                    PAGING_ADVICE,
+                    "rpc.call",
+                    "leave out 'intermediate', or let commands return less",
+                    "rpc.result",
+                    "let commands return less",
+                    "cache.structure",
+                    "ask for a part of the structure, such as a range",
+                    "cache.apply",
+                    "keep long values in smaller entries",
+                    "cache.atomic",
+                    "keep long values in smaller entries");
 
     private final SessionCore session;
 

@@ -10,6 +10,7 @@ import io.mpreg.engine.cache.cluster.protocol.DatedDefinition;
 import io.mpreg.engine.cache.cluster.protocol.PeerMessage;
 import io.mpreg.engine.cache.cluster.protocol.PeerMessageCodec;
 import io.mpreg.engine.cache.cluster.protocol.RegionFingerprints;
+import io.mpreg.engine.cache.cluster.protocol.Touch;
 import io.mpreg.engine.cache.cluster.protocol.WriteContent;
 import io.mpreg.engine.cache.cluster.protocol.WriteRecord;
 import io.mpreg.engine.cache.cluster.protocol.WriteStamp;
@@ -75,7 +76,20 @@ class PeerMessageCodecTest {
         return List.of(
                 new PeerMessage.Invalidate("r", 1, 2, "KEY", KEY, 1L << 60),
                 new PeerMessage.Sweep("r", 2, "TAG", KEY, 0),
-                new PeerMessage.Write("r", live(100), CLOCK),
+                new PeerMessage.Write("r", live(100), CLOCK, PeerMessage.Purpose.CHANGE),
+                new PeerMessage.Write("r", live(100), CLOCK, PeerMessage.Purpose.REPETITION),
+                new PeerMessage.Touches(
+                        "r",
+                        List.of(
+                                new Touch("k", "a", 1, 2, EntryAttributes.PLAIN, null),
+                                new Touch(
+                                        "k",
+                                        "a",
+                                        1,
+                                        2,
+                                        EntryAttributes.PLAIN.expiringAfter(
+                                                Duration.ofNanos(100), 0),
+                                        live(100).content()))),
                 new PeerMessage.State(
                         "r",
                         4,
@@ -102,7 +116,7 @@ class PeerMessageCodecTest {
     void everyKindOfMessageArrivesUnchanged() {
         assertThat(messages())
                 .<Class<?>>extracting(Object::getClass)
-                .containsExactlyInAnyOrder(PeerMessage.class.getPermittedSubclasses());
+                .containsOnly(PeerMessage.class.getPermittedSubclasses());
         for (PeerMessage message : messages()) {
             assertThat(PeerMessageCodec.read(PeerMessageCodec.write(message, -5), -5))
                     .isEqualTo(message);
@@ -111,9 +125,13 @@ class PeerMessageCodecTest {
 
     @Test
     void aDeadlineTravelsAsRemainingTime() {
-        Payload sent = PeerMessageCodec.write(new PeerMessage.Write("r", live(100), CLOCK), 70);
+        Payload sent =
+                PeerMessageCodec.write(
+                        new PeerMessage.Write("r", live(100), CLOCK, PeerMessage.Purpose.CHANGE),
+                        70);
         assertThat(PeerMessageCodec.read(sent, 1_000))
-                .isEqualTo(new PeerMessage.Write("r", live(1_030), CLOCK));
+                .isEqualTo(
+                        new PeerMessage.Write("r", live(1_030), CLOCK, PeerMessage.Purpose.CHANGE));
     }
 
     @Test

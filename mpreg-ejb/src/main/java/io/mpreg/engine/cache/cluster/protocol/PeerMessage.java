@@ -45,7 +45,25 @@ public sealed interface PeerMessage {
      *
      * @param known the writer's progress in the region
      */
-    record Write(String region, WriteRecord record, VectorClock known) implements PeerMessage {}
+    record Write(String region, WriteRecord record, VectorClock known, Purpose purpose)
+            implements PeerMessage {}
+
+    /** The purpose of a write, which decides its event. The order is that of the protocol. */
+    enum Purpose {
+        /** A caller wrote or removed the entry. */
+        CHANGE,
+        /** An invalidation dropped the entry. */
+        INVALIDATION,
+        /** The writer repeats the value that it has found. */
+        REPETITION
+    }
+
+    /** New lifetimes of replicated entries. */
+    record Touches(String region, List<Touch> touches) implements PeerMessage {
+        public Touches {
+            touches = List.copyOf(touches);
+        }
+    }
 
     /**
      * An invalidation in a replicated region. The sender replicates the removal of its own entries

@@ -28,7 +28,9 @@ public final class PeerMessageCodec {
     private static final int SWEEP = 1;
     private static final int WRITE = 2;
     private static final int STATE = 3;
+    private static final int TOUCHES = 4;
     private static final int FIRST_RARE = 16;
+    private static final List<PeerMessage.Purpose> PURPOSES = List.of(PeerMessage.Purpose.values());
 
     /** The settings of a defined region, in which no choice is left open. */
     private static final Form<RegionSpec> SPEC =
@@ -74,6 +76,13 @@ public final class PeerMessageCodec {
         } else if (message instanceof PeerMessage.Write one) {
             WriteRecordCodec.write(out.begin(WRITE).text(one.region()), one.record(), now);
             WriteRecordCodec.write(out, one.known());
+            if (one.purpose() != PeerMessage.Purpose.CHANGE) {
+                out.octet(one.purpose().ordinal());
+            }
+        } else if (message instanceof PeerMessage.Touches one) {
+            out.begin(TOUCHES)
+                    .text(one.region())
+                    .list(one.touches(), (touch, to) -> touch.write(to, now));
         } else if (message instanceof PeerMessage.State one) {
             out.begin(STATE).text(one.region()).fixed(one.round());
             WriteRecordCodec.write(out, one.held());
@@ -132,7 +141,10 @@ public final class PeerMessageCodec {
                     new PeerMessage.Write(
                             in.text(),
                             WriteRecordCodec.record(in, now),
-                            WriteRecordCodec.clock(in));
+                            WriteRecordCodec.clock(in),
+                            purpose(in));
+            case TOUCHES ->
+                    new PeerMessage.Touches(in.text(), in.list(from -> Touch.read(from, now)));
             case STATE ->
                     new PeerMessage.State(
                             in.text(),
@@ -145,5 +157,11 @@ public final class PeerMessageCodec {
                             WriteRecordCodec.records(in, now));
             default -> RARE.get(type - FIRST_RARE).form().read(Fields.of(Json.parse(in.sized())));
         };
+    }
+
+    /** Reads a field that earlier releases do not write, and to which later ones may add values. */
+    private static PeerMessage.Purpose purpose(BinaryReader in) {
+        int number = in.hasMoreFields() ? in.octet() : 0;
+        return PURPOSES.get(number < PURPOSES.size() ? number : 0);
     }
 }
