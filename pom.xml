@@ -22,6 +22,7 @@
     <module>mpreg-ejb/cli</module>
     <module>mpreg-api/jms</module>
     <module>mpreg-api/rar</module>
+    <module>mpreg-api/jcache</module>
     <module>it</module>
   </modules>
 
@@ -41,6 +42,7 @@
     <!-- Provided by the servers -->
     <jakartaee.version>10.0.0</jakartaee.version>
     <jms.version>3.1.0</jms.version>
+    <jcache.version>1.1.1</jcache.version>
     <connectors.version>2.1.0</connectors.version>
     <microprofile.config.version>3.1</microprofile.config.version>
     <microprofile.fault-tolerance.version>4.1</microprofile.fault-tolerance.version>
@@ -80,6 +82,9 @@
     <postgresql.version>42.7.13</postgresql.version>
     <joram.version>6.2.8</joram.version>
     <junit4.version>4.13.2</junit4.version>
+    <hamcrest.version>1.3</hamcrest.version>
+    <hibernate.version>7.4.17.Final</hibernate.version>
+    <bucket4j.version>8.21.0</bucket4j.version>
     <spring.version>7.1.0</spring.version>
     <jmh.version>1.37</jmh.version>
     <jnats.version>2.21.5</jnats.version>

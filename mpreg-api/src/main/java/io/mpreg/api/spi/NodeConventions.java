@@ -5,6 +5,7 @@ import io.mpreg.wire.DurationText;
 import io.mpreg.wire.name.NameGrammar;
 import io.mpreg.wire.name.TopicGrammar;
 import io.mpreg.wire.text.LogText;
+import io.mpreg.wire.text.SavedText;
 import io.mpreg.wire.transaction.TransientRefusals;
 import java.time.Duration;
 import java.util.Optional;
@@ -26,6 +27,21 @@ public final class NodeConventions {
     /** Checks the name of a queue. */
     public static void checkQueue(String name) {
         NameGrammar.checkQueue(name);
+    }
+
+    /** Returns whether a text can be the name of a region of the cache. */
+    public static boolean isRegion(String name) {
+        return NameGrammar.isRegion(name);
+    }
+
+    /**
+     * Returns the text of a file as editors save it: UTF-8 or UTF-16, with or without a byte order
+     * mark.
+     *
+     * @throws IllegalArgumentException if it has another encoding
+     */
+    public static String savedText(byte[] file) {
+        return SavedText.decode(file);
     }
 
     /** Checks a topic, which has no wildcards. */

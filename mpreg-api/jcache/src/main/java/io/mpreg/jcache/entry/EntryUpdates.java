@@ -1,0 +1,356 @@
+package io.mpreg.jcache.entry;
+
+import io.mpreg.api.ErrorCode;
+import io.mpreg.api.MpregException;
+import io.mpreg.api.Payload;
+import io.mpreg.api.Value;
+import io.mpreg.api.cache.CacheClient;
+import io.mpreg.api.cache.CacheEntry;
+import io.mpreg.api.cache.ChangeResult;
+import io.mpreg.api.cache.EntryChange;
+import io.mpreg.jcache.codec.EntryCodec;
+import io.mpreg.jcache.codec.StoredKey;
+import io.mpreg.jcache.event.CacheListeners;
+import io.mpreg.jcache.link.RegionLink;
+import io.mpreg.jcache.management.CacheCounters;
+import io.mpreg.jcache.turn.Turns;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
+import javax.cache.configuration.CompleteConfiguration;
+import javax.cache.processor.EntryProcessor;
+import javax.cache.processor.EntryProcessorException;
+import javax.cache.processor.MutableEntry;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The atomic change of one entry. A decision fills a {@link Draft} from the node's copy, and the
+ * region applies it if the cluster's entry is still the same; otherwise the decision runs again.
+ * After two lost attempts the caller claims the key, so that the other nodes wait for it. A change
+ * that calls the writer or the loader claims the key first, and calls it once.
+ *
+ * <p><b>Threads.</b> Thread-safe.
+ *
+ * @param <K> the keys
+ * @param <V> the values
+ */
+public final class EntryUpdates<K, V> implements AutoCloseable {
+    private static final int LOST_BEFORE_CLAIM = 2;
+
+    final RegionLink link;
+    final EntryCodec<K, V> codec;
+    final CacheCounters counters;
+    final BackingStore<K, V> store;
+    final Turns turns = new Turns();
+    private final CacheListeners<K, V> listeners;
+    private final Lifetimes lifetimes;
+    private final boolean plainWrites;
+
+    /** Creates the updates of a cache, and its loader, writer and expiry policy. */
+    public EntryUpdates(
+            String cache,
+            CompleteConfiguration<K, V> configuration,
+            RegionLink link,
+            EntryCodec<K, V> codec,
+            CacheListeners<K, V> listeners,
+            CacheCounters counters,
+            boolean plainWrites) {
+        this.link = link;
+        this.codec = codec;
+        this.listeners = listeners;
+        this.counters = counters;
+        this.store = new BackingStore<>(configuration);
+        this.lifetimes = new Lifetimes(configuration.getExpiryPolicyFactory().create(), cache);
+        this.plainWrites = plainWrites && !store.writesThrough() && !store.readsThrough();
+    }
+
+    /** Returns the value of a key, from the node's copy or else from the loader. */
+    public @Nullable V get(K key) {
+        long start = counters.start();
+        StoredKey stored = codec.key(key);
+        Optional<Value> found = link.region().get(stored.name());
+        V value = read(stored, found.isPresent() ? found.get().payload() : null, start);
+        return value != null || !store.readsThrough() ? value : load(key);
+    }
+
+    /** Decodes a payload that the application reads, and counts the read. */
+    @Nullable V read(StoredKey key, @Nullable Payload payload, long start) {
+        V value = codec.decode(key, payload);
+        if (value != null && !lifetimes.isEternal()) {
+            accessed(key, Objects.requireNonNull(payload));
+        }
+        counters.read(value != null, start);
+        return value;
+    }
+
+    /** Returns whether a read would find a value. */
+    public boolean contains(K key) {
+        StoredKey stored = codec.key(key);
+        return copy(link.region(), stored)
+                .map(value -> codec.decode(stored, value.payload()))
+                .isPresent();
+    }
+
+    private @Nullable V load(K key) {
+        Draft<K, V> done =
+                run(
+                        key,
+                        true,
+                        draft -> {
+                            V value = draft.found() == null ? store.load(key) : null;
+                            if (value != null) {
+                                draft.loaded(codec.checked(value));
+                            }
+                        });
+        return done.value != null ? done.value : done.found();
+    }
+
+    /** Writes a value, whatever the entry has. */
+    public void put(K key, V value) {
+        if (!isPlain()) {
+            change(key, draft -> draft.put(value));
+            return;
+        }
+        putPlainly(key, value);
+        link.region().awaitPeers();
+    }
+
+    /** Removes an entry; returns whether it had a value. */
+    public boolean remove(K key) {
+        if (!isPlain()) {
+            return change(key, Draft::remove).found() != null;
+        }
+        boolean removed = removePlainly(key);
+        link.region().awaitPeers();
+        return removed;
+    }
+
+    /** Returns whether a put or removal needs nothing of the entry before it. */
+    boolean isPlain() {
+        return plainWrites && lifetimes.isEternal() && !listeners.hasSynchronous();
+    }
+
+    void putPlainly(K key, V value) {
+        long start = counters.start();
+        StoredKey stored = codec.key(key);
+        link.region().put(stored.name(), codec.encode(stored, value));
+        counters.put(start);
+    }
+
+    boolean removePlainly(K key) {
+        long start = counters.start();
+        boolean removed = link.region().remove(codec.key(key).name());
+        if (removed) {
+            counters.removed(start);
+        }
+        return removed;
+    }
+
+    /** Makes a change, and returns the draft that took effect. */
+    public Draft<K, V> change(K key, Consumer<Draft<K, V>> decision) {
+        return run(key, store.writesThrough(), decision);
+    }
+
+    /** Makes a change that also counts as a hit or a miss. */
+    public Draft<K, V> readAndChange(K key, Consumer<Draft<K, V>> decision) {
+        long start = counters.start();
+        Draft<K, V> done = change(key, decision);
+        counters.read(done.found() != null, start);
+        return done;
+    }
+
+    /** Runs an entry processor, and returns the result of the run that took effect. */
+    public <T> @Nullable T invoke(K key, EntryProcessor<K, V, T> processor, Object[] arguments) {
+        long start = counters.start();
+        AtomicReference<@Nullable T> result = new AtomicReference<>();
+        Draft<K, V> done =
+                run(
+                        key,
+                        store.writesThrough() || (store.readsThrough() && !contains(key)),
+                        draft -> {
+                            MutableEntry<K, V> entry = new ProcessedEntry<>(draft, codec, store);
+                            try {
+                                result.set(processor.process(entry, arguments));
+                            } catch (EntryProcessorException | VirtualMachineError e) {
+                                throw e;
+                            } catch (Throwable e) {
+                                throw new EntryProcessorException(e);
+                            }
+                        });
+        counters.read(done.found() != null, start);
+        return result.get();
+    }
+
+    private Draft<K, V> run(K key, boolean claims, Consumer<Draft<K, V>> decision) {
+        long start = counters.start();
+        StoredKey stored = codec.key(key);
+        CacheClient region = link.region();
+        try (Turns.Turn turn = turns.take(stored.name())) {
+            if (claims) {
+                turn.claim(region, Duration.ZERO);
+            } else {
+                turn.respectLine(region);
+            }
+            Draft<K, V> draft = draft(region, key, stored, claims);
+            for (int lost = 1; ; lost++) {
+                long began = System.nanoTime();
+                decision.accept(draft);
+                if (store.writesThrough() && draft.changes()) {
+                    writeThrough(region, draft);
+                    break;
+                }
+                ChangeResult result = apply(region, draft);
+                if (result.applied()) {
+                    break;
+                }
+                if (lost % LOST_BEFORE_CLAIM != 0) {
+                    draft = new Draft<>(key, stored, codec, result::found);
+                } else if (turn.wasReentered()) {
+                    throw MpregException.of(
+                            ErrorCode.CONFLICT,
+                            "an entry processor or loader changes its own key through the cache, so it"
+                                    + " can never finish; let it use the entry that it is given");
+                } else {
+                    turn.claim(region, Duration.ofNanos(System.nanoTime() - began));
+                    draft = draft(region, key, stored, false);
+                }
+            }
+            turn.release();
+            finish(draft, start);
+            return draft;
+        }
+    }
+
+    /**
+     * Starts a draft.
+     *
+     * @param agreed whether it looks at the cluster's entry, because it cannot be repeated
+     */
+    Draft<K, V> draft(CacheClient region, K key, StoredKey stored, boolean agreed) {
+        return new Draft<>(
+                key,
+                stored,
+                codec,
+                () ->
+                        agreed
+                                ? region.apply(stored.name(), EntryChange.keep()).found()
+                                : copy(region, stored));
+    }
+
+    private static Optional<Value> copy(CacheClient region, StoredKey key) {
+        return region.entry(key.name()).map(CacheEntry::value);
+    }
+
+    private void writeThrough(CacheClient region, Draft<K, V> draft) {
+        if (draft.action == Draft.Action.PUT) {
+            // A value that cannot be stored must not reach the writer.
+            draft.encoded();
+            store.write(
+                    writer ->
+                            writer.write(
+                                    new MpregEntry<>(
+                                            draft.key, Objects.requireNonNull(draft.value))));
+        } else {
+            store.write(writer -> writer.delete(draft.key));
+        }
+        enforce(region, draft);
+    }
+
+    /** Applies a draft whatever has happened to the entry since, because the writer has it. */
+    void enforce(CacheClient region, Draft<K, V> draft) {
+        try {
+            for (ChangeResult result = apply(region, draft);
+                    !result.applied();
+                    result = apply(region, draft)) {
+                draft.rebase(result.found());
+            }
+        } catch (MpregException refused) {
+            try {
+                // The old value is stale now.
+                region.invalidate(draft.stored.name());
+            } catch (MpregException also) {
+                refused.addSuppressed(also);
+            }
+            throw refused;
+        }
+    }
+
+    /** Makes one attempt to apply a draft. */
+    ChangeResult apply(CacheClient region, Draft<K, V> draft) {
+        EntryChange wanted = wanted(draft);
+        boolean conditional = draft.hasLooked();
+        Payload seen = conditional ? draft.payload() : null;
+        EntryChange change =
+                !conditional ? wanted : seen == null ? wanted.ifAbsent() : wanted.ifEqual(seen);
+        ChangeResult result =
+                listeners.marked(draft.expired, () -> region.apply(draft.stored.name(), change));
+        if (!conditional) {
+            draft.rebase(result.found());
+        }
+        return result;
+    }
+
+    private EntryChange wanted(Draft<K, V> draft) {
+        draft.written = null;
+        draft.expired = false;
+        return switch (draft.action) {
+            case NONE, ACCESS -> EntryChange.keep();
+            case REMOVE -> EntryChange.remove();
+            case PUT, LOAD -> write(draft);
+        };
+    }
+
+    private EntryChange write(Draft<K, V> draft) {
+        // An entry that cannot be read is replaced like one that is absent.
+        boolean blind = lifetimes.isConstant() && !draft.hasLooked();
+        boolean creates = !blind && draft.found() == null;
+        Duration created = blind || creates ? lifetimes.ofCreation() : null;
+        Duration updated = creates ? created : lifetimes.ofUpdate();
+        if (Lifetimes.OVER.equals(updated)) {
+            draft.expired = true;
+            return EntryChange.remove();
+        }
+        draft.written = draft.encoded();
+        EntryChange change = EntryChange.put(draft.written);
+        change = created == null ? change : change.createdLifetime(created);
+        return updated == null ? change : change.updatedLifetime(updated);
+    }
+
+    /** Counts an applied draft, and tells the synchronous listeners. */
+    void finish(Draft<K, V> draft, long start) {
+        if (draft.action == Draft.Action.ACCESS) {
+            accessed(draft.stored, Objects.requireNonNull(draft.payload()));
+        } else if (draft.action != Draft.Action.NONE) {
+            if (draft.action == Draft.Action.PUT
+                    && (draft.written != null || draft.found() != null)) {
+                counters.put(start);
+            } else if (draft.action == Draft.Action.REMOVE && draft.payload() != null) {
+                counters.removed(start);
+            }
+            listeners.tell(draft.stored.name(), draft.payload(), draft.written, draft.expired);
+        }
+    }
+
+    void accessed(StoredKey key, Payload payload) {
+        Duration lifetime = lifetimes.ofAccess();
+        if (lifetime == null) {
+            return;
+        }
+        CacheClient region = link.region();
+        if (!lifetime.equals(Lifetimes.OVER)) {
+            region.touch(key.name(), lifetime);
+        } else if (listeners
+                .marked(true, () -> region.apply(key.name(), EntryChange.remove().ifEqual(payload)))
+                .applied()) {
+            listeners.tell(key.name(), payload, null, true);
+        }
+    }
+
+    @Override
+    public void close() {
+        store.close();
+        lifetimes.close();
+    }
+}
