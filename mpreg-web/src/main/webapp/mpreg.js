@@ -1453,7 +1453,7 @@ export class Mpreg {
       atomic: (key, operation, operands = {}) => ask("atomic", { ...operands, key, operation }),
       /** @param {string} key @param {string} type @param {string} operation @param {{ttlMs?: number, [argument: string]: any}} [operands] `ttlMs` is the lifetime of a new entry */
       structure: (key, type, operation, operands = {}) => ask("structure", { ...operands, key, type, operation }),
-      /** @param {string} key @param {{action: "PUT"|"REMOVE"|"KEEP", value?: any, condition?: "ANY"|"ABSENT"|"PRESENT"|"EQUAL", expected?: any, createdTtlMs?: number, updatedTtlMs?: number}} change */
+      /** @param {string} key @param {{action: "PUT"|"REMOVE"|"KEEP", value?: any, condition?: "ANY"|"ABSENT"|"PRESENT"|"EQUAL", expected?: any, createdTtlMs?: number, updatedTtlMs?: number, renew?: boolean}} change */
       apply: (key, change) => ask("apply", { ...change, key }),
       /** @param {string} key @param {number} ttlMs the entry's lifetime from now on; 0 for no limit */
       touch: (key, ttlMs) => ask("touch", { key, ttlMs }),

@@ -20,6 +20,8 @@ import org.jspecify.annotations.Nullable;
  * @param expected the value of {@link Condition#EQUAL}; otherwise null
  * @param createdLifetime the lifetime of an entry that the change creates; empty for the region's
  * @param updatedLifetime the new lifetime of an entry that exists; empty to keep its own
+ * @param renews whether an entry that exists gets the lifetime of a created one instead, as with a
+ *     plain put
  * @since 0.1
  */
 public record EntryChange(
@@ -28,7 +30,8 @@ public record EntryChange(
         Condition condition,
         @Nullable Object expected,
         Optional<Duration> createdLifetime,
-        Optional<Duration> updatedLifetime) {
+        Optional<Duration> updatedLifetime,
+        boolean renews) {
 
     /** The effect of a change whose condition holds. */
     public enum Action {
@@ -76,7 +79,7 @@ public record EntryChange(
 
     private static EntryChange of(Action action, @Nullable Object value) {
         return new EntryChange(
-                action, value, Condition.ANY, null, Optional.empty(), Optional.empty());
+                action, value, Condition.ANY, null, Optional.empty(), Optional.empty(), false);
     }
 
     /** Returns this change with the condition {@link Condition#ABSENT}. */
@@ -95,18 +98,25 @@ public record EntryChange(
     }
 
     private EntryChange when(Condition next, @Nullable Object other) {
-        return new EntryChange(action, value, next, other, createdLifetime, updatedLifetime);
+        return new EntryChange(
+                action, value, next, other, createdLifetime, updatedLifetime, renews);
     }
 
     /** Returns this change with a lifetime for an entry that it creates. */
     public EntryChange createdLifetime(Duration life) {
         return new EntryChange(
-                action, value, condition, expected, Optional.of(life), updatedLifetime);
+                action, value, condition, expected, Optional.of(life), updatedLifetime, renews);
     }
 
     /** Returns this change with a new lifetime for an entry that exists. */
     public EntryChange updatedLifetime(Duration life) {
         return new EntryChange(
-                action, value, condition, expected, createdLifetime, Optional.of(life));
+                action, value, condition, expected, createdLifetime, Optional.of(life), renews);
+    }
+
+    /** Returns this write, which gives an existing entry the lifetime of a created one. */
+    public EntryChange renewed() {
+        return new EntryChange(
+                action, value, condition, expected, createdLifetime, updatedLifetime, true);
     }
 }

@@ -87,7 +87,14 @@ public record EntryEvent(
                 Kind.valueOf(headers.text("event").toUpperCase(Locale.ROOT)),
                 headers.text("region"),
                 headers.text("key"),
-                values.raw("oldValue").map(Payloads::fromFrame),
-                values.raw("value").map(Payloads::fromFrame));
+                payload(values, "oldValue"),
+                payload(values, "value"));
+    }
+
+    /** Returns a field in which JSON null is a value. */
+    private static Optional<Payload> payload(Fields in, String name) {
+        return in.fields().containsKey(name)
+                ? Optional.of(Payloads.fromFrame(in.fields().get(name)))
+                : Optional.empty();
     }
 }

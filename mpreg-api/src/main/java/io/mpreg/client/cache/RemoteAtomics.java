@@ -60,7 +60,8 @@ record RemoteAtomics(String region, Connection connection, ValueCodec codec) {
                                 change.expected(),
                                 change.condition() == EntryChange.Condition.EQUAL),
                         change.createdLifetime(),
-                        change.updatedLifetime());
+                        change.updatedLifetime(),
+                        change.renews());
         AtomicForms.ChangeOutcome outcome = call(AtomicForms.APPLY, request, false);
         return new ChangeResult(
                 outcome.applied(), outcome.oldValue().map(found -> new Value(found, codec)));

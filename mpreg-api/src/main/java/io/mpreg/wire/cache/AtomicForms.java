@@ -69,7 +69,8 @@ public final class AtomicForms {
             Optional<EntryChange.Condition> condition,
             Optional<Payload> expected,
             Optional<Duration> createdLifetime,
-            Optional<Duration> updatedLifetime) {}
+            Optional<Duration> updatedLifetime,
+            boolean renew) {}
 
     /** The result of a conditional change, with the value that it found. */
     public record ChangeOutcome(boolean applied, Optional<Payload> oldValue) {}
@@ -120,6 +121,7 @@ public final class AtomicForms {
                             .as("createdLifetime", RegionForms.LIMIT)
                             .rename("updatedLifetime", "updatedTtlMs")
                             .as("updatedLifetime", RegionForms.LIMIT)
+                            .omitPreset("renew")
                             .build(),
                     Form.of(ChangeOutcome.class));
 

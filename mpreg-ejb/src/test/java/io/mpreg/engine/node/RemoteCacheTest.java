@@ -3,11 +3,16 @@ package io.mpreg.engine.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.mpreg.api.Message;
 import io.mpreg.api.MpregRequestException;
+import io.mpreg.api.Payload;
 import io.mpreg.api.Value;
 import io.mpreg.api.cache.AtomicOperation;
 import io.mpreg.api.cache.CacheClient;
 import io.mpreg.api.cache.CacheLoader;
+import io.mpreg.api.cache.ChangeResult;
+import io.mpreg.api.cache.EntryChange;
+import io.mpreg.api.cache.EntryEvent;
 import io.mpreg.api.cache.PutOptions;
 import io.mpreg.api.cache.StructureType;
 import io.mpreg.client.RemoteMpregClient;
@@ -15,7 +20,11 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -71,6 +80,64 @@ class RemoteCacheTest {
                                             1,
                                             Duration.ofSeconds(-1)))
                     .isInstanceOf(MpregRequestException.class);
+        }
+    }
+
+    @Test
+    void conditionalChangesAndTheirEventsKeepBytes() throws InterruptedException {
+        Payload image = new Payload("image/png", new byte[] {-1, 0});
+        try (RecordedNode node = new RecordedNode(data);
+                RemoteMpregClient client = node.connect()) {
+            BlockingQueue<EntryEvent> events = new LinkedBlockingQueue<>();
+            client.topics()
+                    .subscribe(
+                            EntryEvent.subscription("a.b"),
+                            Payload.class,
+                            (Message<Payload> message) -> events.add(EntryEvent.of(message)));
+            CacheClient region = client.cache("a.b");
+            assertThat(
+                            region.apply(
+                                    "k",
+                                    EntryChange.put(image)
+                                            .ifAbsent()
+                                            .createdLifetime(Duration.ofHours(1))))
+                    .isEqualTo(new ChangeResult(true, Optional.empty()));
+            assertThat(region.entry("k").orElseThrow().metadata().timeLeft()).isPresent();
+            assertThat(region.touch("k", Duration.ZERO)).isTrue();
+            assertThat(region.entry("k").orElseThrow().metadata().timeLeft()).isEmpty();
+            assertThat(
+                            region.apply("k", EntryChange.put(null).ifEqual(image))
+                                    .found()
+                                    .map(Value::payload))
+                    .contains(image);
+            assertThat(
+                            region.apply("k", EntryChange.remove().ifEqual(null))
+                                    .found()
+                                    .map(Value::payload))
+                    .contains(Payload.NULL);
+            assertThat(region.touch("k", Duration.ZERO)).isFalse();
+            for (EntryEvent expected :
+                    List.of(
+                            new EntryEvent(
+                                    EntryEvent.Kind.CREATED,
+                                    "a.b",
+                                    "k",
+                                    Optional.empty(),
+                                    Optional.of(image)),
+                            new EntryEvent(
+                                    EntryEvent.Kind.UPDATED,
+                                    "a.b",
+                                    "k",
+                                    Optional.of(image),
+                                    Optional.of(Payload.NULL)),
+                            new EntryEvent(
+                                    EntryEvent.Kind.REMOVED,
+                                    "a.b",
+                                    "k",
+                                    Optional.of(Payload.NULL),
+                                    Optional.empty()))) {
+                assertThat(events.poll(30, TimeUnit.SECONDS)).isEqualTo(expected);
+            }
         }
     }
 

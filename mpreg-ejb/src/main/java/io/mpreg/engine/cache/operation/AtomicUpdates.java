@@ -134,6 +134,10 @@ final class AtomicUpdates {
             throw MpregRequestException.field(
                     "updatedLifetime", "it needs the action PUT or KEEP, not REMOVE");
         }
+        if (change.renews() && (!puts || change.updatedLifetime().isPresent())) {
+            throw MpregRequestException.field(
+                    "renew", "it needs the action PUT, and no other lifetime for an update");
+        }
         change.createdLifetime().ifPresent(life -> checkLifetime("createdLifetime", life));
         change.updatedLifetime().ifPresent(life -> checkLifetime("updatedLifetime", life));
     }
@@ -174,22 +178,19 @@ final class AtomicUpdates {
 
     private static EntryAttributes attributes(
             Region region, @Nullable RegionEntry before, EntryChange change) {
-        if (before == null) {
-            return region.writer()
-                    .attributes(
-                            change.createdLifetime()
-                                    .map(PutOptions.NONE::timeToLive)
-                                    .orElse(PutOptions.NONE));
+        Optional<Duration> life =
+                before == null || change.renews()
+                        ? change.createdLifetime()
+                        : change.updatedLifetime();
+        if (before != null && life.isEmpty() && !change.renews()) {
+            return before.attributes();
         }
-        return change.updatedLifetime()
-                .map(
-                        life ->
-                                before.attributes()
-                                        .endingWith(
-                                                region.writer()
-                                                        .attributes(
-                                                                PutOptions.NONE.timeToLive(life))))
-                .orElse(before.attributes());
+        EntryAttributes fresh =
+                region.writer()
+                        .attributes(life.map(PutOptions.NONE::timeToLive).orElse(PutOptions.NONE));
+        return before == null || before.attributes().isPlain()
+                ? fresh
+                : before.attributes().endingWith(fresh);
     }
 
     /**

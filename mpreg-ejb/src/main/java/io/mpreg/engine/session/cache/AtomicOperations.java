@@ -86,7 +86,8 @@ final class AtomicOperations {
                                 condition,
                                 asked.expected().orElse(null),
                                 asked.createdLifetime(),
-                                asked.updatedLifetime()));
+                                asked.updatedLifetime(),
+                                asked.renew()));
         return new AtomicForms.ChangeOutcome(result.applied(), result.found().map(Value::payload));
     }
 
